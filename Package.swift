@@ -23,6 +23,7 @@ let x509 = Target.Dependency.product(name: "X509", package: "swift-certificates"
 let jwt = Target.Dependency.product(name: "JWTKit", package: "jwt-kit")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
+let lifecycle = Target.Dependency.product(name: "ServiceLifecycle", package: "swift-service-lifecycle")
 let deque = Target.Dependency.product(name: "DequeModule", package: "swift-collections")
 let hashTrees = Target.Dependency.product(name: "HashTreeCollections", package: "swift-collections")
 let heap = Target.Dependency.product(name: "HeapModule", package: "swift-collections")
@@ -73,6 +74,18 @@ func program(_ name: String, _ dependencies: [Target.Dependency], releaseFlags: 
     )
 }
 
+func example(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
+    .executableTarget(
+        name: name,
+        dependencies: dependencies,
+        path: "Sources/Examples/\(name)",
+        exclude: ["run.sh"] + exclude,
+        packageAccess: false,
+        swiftSettings: strict,
+        linkerSettings: [linker]
+    )
+}
+
 func tests(_ name: String, _ dependencies: [Target.Dependency], resources: [Resource] = []) -> Target {
     .testTarget(
         name: name,
@@ -106,6 +119,10 @@ let documented: Set<String> = [
 let package = Package(
     name: "martlet",
     products: [
+        .library(name: "KubernetesAPI", targets: ["KubernetesAPI"]),
+        .library(name: "KubernetesClient", targets: ["KubernetesClient"]),
+        .library(name: "ControllerRuntime", targets: ["ControllerRuntime"]),
+        .library(name: "ControllerTesting", targets: ["ControllerTesting"]),
         .executable(name: "martlet", targets: ["martlet"]),
         .executable(name: "mctl", targets: ["mctl"]),
         .executable(name: "containerd-shim-martlet-v1", targets: ["containerd-shim-martlet-v1"]),
@@ -121,6 +138,7 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-argument-parser.git", from: "1.8.0"),
         .package(url: "https://github.com/apple/swift-log.git", from: "1.16.0"),
         .package(url: "https://github.com/apple/swift-collections.git", from: "1.6.0"),
+        .package(url: "https://github.com/swift-server/swift-service-lifecycle.git", from: "2.13.0"),
     ],
     targets: [
         // Layer 0: C
@@ -145,6 +163,13 @@ let package = Package(
             publicHeadersPath: "include",
             cSettings: [.headerSearchPath(".")]
         ),
+        .target(
+            name: "CRPCMessages",
+            dependencies: ["CMessages"],
+            path: "Generated/RPCMessages",
+            publicHeadersPath: "include",
+            cSettings: [.headerSearchPath(".")]
+        ),
         .target(name: "CLinux", path: "Sources/C/CLinux"),
         .target(name: "CCrash", path: "Sources/C/CCrash", linkerSettings: [.linkedLibrary("backtrace")]),
         .target(name: "CDeviceFilter", path: "Sources/C/CDeviceFilter"),
@@ -155,26 +180,28 @@ let package = Package(
         library(.values, "Documents", ["CYAML", "Core"]),
         library(.values, "CEL", ["Core"]),
         library(.values, "Wire", ["CProtobufC", "CMessages", "Core"]),
+        library(.values, "RPCMessages", ["CRPCMessages", "Core", "Wire"]),
         library(.values, "KubernetesAPI", ["Core", "Documents", "Wire"]),
         library(.values, "APIRules", ["Core", "Documents", "CEL", "Wire", "KubernetesAPI"]),
         // Layer 2: engines
         library(.engines, "HTTP2", ["CNGHTTP2", "Core", nio]),
         library(.engines, "Streams", ["CZlib", "Core", nio, crypto]),
         library(.engines, "Raft", ["Core", deque]),
-        library(.engines, "MVCC", ["Core", "Wire", deque, heap]),
+        library(.engines, "MVCC", ["Core", "Wire", "RPCMessages", deque, heap]),
         library(.engines, "DNSMessages", ["Core"]),
         // Layer 3: drivers
         library(.drivers, "Linux", ["CLinux", "Core"]),
         library(.drivers, "Signals"),
         library(.drivers, "Logs", ["Core", "Linux", logging]),
         library(.drivers, "Systemd", ["CSystemd", "Core", "Linux"]),
-        library(.drivers, "Identity", ["Core", "Documents", crypto, x509, jwt]),
+        library(.drivers, "Credentials", ["Core", "Documents"]),
+        library(.drivers, "Identity", ["Core", "Documents", "Credentials", crypto, x509, jwt]),
         library(
             .drivers,
             "Transport",
             ["Core", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, "Logs", logging]
         ),
-        library(.drivers, "RPC", ["Core", "Wire", "Transport", nio, nioPosix, logging]),
+        library(.drivers, "RPC", ["Core", "Wire", "RPCMessages", "Transport", nio, nioPosix, logging]),
         library(.drivers, "Archives", ["CArchive", "Core", "Linux", crypto]),
         library(.drivers, "Storage", ["CLMDB", "CLinux", "Core", "Raft", "MVCC"]),
         // Layer 4: platform
@@ -182,30 +209,32 @@ let package = Package(
             .platform,
             "Store",
             [
-                "CCrypt", "Core", "Documents", "Wire", "Raft", "MVCC", "Linux", "Identity", "Transport", "RPC",
-                "Storage", nio, crypto, jwt, "Logs", logging, deque,
+                "CCrypt", "Core", "Documents", "Wire", "RPCMessages", "Raft", "MVCC", "Linux", "Identity", "Transport",
+                "RPC", "Storage", nio, crypto, jwt, "Logs", logging, deque,
             ]
         ),
         library(
             .platform,
             "KubernetesClient",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", nio, "Logs", logging,
-                hashTrees,
+                "Core", "KubernetesAPI", "Streams", "Linux", "Credentials", "Transport", nio, nioPosix, "Logs", logging,
+                hashTrees, crypto,
             ]
         ),
+        library(.platform, "ControllerRuntime", ["Core", "Linux", "Logs", "Transport", "KubernetesClient", lifecycle]),
+        library(.platform, "ControllerTesting", ["Core", "Linux", "Credentials", "ControllerRuntime"]),
         library(
             .platform,
-            "ControllerRuntime",
-            ["Core", "Documents", "Wire", "KubernetesAPI", "RPC", "KubernetesClient", "Logs", logging]
+            "DelegatedAccess",
+            ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient", logging]
         ),
         // Layer 5: components
         library(
             .components,
             "APIServer",
             [
-                "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "Streams", "Linux", "Identity",
-                "Transport", "RPC", "Store", nio, crypto, cryptoExtras, "Logs", logging,
+                "Core", "Documents", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Linux",
+                "Identity", "Transport", "RPC", "Store", nio, crypto, cryptoExtras, "Logs", logging,
             ]
         ),
         library(
@@ -220,7 +249,7 @@ let package = Package(
             .components,
             "Controllers",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Identity", "Transport", "RPC",
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport", "RPC",
                 "KubernetesClient", "ControllerRuntime", logging,
             ]
         ),
@@ -228,19 +257,19 @@ let package = Package(
             .components,
             "Kubelet",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Linux", "Identity", "Transport", "RPC",
-                "KubernetesClient", nio, nioPosix, "Logs", "Systemd", logging,
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Linux", "Identity",
+                "Transport", "RPC", "KubernetesClient", nio, nioPosix, "Logs", "Systemd", logging, "DelegatedAccess",
             ]
         ),
         library(
             .components,
             "Runtime",
             [
-                "CLinux", "CTOML", "Core", "Documents", "Wire", "Streams", "Linux", "Transport", "RPC", "Archives", nio,
-                nioPosix, crypto, "Logs", "Systemd", logging, "CDeviceFilter",
+                "CLinux", "CTOML", "Core", "Documents", "Wire", "RPCMessages", "Streams", "Linux", "Transport", "RPC",
+                "Archives", nio, nioPosix, crypto, "Logs", "Systemd", logging, "CDeviceFilter",
             ]
         ),
-        library(.components, "Shim", ["Core", "Wire", "Linux"]),
+        library(.components, "Shim", ["Core", "Wire", "RPCMessages", "Linux"]),
         library(
             .components,
             "Proxy",
@@ -268,7 +297,7 @@ let package = Package(
         library(
             .components,
             "CloudProvider",
-            ["Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", logging]
+            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Transport", "RPC", logging]
         ),
         library(
             .components,
@@ -278,7 +307,11 @@ let package = Package(
                 "ControllerRuntime", nio, nioPosix, x509, "Logs", logging,
             ]
         ),
-        library(.components, "LocalVolumes", ["Core", "Wire", "Linux", "Transport", "RPC", nioPosix, logging]),
+        library(
+            .components,
+            "LocalVolumes",
+            ["Core", "Wire", "RPCMessages", "Linux", "Transport", "RPC", nioPosix, logging]
+        ),
         library(
             .components,
             "Dashboard",
@@ -293,10 +326,10 @@ let package = Package(
             .assembly,
             "Cluster",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity",
-                "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, "Logs",
-                logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard",
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "DNSMessages", "Linux", "Signals",
+                "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler",
+                "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio,
+                arguments, "Logs", logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard", "DelegatedAccess",
             ]
         ),
         library(
@@ -312,7 +345,7 @@ let package = Package(
             .assembly,
             "Benchmarks",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
                 "KubernetesClient", "Runtime", "Cluster", "Systemd", nio, arguments, logging,
             ]
         ),
@@ -328,6 +361,10 @@ let package = Package(
         // Layer 7: programs
         program("martlet", ["Cluster", "MartletCommands", "CommandLineTool"]),
         program("martlet-bench", ["Benchmarks", arguments]),
+        example("LeaderElection", ["KubernetesClient", logging, lifecycle], exclude: ["reporter.yaml"]),
+        example("WatchPods", ["KubernetesClient"]),
+        example("WebsiteOperator", ["ControllerRuntime"], exclude: ["website.yaml"]),
+        program("informer-bench", ["KubernetesClient"]),
         program("mctl", ["CommandLineTool"]),
         // There is one such process a pod. At a fixed address its 3 MB of tables need no relocation, so that they stay
         // shared between all of them, as do the libraries inside, which as shared objects would cost each 150 KiB.
@@ -358,7 +395,7 @@ let package = Package(
         tests("FuzzTests", ["Fuzzing"], resources: [.copy("Corpus")]),
         tests("CoreTests", ["Core", "TestSupport"]),
         tests("CELTests", ["Core", "CEL"]),
-        tests("WireTests", ["Wire"]),
+        tests("WireTests", ["Wire", "RPCMessages"]),
         tests(
             "KubernetesAPITests",
             ["Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules"],
@@ -383,18 +420,18 @@ let package = Package(
                 nio, logging,
             ]
         ),
-        tests("RPCTests", ["Core", "Wire", "Transport", "RPC", nio, nioPosix, logging]),
+        tests("RPCTests", ["Core", "Wire", "RPCMessages", "Transport", "RPC", nio, nioPosix, logging]),
         tests("StorageTests", ["Core", "Raft", "MVCC", "Storage", "TestSupport"]),
         tests(
             "StoreTests",
             [
-                "Core", "Documents", "Wire", "Raft", "MVCC", "Identity", "Transport", "RPC", "Store", "TestSupport",
-                "TransportTestSupport", nio, crypto, logging,
+                "Core", "Documents", "Wire", "RPCMessages", "Raft", "MVCC", "Identity", "Transport", "RPC", "Store",
+                "TestSupport", "TransportTestSupport", nio, crypto, logging,
             ]
         ),
         tests(
             "StoreSimulationTests",
-            ["Core", "Wire", "Raft", "MVCC", "Storage", "Store", "TestSupport", logging, heap]
+            ["Core", "Wire", "RPCMessages", "Raft", "MVCC", "Storage", "Store", "TestSupport", logging, heap]
         ),
         tests(
             "KubernetesClientTests",
@@ -406,8 +443,8 @@ let package = Package(
         tests(
             "APIServerTests",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Streams", "Identity", "Transport", "RPC",
-                "Store", "KubernetesClient", "APIServer", "TestSupport", nio, crypto, x509, logging,
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Identity",
+                "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "TestSupport", nio, crypto, x509, logging,
             ],
             resources: [.copy("Parity/Transcripts"), .copy("WatchTranscripts")]
         ),
@@ -422,30 +459,37 @@ let package = Package(
         tests(
             "ControllersTests",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Identity", "Transport", "Store", "RPC",
-                "KubernetesClient", "ControllerRuntime", "APIServer", "Scheduler", "Controllers", "TestSupport", nio,
-                crypto, x509, logging,
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport",
+                "Store", "RPC", "KubernetesClient", "ControllerRuntime", "APIServer", "Scheduler", "Controllers",
+                "TestSupport", nio, crypto, x509, logging,
             ]
         ),
         tests(
             "KubeletTests",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "Store",
-                "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "CSystemd", "Systemd", nio,
-                logging,
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
+                "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "CSystemd",
+                "Systemd", nio, logging,
             ],
             resources: [.copy("Transcripts")]
         ),
         tests(
             "RuntimeTests",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "Runtime",
-                "TestSupport", nio, nioPosix, logging,
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport",
+                "Runtime", "TestSupport", nio, nioPosix, logging,
             ]
         ),
+        tests(
+            "ControllerRuntimeTests",
+            ["Linux", "ControllerRuntime", "ControllerTesting", "WebsiteOperator", "TestSupport", lifecycle]
+        ),
         tests("BalancerTests", ["Core", "Balancer"]),
-        tests("CloudProviderTests", ["Core", "Wire", "RPC", "CloudProvider"]),
-        tests("LocalVolumesTests", ["Core", "Wire", "Linux", "RPC", "LocalVolumes", "TestSupport", logging]),
+        tests("CloudProviderTests", ["Core", "Wire", "RPCMessages", "RPC", "CloudProvider"]),
+        tests(
+            "LocalVolumesTests",
+            ["Core", "Wire", "RPCMessages", "Linux", "RPC", "LocalVolumes", "TestSupport", logging]
+        ),
         tests(
             "IngressTests",
             [
@@ -457,7 +501,7 @@ let package = Package(
             "DashboardTests",
             ["Core", "Documents", "KubernetesAPI", "Transport", "KubernetesClient", "Dashboard", nio, logging]
         ),
-        tests("ShimTests", ["Wire", "Shim"]),
+        tests("ShimTests", ["Wire", "RPCMessages", "Shim"]),
         tests(
             "ProxyTests",
             [
@@ -483,8 +527,8 @@ let package = Package(
         tests(
             "NodeTests",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives", "Kubelet",
-                "Runtime", "TestSupport", nio, logging,
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives",
+                "Kubelet", "Runtime", "TestSupport", nio, logging,
             ]
         ),
         tests(
@@ -495,7 +539,7 @@ let package = Package(
                 "TestSupport", arguments, logging,
             ],
             resources: [
-                .copy("Browser"), .copy("Patterns"), .copy("Scripts"), .copy("described.yaml"),
+                .copy("Browser"), .copy("Scripts"), .copy("described.yaml"),
                 .copy("MultiNode/local-cluster.sh"),
             ]
         ),

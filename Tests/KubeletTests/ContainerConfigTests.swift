@@ -1,5 +1,6 @@
 import KubernetesAPI
 import Linux
+import RPCMessages
 import Testing
 import Wire
 

@@ -2,6 +2,7 @@ import Core
 import KubernetesAPI
 import Linux
 import RPC
+import RPCMessages
 import Testing
 import Wire
 

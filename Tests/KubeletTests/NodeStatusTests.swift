@@ -1,5 +1,6 @@
 import Core
 import KubernetesAPI
+import RPCMessages
 import Testing
 import Wire
 

@@ -1,4 +1,5 @@
 import KubernetesAPI
+import RPCMessages
 import Testing
 import Wire
 

@@ -1,4 +1,5 @@
 import RPC
+import RPCMessages
 import Runtime
 import TestSupport
 import Testing

@@ -1,5 +1,6 @@
 import Linux
 import RPC
+import RPCMessages
 import Runtime
 import Testing
 import Wire

@@ -3,6 +3,7 @@ import KubernetesAPI
 import Linux
 import Logging
 import RPC
+import RPCMessages
 import Runtime
 import Synchronization
 import TestSupport

@@ -1,6 +1,7 @@
 import Linux
 import Logging
 import RPC
+import RPCMessages
 import Synchronization
 import Transport
 import Wire

@@ -1,5 +1,6 @@
 import NIOCore
 import RPC
+import RPCMessages
 import Testing
 import Transport
 import Wire

@@ -1,3 +1,4 @@
+import RPCMessages
 import Wire
 
 /// One method of each kind, over messages that are there anyway.

@@ -1,4 +1,5 @@
 import Linux
+import RPCMessages
 import Testing
 import Wire
 

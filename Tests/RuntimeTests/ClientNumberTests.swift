@@ -1,4 +1,5 @@
 import Core
+import RPCMessages
 import TestSupport
 import Testing
 import Wire

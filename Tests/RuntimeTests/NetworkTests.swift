@@ -1,5 +1,6 @@
 import Documents
 import Linux
+import RPCMessages
 import Testing
 import Wire
 

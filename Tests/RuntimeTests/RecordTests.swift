@@ -1,5 +1,6 @@
 import Core
 import Linux
+import RPCMessages
 import TestSupport
 import Testing
 import Wire

@@ -1,6 +1,7 @@
 import Documents
 import KubernetesAPI
 import Linux
+import RPCMessages
 import Testing
 import Wire
 

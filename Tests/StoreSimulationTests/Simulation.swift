@@ -1,5 +1,6 @@
 import Foundation
 import MVCC
+import RPCMessages
 import Raft
 import TestSupport
 import Wire

@@ -1,4 +1,5 @@
 import MVCC
+import RPCMessages
 import Testing
 import Wire
 

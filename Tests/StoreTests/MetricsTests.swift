@@ -1,5 +1,6 @@
 import Foundation
 import RPC
+import RPCMessages
 import Store
 import Testing
 import Wire

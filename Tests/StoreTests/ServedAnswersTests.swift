@@ -1,6 +1,7 @@
 import MVCC
 import NIOCore
 import RPC
+import RPCMessages
 import Testing
 import Transport
 import Wire

@@ -1,3 +1,4 @@
+import RPCMessages
 import Testing
 import Wire
 
@@ -84,7 +85,7 @@ import Wire
     }
 
     @Test func everyDescriptorAgreesWithTheSchemaTable() {
-        for schema in MessageSchema.all {
+        for schema in MessageSchema.all + MessageSchema.allOfRPC {
             #expect(Message(schema).protobuf().isEmpty)
             #expect(schema.fields.map(\.number) == schema.fields.map(\.number).sorted())
             #expect(schema.agreesWithDescriptor, "\(schema.name)")
@@ -93,7 +94,7 @@ import Wire
 
     @Test func survivesRandomBytes() {
         var state: UInt64 = 42
-        for schema in MessageSchema.all {
+        for schema in MessageSchema.all + MessageSchema.allOfRPC {
             for _ in 0..<20 {
                 state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
                 let bytes = (0..<Int(state >> 58)).map {

@@ -54,6 +54,6 @@ struct martlet_message {
     const char *description;
 };
 
-// All messages, in the order that the views' indices refer to.
+// Kubernetes' messages, in the order that the views' indices refer to.
 const martlet_message *martlet_message_at(uint32_t index);
 uint32_t martlet_message_count(void);

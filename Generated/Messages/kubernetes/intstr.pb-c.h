@@ -30,10 +30,19 @@ typedef struct K8s__Io__Apimachinery__Pkg__Util__Intstr__IntOrString K8s__Io__Ap
 struct  K8s__Io__Apimachinery__Pkg__Util__Intstr__IntOrString
 {
   ProtobufCMessage base;
+  /*
+   * 0 for an integer, and 1 for a text.
+   */
   protobuf_c_boolean has_type;
   int64_t type;
+  /*
+   * The integer.
+   */
   protobuf_c_boolean has_intval;
   int32_t intval;
+  /*
+   * The text.
+   */
   char *strval;
 };
 #define K8S__IO__APIMACHINERY__PKG__UTIL__INTSTR__INT_OR_STRING__INIT \

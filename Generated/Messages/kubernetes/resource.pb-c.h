@@ -31,6 +31,9 @@ typedef struct K8s__Io__Apimachinery__Pkg__Api__Resource__QuantityValue K8s__Io_
 struct  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity
 {
   ProtobufCMessage base;
+  /*
+   * The number with its suffix.
+   */
   char *string;
 };
 #define K8S__IO__APIMACHINERY__PKG__API__RESOURCE__QUANTITY__INIT \

@@ -32,6 +32,9 @@ typedef struct K8s__Io__Apimachinery__Pkg__Runtime__Unknown K8s__Io__Apimachiner
 struct  K8s__Io__Apimachinery__Pkg__Runtime__RawExtension
 {
   ProtobufCMessage base;
+  /*
+   * The object as JSON text.
+   */
   protobuf_c_boolean has_raw;
   ProtobufCBinaryData raw;
 };

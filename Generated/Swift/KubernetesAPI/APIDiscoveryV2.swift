@@ -1,7 +1,6 @@
 // Made by protoc-gen-martlet from kubernetes/apidiscovery/v2.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.apidiscovery.v2.
+/// The types of `k8s.io.api.apidiscovery.v2`.
 @usableFromInline package enum APIDiscoveryV2 {}
 
 extension APIDiscoveryV2 {
@@ -9,13 +8,15 @@ extension APIDiscoveryV2 {
     @usableFromInline package struct DiscoveryFreshness: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Current`.
         @inlinable package static var current: Self { Self(rawValue: "Current") }
+        /// The value `Stale`.
         @inlinable package static var stale: Self { Self(rawValue: "Stale") }
     }
 
     /// k8s.io.api.apidiscovery.v2.APIGroupDiscovery
-    package struct APIGroupDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 666) }
+    package struct APIGroupDiscovery: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 99) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -32,8 +33,8 @@ extension APIDiscoveryV2 {
     /// A list of APIGroupDiscovery objects.
     ///
     /// k8s.io.api.apidiscovery.v2.APIGroupDiscoveryList
-    package struct APIGroupDiscoveryList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 667) }
+    package struct APIGroupDiscoveryList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 100) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -49,8 +50,8 @@ extension APIDiscoveryV2 {
     }
 
     /// k8s.io.api.apidiscovery.v2.APIResourceDiscovery
-    package struct APIResourceDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 668) }
+    package struct APIResourceDiscovery: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 101) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resource: String {
@@ -88,8 +89,8 @@ extension APIDiscoveryV2 {
     }
 
     /// k8s.io.api.apidiscovery.v2.APISubresourceDiscovery
-    package struct APISubresourceDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 669) }
+    package struct APISubresourceDiscovery: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 102) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var subresource: String {
@@ -111,8 +112,8 @@ extension APIDiscoveryV2 {
     }
 
     /// k8s.io.api.apidiscovery.v2.APIVersionDiscovery
-    package struct APIVersionDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 670) }
+    package struct APIVersionDiscovery: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 103) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {

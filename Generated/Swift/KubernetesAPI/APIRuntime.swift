@@ -1,26 +1,33 @@
 // Made by protoc-gen-martlet from kubernetes/runtime.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.apimachinery.pkg.runtime.
-package enum APIRuntime {}
+/// The types of `k8s.io.apimachinery.pkg.runtime`.
+public enum APIRuntime {}
 
 extension APIRuntime {
     /// Any object.
     ///
     /// k8s.io.apimachinery.pkg.runtime.RawExtension
-    package struct RawExtension: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 567) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
-        package var raw: [UInt8] {
+    public struct RawExtension: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 0) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            raw: [UInt8] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.raw = raw
+        }
+        /// The object as JSON text.
+        public var raw: [UInt8] {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
     }
 
     /// k8s.io.apimachinery.pkg.runtime.TypeMeta
-    package struct TypeMeta: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 568) }
+    package struct TypeMeta: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var apiVersion: String {
@@ -34,8 +41,8 @@ extension APIRuntime {
     }
 
     /// k8s.io.apimachinery.pkg.runtime.Unknown
-    package struct Unknown: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 569) }
+    package struct Unknown: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 2) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var typeMeta: APIRuntime.TypeMeta {

@@ -1,100 +1,131 @@
 // Made by protoc-gen-martlet from kubernetes/admissionregistration/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.admissionregistration.v1.
-@usableFromInline package enum AdmissionRegistrationV1 {}
+/// The types of `k8s.io.api.admissionregistration.v1`.
+public enum AdmissionRegistrationV1 {}
 
 extension AdmissionRegistrationV1 {
     /// The values of `MatchResources.matchPolicy`, `MutatingWebhook.matchPolicy`, `ValidatingWebhook.matchPolicy`.
-    @usableFromInline package struct MatchPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var exact: Self { Self(rawValue: "Exact") }
-        @inlinable package static var equivalent: Self { Self(rawValue: "Equivalent") }
+    public struct MatchPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Exact`.
+        @inlinable public static var exact: Self { Self(rawValue: "Exact") }
+        /// The value `Equivalent`.
+        @inlinable public static var equivalent: Self { Self(rawValue: "Equivalent") }
     }
 
     /// The values of `MutatingAdmissionPolicySpec.failurePolicy`, `MutatingWebhook.failurePolicy`,
     /// `ValidatingAdmissionPolicySpec.failurePolicy`, `ValidatingWebhook.failurePolicy`.
-    @usableFromInline package struct FailurePolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var ignore: Self { Self(rawValue: "Ignore") }
-        @inlinable package static var fail: Self { Self(rawValue: "Fail") }
+    public struct FailurePolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Ignore`.
+        @inlinable public static var ignore: Self { Self(rawValue: "Ignore") }
+        /// The value `Fail`.
+        @inlinable public static var fail: Self { Self(rawValue: "Fail") }
     }
 
     /// The values of `MutatingAdmissionPolicySpec.reinvocationPolicy`, `MutatingWebhook.reinvocationPolicy`.
-    @usableFromInline package struct ReinvocationPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var never: Self { Self(rawValue: "Never") }
-        @inlinable package static var ifNeeded: Self { Self(rawValue: "IfNeeded") }
+    public struct ReinvocationPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Never`.
+        @inlinable public static var never: Self { Self(rawValue: "Never") }
+        /// The value `IfNeeded`.
+        @inlinable public static var ifNeeded: Self { Self(rawValue: "IfNeeded") }
     }
 
     /// The values of `MutatingWebhook.sideEffects`, `ValidatingWebhook.sideEffects`.
-    @usableFromInline package struct SideEffectClass: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var unknown: Self { Self(rawValue: "Unknown") }
-        @inlinable package static var noneValue: Self { Self(rawValue: "None") }
-        @inlinable package static var someValue: Self { Self(rawValue: "Some") }
-        @inlinable package static var noneOnDryRun: Self { Self(rawValue: "NoneOnDryRun") }
+    public struct SideEffectClass: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Unknown`.
+        @inlinable public static var unknown: Self { Self(rawValue: "Unknown") }
+        /// The value `None`.
+        @inlinable public static var noneValue: Self { Self(rawValue: "None") }
+        /// The value `Some`.
+        @inlinable public static var someValue: Self { Self(rawValue: "Some") }
+        /// The value `NoneOnDryRun`.
+        @inlinable public static var noneOnDryRun: Self { Self(rawValue: "NoneOnDryRun") }
     }
 
     /// The values of `Mutation.patchType`.
-    @usableFromInline package struct PatchType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var applyConfiguration: Self { Self(rawValue: "ApplyConfiguration") }
-        @inlinable package static var jsonPatch: Self { Self(rawValue: "JSONPatch") }
+    public struct PatchType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `ApplyConfiguration`.
+        @inlinable public static var applyConfiguration: Self { Self(rawValue: "ApplyConfiguration") }
+        /// The value `JSONPatch`.
+        @inlinable public static var jsonPatch: Self { Self(rawValue: "JSONPatch") }
     }
 
     /// The values of `ParamRef.parameterNotFoundAction`.
-    @usableFromInline package struct ParameterNotFoundAction: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var allow: Self { Self(rawValue: "Allow") }
-        @inlinable package static var deny: Self { Self(rawValue: "Deny") }
+    public struct ParameterNotFoundAction: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Allow`.
+        @inlinable public static var allow: Self { Self(rawValue: "Allow") }
+        /// The value `Deny`.
+        @inlinable public static var deny: Self { Self(rawValue: "Deny") }
     }
 
     /// The values of `Rule.scope`.
-    @usableFromInline package struct RuleScope: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var cluster: Self { Self(rawValue: "Cluster") }
-        @inlinable package static var namespaced: Self { Self(rawValue: "Namespaced") }
-        @inlinable package static var all: Self { Self(rawValue: "*") }
+    public struct RuleScope: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Cluster`.
+        @inlinable public static var cluster: Self { Self(rawValue: "Cluster") }
+        /// The value `Namespaced`.
+        @inlinable public static var namespaced: Self { Self(rawValue: "Namespaced") }
+        /// The value `*`.
+        @inlinable public static var all: Self { Self(rawValue: "*") }
     }
 
     /// The values of `RuleWithOperations.operations`.
-    @usableFromInline package struct OperationType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var all: Self { Self(rawValue: "*") }
-        @inlinable package static var create: Self { Self(rawValue: "CREATE") }
-        @inlinable package static var update: Self { Self(rawValue: "UPDATE") }
-        @inlinable package static var delete: Self { Self(rawValue: "DELETE") }
-        @inlinable package static var connect: Self { Self(rawValue: "CONNECT") }
+    public struct OperationType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `*`.
+        @inlinable public static var all: Self { Self(rawValue: "*") }
+        /// The value `CREATE`.
+        @inlinable public static var create: Self { Self(rawValue: "CREATE") }
+        /// The value `UPDATE`.
+        @inlinable public static var update: Self { Self(rawValue: "UPDATE") }
+        /// The value `DELETE`.
+        @inlinable public static var delete: Self { Self(rawValue: "DELETE") }
+        /// The value `CONNECT`.
+        @inlinable public static var connect: Self { Self(rawValue: "CONNECT") }
     }
 
     /// The values of `ValidatingAdmissionPolicyBindingSpec.validationActions`.
-    @usableFromInline package struct ValidationAction: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var deny: Self { Self(rawValue: "Deny") }
-        @inlinable package static var warn: Self { Self(rawValue: "Warn") }
-        @inlinable package static var audit: Self { Self(rawValue: "Audit") }
+    public struct ValidationAction: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Deny`.
+        @inlinable public static var deny: Self { Self(rawValue: "Deny") }
+        /// The value `Warn`.
+        @inlinable public static var warn: Self { Self(rawValue: "Warn") }
+        /// The value `Audit`.
+        @inlinable public static var audit: Self { Self(rawValue: "Audit") }
     }
 
     /// A mutation that is merged into the object, as server-side apply merges.
     ///
     /// k8s.io.api.admissionregistration.v1.ApplyConfiguration
-    package struct ApplyConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 630) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ApplyConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 63) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            expression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.expression = expression
+        }
         /// A CEL expression that builds the fields to merge, such as `Object{spec: Object.spec{replicas: 3}}`. It may
         /// not change atomic lists, maps or structs.
-        package var expression: String {
+        public var expression: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -103,17 +134,26 @@ extension AdmissionRegistrationV1 {
     /// An annotation for the audit log.
     ///
     /// k8s.io.api.admissionregistration.v1.AuditAnnotation
-    package struct AuditAnnotation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 631) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AuditAnnotation: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 64) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            valueExpression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.valueExpression = valueExpression
+        }
         /// The annotation's key.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// An expression of CEL for its value. null leaves it out.
-        package var valueExpression: String {
+        public var valueExpression: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -122,17 +162,26 @@ extension AdmissionRegistrationV1 {
     /// A doubt about an expression.
     ///
     /// k8s.io.api.admissionregistration.v1.ExpressionWarning
-    package struct ExpressionWarning: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 632) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ExpressionWarning: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 65) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            fieldRef: String = "",
+            warning: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.fieldRef = fieldRef
+            self.warning = warning
+        }
         /// Where the expression stands.
-        package var fieldRef: String {
+        public var fieldRef: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The doubt.
-        package var warning: String {
+        public var warning: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -141,13 +190,20 @@ extension AdmissionRegistrationV1 {
     /// A mutation in the form of a JSON patch (RFC 6902).
     ///
     /// k8s.io.api.admissionregistration.v1.JSONPatch
-    package struct JSONPatch: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 633) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct JSONPatch: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 66) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            expression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.expression = expression
+        }
         /// A CEL expression that gives a list of operations, such as `[JSONPatch{op: "add", path: "/spec/replicas",
         /// value: 3}]`.
-        package var expression: String {
+        public var expression: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -156,17 +212,26 @@ extension AdmissionRegistrationV1 {
     /// An expression that must be true of a request.
     ///
     /// k8s.io.api.admissionregistration.v1.MatchCondition
-    package struct MatchCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 634) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct MatchCondition: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 67) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            expression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.expression = expression
+        }
         /// A name for it, unique in the list.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The expression of CEL. It may use object, oldObject, request and authorizer.
-        package var expression: String {
+        public var expression: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -175,32 +240,47 @@ extension AdmissionRegistrationV1 {
     /// Requests, by what they are for.
     ///
     /// k8s.io.api.admissionregistration.v1.MatchResources
-    package struct MatchResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 635) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct MatchResources: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 68) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            namespaceSelector: MetaV1.LabelSelector? = nil,
+            objectSelector: MetaV1.LabelSelector? = nil,
+            resourceRules: [AdmissionRegistrationV1.NamedRuleWithOperations] = [],
+            excludeResourceRules: [AdmissionRegistrationV1.NamedRuleWithOperations] = [],
+            matchPolicy: AdmissionRegistrationV1.MatchPolicy? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.namespaceSelector = namespaceSelector
+            self.objectSelector = objectSelector
+            self.resourceRules = resourceRules
+            self.excludeResourceRules = excludeResourceRules
+            self.matchPolicy = matchPolicy
+        }
         /// The namespaces, by their labels. All when empty.
-        package var namespaceSelector: MetaV1.LabelSelector? {
+        public var namespaceSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The objects, by their labels. All when empty.
-        package var objectSelector: MetaV1.LabelSelector? {
+        public var objectSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The requests. One must fit.
-        package var resourceRules: [AdmissionRegistrationV1.NamedRuleWithOperations] {
+        public var resourceRules: [AdmissionRegistrationV1.NamedRuleWithOperations] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// Requests that are left out all the same.
-        package var excludeResourceRules: [AdmissionRegistrationV1.NamedRuleWithOperations] {
+        public var excludeResourceRules: [AdmissionRegistrationV1.NamedRuleWithOperations] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// Equivalent, the default, takes requests through other versions of the same resource too; Exact does not.
-        package var matchPolicy: AdmissionRegistrationV1.MatchPolicy? {
+        public var matchPolicy: AdmissionRegistrationV1.MatchPolicy? {
             get { self.underlying[optional: 7].map(AdmissionRegistrationV1.MatchPolicy.init(rawValue:)) }
             set { self.underlying[optional: 7] = newValue?.rawValue }
         }
@@ -209,17 +289,26 @@ extension AdmissionRegistrationV1 {
     /// CEL expressions that change objects during admission. A policy acts only through its bindings.
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicy
-    package struct MutatingAdmissionPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 636) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct MutatingAdmissionPolicy: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 69) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AdmissionRegistrationV1.MutatingAdmissionPolicySpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The requests that the policy matches, and its changes.
-        package var spec: AdmissionRegistrationV1.MutatingAdmissionPolicySpec {
+        public var spec: AdmissionRegistrationV1.MutatingAdmissionPolicySpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -228,17 +317,26 @@ extension AdmissionRegistrationV1 {
     /// Puts a MutatingAdmissionPolicy into force, and gives it parameters.
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBinding
-    package struct MutatingAdmissionPolicyBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 637) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct MutatingAdmissionPolicyBinding: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 70) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AdmissionRegistrationV1.MutatingAdmissionPolicyBindingSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The policy, its parameters, and the requests that it is limited to.
-        package var spec: AdmissionRegistrationV1.MutatingAdmissionPolicyBindingSpec {
+        public var spec: AdmissionRegistrationV1.MutatingAdmissionPolicyBindingSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -247,8 +345,8 @@ extension AdmissionRegistrationV1 {
     /// A list of MutatingAdmissionPolicyBinding objects.
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBindingList
-    package struct MutatingAdmissionPolicyBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 638) }
+    package struct MutatingAdmissionPolicyBindingList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 71) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -266,22 +364,33 @@ extension AdmissionRegistrationV1 {
     /// The settings of a MutatingAdmissionPolicyBinding.
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBindingSpec
-    package struct MutatingAdmissionPolicyBindingSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 639) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct MutatingAdmissionPolicyBindingSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 72) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            policyName: String = "",
+            paramRef: AdmissionRegistrationV1.ParamRef? = nil,
+            matchResources: AdmissionRegistrationV1.MatchResources? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.policyName = policyName
+            self.paramRef = paramRef
+            self.matchResources = matchResources
+        }
         /// The name of the policy. The binding does nothing while that policy is missing.
-        package var policyName: String {
+        public var policyName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The objects that the policy sees as `params`. It is evaluated once for each.
-        package var paramRef: AdmissionRegistrationV1.ParamRef? {
+        public var paramRef: AdmissionRegistrationV1.ParamRef? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Narrows the requests that the policy matches. They are not narrowed when this is not set.
-        package var matchResources: AdmissionRegistrationV1.MatchResources? {
+        public var matchResources: AdmissionRegistrationV1.MatchResources? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -290,8 +399,8 @@ extension AdmissionRegistrationV1 {
     /// A list of MutatingAdmissionPolicy objects.
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyList
-    package struct MutatingAdmissionPolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 640) }
+    package struct MutatingAdmissionPolicyList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 73) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -309,43 +418,62 @@ extension AdmissionRegistrationV1 {
     /// The settings of a MutatingAdmissionPolicy.
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicySpec
-    package struct MutatingAdmissionPolicySpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 641) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct MutatingAdmissionPolicySpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 74) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            paramKind: AdmissionRegistrationV1.ParamKind? = nil,
+            matchConstraints: AdmissionRegistrationV1.MatchResources? = nil,
+            variables: [AdmissionRegistrationV1.Variable] = [],
+            mutations: [AdmissionRegistrationV1.Mutation] = [],
+            failurePolicy: AdmissionRegistrationV1.FailurePolicy? = nil,
+            matchConditions: [AdmissionRegistrationV1.MatchCondition] = [],
+            reinvocationPolicy: AdmissionRegistrationV1.ReinvocationPolicy = .unset
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.paramKind = paramKind
+            self.matchConstraints = matchConstraints
+            self.variables = variables
+            self.mutations = mutations
+            self.failurePolicy = failurePolicy
+            self.matchConditions = matchConditions
+            self.reinvocationPolicy = reinvocationPolicy
+        }
         /// The kind of the objects that bindings pass as `params`.
-        package var paramKind: AdmissionRegistrationV1.ParamKind? {
+        public var paramKind: AdmissionRegistrationV1.ParamKind? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The resources and operations that the policy applies to. Deletions cannot be mutated.
-        package var matchConstraints: AdmissionRegistrationV1.MatchResources? {
+        public var matchConstraints: AdmissionRegistrationV1.MatchResources? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Named expressions, which mutations and later variables read as `variables.NAME`.
-        package var variables: [AdmissionRegistrationV1.Variable] {
+        public var variables: [AdmissionRegistrationV1.Variable] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// The changes, which are made in this order. There must be at least one.
-        package var mutations: [AdmissionRegistrationV1.Mutation] {
+        public var mutations: [AdmissionRegistrationV1.Mutation] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// Whether an error in the policy refuses the request (Fail, the default) or is passed over (Ignore).
-        package var failurePolicy: AdmissionRegistrationV1.FailurePolicy? {
+        public var failurePolicy: AdmissionRegistrationV1.FailurePolicy? {
             get { self.underlying[optional: 5].map(AdmissionRegistrationV1.FailurePolicy.init(rawValue:)) }
             set { self.underlying[optional: 5] = newValue?.rawValue }
         }
         /// Up to 64 CEL conditions, all of which a request must meet.
-        package var matchConditions: [AdmissionRegistrationV1.MatchCondition] {
+        public var matchConditions: [AdmissionRegistrationV1.MatchCondition] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// With IfNeeded, the policy runs once more if a later admission step has changed the object. With Never, it
         /// runs once.
-        package var reinvocationPolicy: AdmissionRegistrationV1.ReinvocationPolicy {
+        public var reinvocationPolicy: AdmissionRegistrationV1.ReinvocationPolicy {
             get { AdmissionRegistrationV1.ReinvocationPolicy(rawValue: self.underlying[7]) }
             set { self.underlying[7] = newValue.rawValue }
         }
@@ -354,67 +482,96 @@ extension AdmissionRegistrationV1 {
     /// A server that is asked about requests.
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhook
-    package struct MutatingWebhook: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 642) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct MutatingWebhook: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 75) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            clientConfig: AdmissionRegistrationV1.WebhookClientConfig = .init(),
+            rules: [AdmissionRegistrationV1.RuleWithOperations] = [],
+            failurePolicy: AdmissionRegistrationV1.FailurePolicy? = nil,
+            matchPolicy: AdmissionRegistrationV1.MatchPolicy? = nil,
+            namespaceSelector: MetaV1.LabelSelector? = nil,
+            objectSelector: MetaV1.LabelSelector? = nil,
+            sideEffects: AdmissionRegistrationV1.SideEffectClass? = nil,
+            timeoutSeconds: Int32? = nil,
+            admissionReviewVersions: [String] = [],
+            reinvocationPolicy: AdmissionRegistrationV1.ReinvocationPolicy? = nil,
+            matchConditions: [AdmissionRegistrationV1.MatchCondition] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.clientConfig = clientConfig
+            self.rules = rules
+            self.failurePolicy = failurePolicy
+            self.matchPolicy = matchPolicy
+            self.namespaceSelector = namespaceSelector
+            self.objectSelector = objectSelector
+            self.sideEffects = sideEffects
+            self.timeoutSeconds = timeoutSeconds
+            self.admissionReviewVersions = admissionReviewVersions
+            self.reinvocationPolicy = reinvocationPolicy
+            self.matchConditions = matchConditions
+        }
         /// A full DNS name for it, unique in the list.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// How to call it.
-        package var clientConfig: AdmissionRegistrationV1.WebhookClientConfig {
+        public var clientConfig: AdmissionRegistrationV1.WebhookClientConfig {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The requests. One must fit.
-        package var rules: [AdmissionRegistrationV1.RuleWithOperations] {
+        public var rules: [AdmissionRegistrationV1.RuleWithOperations] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// What happens when it cannot be decided: Fail, the default, refuses the request; Ignore lets it pass.
-        package var failurePolicy: AdmissionRegistrationV1.FailurePolicy? {
+        public var failurePolicy: AdmissionRegistrationV1.FailurePolicy? {
             get { self.underlying[optional: 4].map(AdmissionRegistrationV1.FailurePolicy.init(rawValue:)) }
             set { self.underlying[optional: 4] = newValue?.rawValue }
         }
         /// The namespaces, by their labels. All when empty.
-        package var namespaceSelector: MetaV1.LabelSelector? {
+        public var namespaceSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// None, or NoneOnDryRun when it has effects unless the request is a dry run.
-        package var sideEffects: AdmissionRegistrationV1.SideEffectClass? {
+        public var sideEffects: AdmissionRegistrationV1.SideEffectClass? {
             get { self.underlying[optional: 6].map(AdmissionRegistrationV1.SideEffectClass.init(rawValue:)) }
             set { self.underlying[optional: 6] = newValue?.rawValue }
         }
         /// Seconds after which the call has failed: 1 to 30, 10 by default.
-        package var timeoutSeconds: Int32? {
+        public var timeoutSeconds: Int32? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// The versions of AdmissionReview that it knows. The first that this server knows as well is used.
-        package var admissionReviewVersions: [String] {
+        public var admissionReviewVersions: [String] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// Equivalent, the default, takes requests through other versions of the same resource too; Exact does not.
-        package var matchPolicy: AdmissionRegistrationV1.MatchPolicy? {
+        public var matchPolicy: AdmissionRegistrationV1.MatchPolicy? {
             get { self.underlying[optional: 9].map(AdmissionRegistrationV1.MatchPolicy.init(rawValue:)) }
             set { self.underlying[optional: 9] = newValue?.rawValue }
         }
         /// Whether it is asked once more when others changed the object after it: Never, the default, or IfNeeded.
-        package var reinvocationPolicy: AdmissionRegistrationV1.ReinvocationPolicy? {
+        public var reinvocationPolicy: AdmissionRegistrationV1.ReinvocationPolicy? {
             get { self.underlying[optional: 10].map(AdmissionRegistrationV1.ReinvocationPolicy.init(rawValue:)) }
             set { self.underlying[optional: 10] = newValue?.rawValue }
         }
         /// The objects, by their labels. All when empty.
-        package var objectSelector: MetaV1.LabelSelector? {
+        public var objectSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
         /// Expressions of CEL that must all be true of the request. At most 64.
-        package var matchConditions: [AdmissionRegistrationV1.MatchCondition] {
+        public var matchConditions: [AdmissionRegistrationV1.MatchCondition] {
             get { self.underlying[list: 12] }
             set { self.underlying[list: 12] = newValue }
         }
@@ -423,17 +580,26 @@ extension AdmissionRegistrationV1 {
     /// Servers that may change objects before they are stored.
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhookConfiguration
-    package struct MutatingWebhookConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 643) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct MutatingWebhookConfiguration: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 76) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            webhooks: [AdmissionRegistrationV1.MutatingWebhook] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.webhooks = webhooks
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The servers.
-        package var webhooks: [AdmissionRegistrationV1.MutatingWebhook] {
+        public var webhooks: [AdmissionRegistrationV1.MutatingWebhook] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -442,8 +608,8 @@ extension AdmissionRegistrationV1 {
     /// A list of MutatingWebhookConfiguration objects.
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhookConfigurationList
-    package struct MutatingWebhookConfigurationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 644) }
+    package struct MutatingWebhookConfigurationList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 77) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -461,22 +627,33 @@ extension AdmissionRegistrationV1 {
     /// One change that a policy makes.
     ///
     /// k8s.io.api.admissionregistration.v1.Mutation
-    package struct Mutation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 645) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Mutation: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 78) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            patchType: AdmissionRegistrationV1.PatchType = .unset,
+            applyConfiguration: AdmissionRegistrationV1.ApplyConfiguration? = nil,
+            jsonPatch: AdmissionRegistrationV1.JSONPatch? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.patchType = patchType
+            self.applyConfiguration = applyConfiguration
+            self.jsonPatch = jsonPatch
+        }
         /// The form of the change, which says which of the other fields is set.
-        package var patchType: AdmissionRegistrationV1.PatchType {
+        public var patchType: AdmissionRegistrationV1.PatchType {
             get { AdmissionRegistrationV1.PatchType(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// Fields to merge into the object.
-        package var applyConfiguration: AdmissionRegistrationV1.ApplyConfiguration? {
+        public var applyConfiguration: AdmissionRegistrationV1.ApplyConfiguration? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// A JSON patch for the object.
-        package var jsonPatch: AdmissionRegistrationV1.JSONPatch? {
+        public var jsonPatch: AdmissionRegistrationV1.JSONPatch? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -485,36 +662,87 @@ extension AdmissionRegistrationV1 {
     /// Requests by operation, resource and name.
     ///
     /// k8s.io.api.admissionregistration.v1.NamedRuleWithOperations
-    package struct NamedRuleWithOperations: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 646) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NamedRuleWithOperations: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 79) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            resourceNames: [String] = [],
+            operations: [AdmissionRegistrationV1.OperationType] = [],
+            apiGroups: [String] = [],
+            apiVersions: [String] = [],
+            resources: [String] = [],
+            scope: AdmissionRegistrationV1.RuleScope? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.resourceNames = resourceNames
+            self.operations = operations
+            self.apiGroups = apiGroups
+            self.apiVersions = apiVersions
+            self.resources = resources
+            self.scope = scope
+        }
         /// The names of the objects. All when empty.
-        package var resourceNames: [String] {
+        public var resourceNames: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The requests.
-        package var ruleWithOperations: AdmissionRegistrationV1.RuleWithOperations {
+        public var ruleWithOperations: AdmissionRegistrationV1.RuleWithOperations {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
+        }
+        /// CREATE, UPDATE, DELETE or CONNECT. * means all.
+        public var operations: [AdmissionRegistrationV1.OperationType] {
+            get { self.ruleWithOperations.operations }
+            set { self.ruleWithOperations.operations = newValue }
+        }
+        /// The groups. * means all.
+        public var apiGroups: [String] {
+            get { self.ruleWithOperations.apiGroups }
+            set { self.ruleWithOperations.apiGroups = newValue }
+        }
+        /// The versions. * means all.
+        public var apiVersions: [String] {
+            get { self.ruleWithOperations.apiVersions }
+            set { self.ruleWithOperations.apiVersions = newValue }
+        }
+        /// The resources, such as pods, pods/log or pods/*. * means all without subresources, */* all with them.
+        public var resources: [String] {
+            get { self.ruleWithOperations.resources }
+            set { self.ruleWithOperations.resources = newValue }
+        }
+        /// Cluster, Namespaced, or *, the default, for both.
+        public var scope: AdmissionRegistrationV1.RuleScope? {
+            get { self.ruleWithOperations.scope }
+            set { self.ruleWithOperations.scope = newValue }
         }
     }
 
     /// The kind of a policy's parameters.
     ///
     /// k8s.io.api.admissionregistration.v1.ParamKind
-    package struct ParamKind: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 647) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ParamKind: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 80) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            apiVersion: String = "",
+            kind: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.apiVersion = apiVersion
+            self.kind = kind
+        }
         /// The kind's group and version.
-        package var apiVersion: String {
+        public var apiVersion: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The kind's name.
-        package var kind: String {
+        public var kind: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -523,27 +751,40 @@ extension AdmissionRegistrationV1 {
     /// The objects with a policy's parameters.
     ///
     /// k8s.io.api.admissionregistration.v1.ParamRef
-    package struct ParamRef: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 648) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ParamRef: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 81) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            namespace: String = "",
+            selector: MetaV1.LabelSelector? = nil,
+            parameterNotFoundAction: AdmissionRegistrationV1.ParameterNotFoundAction? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.namespace = namespace
+            self.selector = selector
+            self.parameterNotFoundAction = parameterNotFoundAction
+        }
         /// The object's name. Not along with selector.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The object's namespace. That of the request when not set.
-        package var namespace: String {
+        public var namespace: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The objects, by their labels.
-        package var selector: MetaV1.LabelSelector? {
+        public var selector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// What happens when there is none: Allow or Deny.
-        package var parameterNotFoundAction: AdmissionRegistrationV1.ParameterNotFoundAction? {
+        public var parameterNotFoundAction: AdmissionRegistrationV1.ParameterNotFoundAction? {
             get { self.underlying[optional: 4].map(AdmissionRegistrationV1.ParameterNotFoundAction.init(rawValue:)) }
             set { self.underlying[optional: 4] = newValue?.rawValue }
         }
@@ -552,27 +793,40 @@ extension AdmissionRegistrationV1 {
     /// Requests, by resource.
     ///
     /// k8s.io.api.admissionregistration.v1.Rule
-    package struct Rule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 649) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Rule: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 82) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            apiGroups: [String] = [],
+            apiVersions: [String] = [],
+            resources: [String] = [],
+            scope: AdmissionRegistrationV1.RuleScope? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.apiGroups = apiGroups
+            self.apiVersions = apiVersions
+            self.resources = resources
+            self.scope = scope
+        }
         /// The groups. * means all.
-        package var apiGroups: [String] {
+        public var apiGroups: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The versions. * means all.
-        package var apiVersions: [String] {
+        public var apiVersions: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The resources, such as pods, pods/log or pods/*. * means all without subresources, */* all with them.
-        package var resources: [String] {
+        public var resources: [String] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// Cluster, Namespaced, or *, the default, for both.
-        package var scope: AdmissionRegistrationV1.RuleScope? {
+        public var scope: AdmissionRegistrationV1.RuleScope? {
             get { self.underlying[optional: 4].map(AdmissionRegistrationV1.RuleScope.init(rawValue:)) }
             set { self.underlying[optional: 4] = newValue?.rawValue }
         }
@@ -581,46 +835,94 @@ extension AdmissionRegistrationV1 {
     /// Requests, by operation and resource.
     ///
     /// k8s.io.api.admissionregistration.v1.RuleWithOperations
-    package struct RuleWithOperations: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 650) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct RuleWithOperations: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 83) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            operations: [AdmissionRegistrationV1.OperationType] = [],
+            apiGroups: [String] = [],
+            apiVersions: [String] = [],
+            resources: [String] = [],
+            scope: AdmissionRegistrationV1.RuleScope? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.operations = operations
+            self.apiGroups = apiGroups
+            self.apiVersions = apiVersions
+            self.resources = resources
+            self.scope = scope
+        }
         /// CREATE, UPDATE, DELETE or CONNECT. * means all.
-        package var operations: [AdmissionRegistrationV1.OperationType] {
+        public var operations: [AdmissionRegistrationV1.OperationType] {
             get { self.underlying[list: 1].map(AdmissionRegistrationV1.OperationType.init(rawValue:)) }
             set { self.underlying[list: 1] = newValue.map { $0.rawValue } }
         }
         /// The resources.
-        package var rule: AdmissionRegistrationV1.Rule {
+        public var rule: AdmissionRegistrationV1.Rule {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
+        }
+        /// The groups. * means all.
+        public var apiGroups: [String] {
+            get { self.rule.apiGroups }
+            set { self.rule.apiGroups = newValue }
+        }
+        /// The versions. * means all.
+        public var apiVersions: [String] {
+            get { self.rule.apiVersions }
+            set { self.rule.apiVersions = newValue }
+        }
+        /// The resources, such as pods, pods/log or pods/*. * means all without subresources, */* all with them.
+        public var resources: [String] {
+            get { self.rule.resources }
+            set { self.rule.resources = newValue }
+        }
+        /// Cluster, Namespaced, or *, the default, for both.
+        public var scope: AdmissionRegistrationV1.RuleScope? {
+            get { self.rule.scope }
+            set { self.rule.scope = newValue }
         }
     }
 
     /// Names a Service.
     ///
     /// k8s.io.api.admissionregistration.v1.ServiceReference
-    package struct ServiceReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 651) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ServiceReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 84) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            namespace: String = "",
+            name: String = "",
+            path: String? = nil,
+            port: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.namespace = namespace
+            self.name = name
+            self.path = path
+            self.port = port
+        }
         /// The Service's namespace.
-        package var namespace: String {
+        public var namespace: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The Service's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The path to ask for.
-        package var path: String? {
+        public var path: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The port; 443 by default.
-        package var port: Int32? {
+        public var port: Int32? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -629,12 +931,19 @@ extension AdmissionRegistrationV1 {
     /// What looking through a policy's expressions brought up.
     ///
     /// k8s.io.api.admissionregistration.v1.TypeChecking
-    package struct TypeChecking: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 652) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TypeChecking: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 85) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            expressionWarnings: [AdmissionRegistrationV1.ExpressionWarning] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.expressionWarnings = expressionWarnings
+        }
         /// The doubts.
-        package var expressionWarnings: [AdmissionRegistrationV1.ExpressionWarning] {
+        public var expressionWarnings: [AdmissionRegistrationV1.ExpressionWarning] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -643,22 +952,33 @@ extension AdmissionRegistrationV1 {
     /// Expressions that requests must meet. It takes effect through bindings.
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicy
-    package struct ValidatingAdmissionPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 653) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ValidatingAdmissionPolicy: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 86) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AdmissionRegistrationV1.ValidatingAdmissionPolicySpec = .init(),
+            status: AdmissionRegistrationV1.ValidatingAdmissionPolicyStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The requests and the expressions.
-        package var spec: AdmissionRegistrationV1.ValidatingAdmissionPolicySpec {
+        public var spec: AdmissionRegistrationV1.ValidatingAdmissionPolicySpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// What looking through the expressions brought up.
-        package var status: AdmissionRegistrationV1.ValidatingAdmissionPolicyStatus {
+        public var status: AdmissionRegistrationV1.ValidatingAdmissionPolicyStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -667,17 +987,26 @@ extension AdmissionRegistrationV1 {
     /// Puts a policy into effect.
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBinding
-    package struct ValidatingAdmissionPolicyBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 654) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ValidatingAdmissionPolicyBinding: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 87) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AdmissionRegistrationV1.ValidatingAdmissionPolicyBindingSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The policy, its parameters and the requests.
-        package var spec: AdmissionRegistrationV1.ValidatingAdmissionPolicyBindingSpec {
+        public var spec: AdmissionRegistrationV1.ValidatingAdmissionPolicyBindingSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -686,8 +1015,8 @@ extension AdmissionRegistrationV1 {
     /// A list of ValidatingAdmissionPolicyBinding objects.
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingList
-    package struct ValidatingAdmissionPolicyBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 655) }
+    package struct ValidatingAdmissionPolicyBindingList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 88) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -705,28 +1034,41 @@ extension AdmissionRegistrationV1 {
     /// A policy, its parameters and the requests.
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec
-    package struct ValidatingAdmissionPolicyBindingSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 656) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ValidatingAdmissionPolicyBindingSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 89) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            policyName: String = "",
+            paramRef: AdmissionRegistrationV1.ParamRef? = nil,
+            matchResources: AdmissionRegistrationV1.MatchResources? = nil,
+            validationActions: [AdmissionRegistrationV1.ValidationAction] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.policyName = policyName
+            self.paramRef = paramRef
+            self.matchResources = matchResources
+            self.validationActions = validationActions
+        }
         /// The policy.
-        package var policyName: String {
+        public var policyName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The objects with the parameters.
-        package var paramRef: AdmissionRegistrationV1.ParamRef? {
+        public var paramRef: AdmissionRegistrationV1.ParamRef? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The requests, within those of the policy. All of them when not set.
-        package var matchResources: AdmissionRegistrationV1.MatchResources? {
+        public var matchResources: AdmissionRegistrationV1.MatchResources? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// What happens when an expression is false: Deny refuses the request, Warn warns the client, Audit notes it in
         /// the audit log.
-        package var validationActions: [AdmissionRegistrationV1.ValidationAction] {
+        public var validationActions: [AdmissionRegistrationV1.ValidationAction] {
             get { self.underlying[list: 4].map(AdmissionRegistrationV1.ValidationAction.init(rawValue:)) }
             set { self.underlying[list: 4] = newValue.map { $0.rawValue } }
         }
@@ -735,8 +1077,8 @@ extension AdmissionRegistrationV1 {
     /// A list of ValidatingAdmissionPolicy objects.
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyList
-    package struct ValidatingAdmissionPolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 657) }
+    package struct ValidatingAdmissionPolicyList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 90) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -754,42 +1096,61 @@ extension AdmissionRegistrationV1 {
     /// Requests, and expressions that they must meet.
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicySpec
-    package struct ValidatingAdmissionPolicySpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 658) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ValidatingAdmissionPolicySpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 91) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            paramKind: AdmissionRegistrationV1.ParamKind? = nil,
+            matchConstraints: AdmissionRegistrationV1.MatchResources? = nil,
+            validations: [AdmissionRegistrationV1.Validation] = [],
+            failurePolicy: AdmissionRegistrationV1.FailurePolicy? = nil,
+            auditAnnotations: [AdmissionRegistrationV1.AuditAnnotation] = [],
+            matchConditions: [AdmissionRegistrationV1.MatchCondition] = [],
+            variables: [AdmissionRegistrationV1.Variable] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.paramKind = paramKind
+            self.matchConstraints = matchConstraints
+            self.validations = validations
+            self.failurePolicy = failurePolicy
+            self.auditAnnotations = auditAnnotations
+            self.matchConditions = matchConditions
+            self.variables = variables
+        }
         /// The kind of the parameters. There are none when not set.
-        package var paramKind: AdmissionRegistrationV1.ParamKind? {
+        public var paramKind: AdmissionRegistrationV1.ParamKind? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The requests.
-        package var matchConstraints: AdmissionRegistrationV1.MatchResources? {
+        public var matchConstraints: AdmissionRegistrationV1.MatchResources? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The expressions. At least one, unless there are auditAnnotations.
-        package var validations: [AdmissionRegistrationV1.Validation] {
+        public var validations: [AdmissionRegistrationV1.Validation] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// What happens when it cannot be decided: Fail, the default, refuses the request; Ignore lets it pass.
-        package var failurePolicy: AdmissionRegistrationV1.FailurePolicy? {
+        public var failurePolicy: AdmissionRegistrationV1.FailurePolicy? {
             get { self.underlying[optional: 4].map(AdmissionRegistrationV1.FailurePolicy.init(rawValue:)) }
             set { self.underlying[optional: 4] = newValue?.rawValue }
         }
         /// Annotations for the audit log.
-        package var auditAnnotations: [AdmissionRegistrationV1.AuditAnnotation] {
+        public var auditAnnotations: [AdmissionRegistrationV1.AuditAnnotation] {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
         /// Expressions of CEL that must all be true of the request. At most 64.
-        package var matchConditions: [AdmissionRegistrationV1.MatchCondition] {
+        public var matchConditions: [AdmissionRegistrationV1.MatchCondition] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// Names for expressions, to use in others.
-        package var variables: [AdmissionRegistrationV1.Variable] {
+        public var variables: [AdmissionRegistrationV1.Variable] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
@@ -798,22 +1159,33 @@ extension AdmissionRegistrationV1 {
     /// The state of a policy.
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyStatus
-    package struct ValidatingAdmissionPolicyStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 659) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ValidatingAdmissionPolicyStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 92) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            observedGeneration: Int64 = 0,
+            typeChecking: AdmissionRegistrationV1.TypeChecking? = nil,
+            conditions: [MetaV1.Condition] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.observedGeneration = observedGeneration
+            self.typeChecking = typeChecking
+            self.conditions = conditions
+        }
         /// The latest metadata.generation that the controller has acted on.
-        package var observedGeneration: Int64 {
+        public var observedGeneration: Int64 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What looking through the expressions brought up.
-        package var typeChecking: AdmissionRegistrationV1.TypeChecking? {
+        public var typeChecking: AdmissionRegistrationV1.TypeChecking? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The latest observations of the object's state, one of each type.
-        package var conditions: [MetaV1.Condition] {
+        public var conditions: [MetaV1.Condition] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
@@ -822,62 +1194,89 @@ extension AdmissionRegistrationV1 {
     /// A server that is asked about requests.
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhook
-    package struct ValidatingWebhook: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 660) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ValidatingWebhook: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 93) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            clientConfig: AdmissionRegistrationV1.WebhookClientConfig = .init(),
+            rules: [AdmissionRegistrationV1.RuleWithOperations] = [],
+            failurePolicy: AdmissionRegistrationV1.FailurePolicy? = nil,
+            matchPolicy: AdmissionRegistrationV1.MatchPolicy? = nil,
+            namespaceSelector: MetaV1.LabelSelector? = nil,
+            objectSelector: MetaV1.LabelSelector? = nil,
+            sideEffects: AdmissionRegistrationV1.SideEffectClass? = nil,
+            timeoutSeconds: Int32? = nil,
+            admissionReviewVersions: [String] = [],
+            matchConditions: [AdmissionRegistrationV1.MatchCondition] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.clientConfig = clientConfig
+            self.rules = rules
+            self.failurePolicy = failurePolicy
+            self.matchPolicy = matchPolicy
+            self.namespaceSelector = namespaceSelector
+            self.objectSelector = objectSelector
+            self.sideEffects = sideEffects
+            self.timeoutSeconds = timeoutSeconds
+            self.admissionReviewVersions = admissionReviewVersions
+            self.matchConditions = matchConditions
+        }
         /// A full DNS name for it, unique in the list.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// How to call it.
-        package var clientConfig: AdmissionRegistrationV1.WebhookClientConfig {
+        public var clientConfig: AdmissionRegistrationV1.WebhookClientConfig {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The requests. One must fit.
-        package var rules: [AdmissionRegistrationV1.RuleWithOperations] {
+        public var rules: [AdmissionRegistrationV1.RuleWithOperations] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// What happens when it cannot be decided: Fail, the default, refuses the request; Ignore lets it pass.
-        package var failurePolicy: AdmissionRegistrationV1.FailurePolicy? {
+        public var failurePolicy: AdmissionRegistrationV1.FailurePolicy? {
             get { self.underlying[optional: 4].map(AdmissionRegistrationV1.FailurePolicy.init(rawValue:)) }
             set { self.underlying[optional: 4] = newValue?.rawValue }
         }
         /// The namespaces, by their labels. All when empty.
-        package var namespaceSelector: MetaV1.LabelSelector? {
+        public var namespaceSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// None, or NoneOnDryRun when it has effects unless the request is a dry run.
-        package var sideEffects: AdmissionRegistrationV1.SideEffectClass? {
+        public var sideEffects: AdmissionRegistrationV1.SideEffectClass? {
             get { self.underlying[optional: 6].map(AdmissionRegistrationV1.SideEffectClass.init(rawValue:)) }
             set { self.underlying[optional: 6] = newValue?.rawValue }
         }
         /// Seconds after which the call has failed: 1 to 30, 10 by default.
-        package var timeoutSeconds: Int32? {
+        public var timeoutSeconds: Int32? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// The versions of AdmissionReview that it knows. The first that this server knows as well is used.
-        package var admissionReviewVersions: [String] {
+        public var admissionReviewVersions: [String] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// Equivalent, the default, takes requests through other versions of the same resource too; Exact does not.
-        package var matchPolicy: AdmissionRegistrationV1.MatchPolicy? {
+        public var matchPolicy: AdmissionRegistrationV1.MatchPolicy? {
             get { self.underlying[optional: 9].map(AdmissionRegistrationV1.MatchPolicy.init(rawValue:)) }
             set { self.underlying[optional: 9] = newValue?.rawValue }
         }
         /// The objects, by their labels. All when empty.
-        package var objectSelector: MetaV1.LabelSelector? {
+        public var objectSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
         }
         /// Expressions of CEL that must all be true of the request. At most 64.
-        package var matchConditions: [AdmissionRegistrationV1.MatchCondition] {
+        public var matchConditions: [AdmissionRegistrationV1.MatchCondition] {
             get { self.underlying[list: 11] }
             set { self.underlying[list: 11] = newValue }
         }
@@ -886,17 +1285,26 @@ extension AdmissionRegistrationV1 {
     /// Servers that may refuse objects before they are stored.
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhookConfiguration
-    package struct ValidatingWebhookConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 661) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ValidatingWebhookConfiguration: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 94) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            webhooks: [AdmissionRegistrationV1.ValidatingWebhook] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.webhooks = webhooks
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The servers.
-        package var webhooks: [AdmissionRegistrationV1.ValidatingWebhook] {
+        public var webhooks: [AdmissionRegistrationV1.ValidatingWebhook] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -905,8 +1313,8 @@ extension AdmissionRegistrationV1 {
     /// A list of ValidatingWebhookConfiguration objects.
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhookConfigurationList
-    package struct ValidatingWebhookConfigurationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 662) }
+    package struct ValidatingWebhookConfigurationList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 95) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -924,27 +1332,40 @@ extension AdmissionRegistrationV1 {
     /// An expression that must be true of a request.
     ///
     /// k8s.io.api.admissionregistration.v1.Validation
-    package struct Validation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 663) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Validation: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 96) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            expression: String = "",
+            message: String = "",
+            reason: MetaV1.StatusReason? = nil,
+            messageExpression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.expression = expression
+            self.message = message
+            self.reason = reason
+            self.messageExpression = messageExpression
+        }
         /// The expression of CEL. It may use object, oldObject, request, params, variables and authorizer.
-        package var expression: String {
+        public var expression: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What the client is told when it is false.
-        package var message: String {
+        public var message: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The reason in the answer: Unauthorized, Forbidden, Invalid, the default, or RequestEntityTooLarge.
-        package var reason: MetaV1.StatusReason? {
+        public var reason: MetaV1.StatusReason? {
             get { self.underlying[optional: 3].map(MetaV1.StatusReason.init(rawValue:)) }
             set { self.underlying[optional: 3] = newValue?.rawValue }
         }
         /// An expression of CEL for the message. It goes before message.
-        package var messageExpression: String {
+        public var messageExpression: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
@@ -953,17 +1374,26 @@ extension AdmissionRegistrationV1 {
     /// A name for an expression.
     ///
     /// k8s.io.api.admissionregistration.v1.Variable
-    package struct Variable: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 664) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Variable: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 97) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            expression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.expression = expression
+        }
         /// The name. Other expressions use it as variables.NAME.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The expression of CEL.
-        package var expression: String {
+        public var expression: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -972,22 +1402,33 @@ extension AdmissionRegistrationV1 {
     /// How to call a server.
     ///
     /// k8s.io.api.admissionregistration.v1.WebhookClientConfig
-    package struct WebhookClientConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 665) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct WebhookClientConfig: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 98) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            url: String? = nil,
+            service: AdmissionRegistrationV1.ServiceReference? = nil,
+            caBundle: [UInt8] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.url = url
+            self.service = service
+            self.caBundle = caBundle
+        }
         /// The Service to call. Not along with url.
-        package var service: AdmissionRegistrationV1.ServiceReference? {
+        public var service: AdmissionRegistrationV1.ServiceReference? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The authorities whose certificates count, as PEM blocks in base64. The system's own when not set.
-        package var caBundle: [UInt8] {
+        public var caBundle: [UInt8] {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The address to call, with https. Not along with service.
-        package var url: String? {
+        public var url: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }

@@ -1,7 +1,6 @@
 // Made by protoc-gen-martlet from kubernetes/admission/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.admission.v1.
+/// The types of `k8s.io.api.admission.v1`.
 @usableFromInline package enum AdmissionV1 {}
 
 extension AdmissionV1 {
@@ -9,9 +8,13 @@ extension AdmissionV1 {
     @usableFromInline package struct Operation: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `CREATE`.
         @inlinable package static var create: Self { Self(rawValue: "CREATE") }
+        /// The value `UPDATE`.
         @inlinable package static var update: Self { Self(rawValue: "UPDATE") }
+        /// The value `DELETE`.
         @inlinable package static var delete: Self { Self(rawValue: "DELETE") }
+        /// The value `CONNECT`.
         @inlinable package static var connect: Self { Self(rawValue: "CONNECT") }
     }
 
@@ -19,12 +22,13 @@ extension AdmissionV1 {
     @usableFromInline package struct PatchType: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `JSONPatch`.
         @inlinable package static var jsonPatch: Self { Self(rawValue: "JSONPatch") }
     }
 
     /// k8s.io.api.admission.v1.AdmissionRequest
-    package struct AdmissionRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 627) }
+    package struct AdmissionRequest: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 60) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -90,8 +94,8 @@ extension AdmissionV1 {
     }
 
     /// k8s.io.api.admission.v1.AdmissionResponse
-    package struct AdmissionResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 628) }
+    package struct AdmissionResponse: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 61) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -126,8 +130,8 @@ extension AdmissionV1 {
     }
 
     /// k8s.io.api.admission.v1.AdmissionReview
-    package struct AdmissionReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 629) }
+    package struct AdmissionReview: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 62) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var request: AdmissionV1.AdmissionRequest? {

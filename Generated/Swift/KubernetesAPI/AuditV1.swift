@@ -1,7 +1,6 @@
 // Made by protoc-gen-martlet from kubernetes/audit/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.apiserver.pkg.apis.audit.v1.
+/// The types of `k8s.io.apiserver.pkg.apis.audit.v1`.
 @usableFromInline package enum AuditV1 {}
 
 extension AuditV1 {
@@ -9,9 +8,13 @@ extension AuditV1 {
     @usableFromInline package struct Level: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `None`.
         @inlinable package static var noneValue: Self { Self(rawValue: "None") }
+        /// The value `Metadata`.
         @inlinable package static var metadata: Self { Self(rawValue: "Metadata") }
+        /// The value `Request`.
         @inlinable package static var request: Self { Self(rawValue: "Request") }
+        /// The value `RequestResponse`.
         @inlinable package static var requestResponse: Self { Self(rawValue: "RequestResponse") }
     }
 
@@ -19,17 +22,21 @@ extension AuditV1 {
     @usableFromInline package struct Stage: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `RequestReceived`.
         @inlinable package static var requestReceived: Self { Self(rawValue: "RequestReceived") }
+        /// The value `ResponseStarted`.
         @inlinable package static var responseStarted: Self { Self(rawValue: "ResponseStarted") }
+        /// The value `ResponseComplete`.
         @inlinable package static var responseComplete: Self { Self(rawValue: "ResponseComplete") }
+        /// The value `Panic`.
         @inlinable package static var panic: Self { Self(rawValue: "Panic") }
     }
 
     /// Details of how a request got its identity.
     ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.AuthenticationMetadata
-    package struct AuthenticationMetadata: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 978) }
+    package struct AuthenticationMetadata: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 411) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The verb that permitted a constrained impersonation.
@@ -40,8 +47,8 @@ extension AuditV1 {
     }
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.Event
-    package struct Event: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 979) }
+    package struct Event: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 412) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var level: AuditV1.Level {
@@ -118,8 +125,8 @@ extension AuditV1 {
     /// A list of Event objects.
     ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.EventList
-    package struct EventList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 980) }
+    package struct EventList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 413) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -135,8 +142,8 @@ extension AuditV1 {
     }
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.GroupResources
-    package struct GroupResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 981) }
+    package struct GroupResources: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 414) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -154,8 +161,8 @@ extension AuditV1 {
     }
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.ObjectReference
-    package struct ObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 982) }
+    package struct ObjectReference: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 415) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resource: String {
@@ -193,8 +200,8 @@ extension AuditV1 {
     }
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.Policy
-    package struct Policy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 983) }
+    package struct Policy: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 416) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -219,8 +226,8 @@ extension AuditV1 {
     /// A list of Policy objects.
     ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.PolicyList
-    package struct PolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 984) }
+    package struct PolicyList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 417) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -236,8 +243,8 @@ extension AuditV1 {
     }
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.PolicyRule
-    package struct PolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 985) }
+    package struct PolicyRule: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 418) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var level: AuditV1.Level {

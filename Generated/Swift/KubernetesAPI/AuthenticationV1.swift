@@ -1,34 +1,46 @@
 // Made by protoc-gen-martlet from kubernetes/authentication/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.authentication.v1.
-package enum AuthenticationV1 {}
+/// The types of `k8s.io.api.authentication.v1`.
+public enum AuthenticationV1 {}
 
 extension AuthenticationV1 {
     /// Names the object that a token is bound to.
     ///
     /// k8s.io.api.authentication.v1.BoundObjectReference
-    package struct BoundObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 616) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct BoundObjectReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 49) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            kind: String = "",
+            apiVersion: String = "",
+            name: String = "",
+            uid: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.kind = kind
+            self.apiVersion = apiVersion
+            self.name = name
+            self.uid = uid
+        }
         /// The object's kind: Pod, Secret or Node.
-        package var kind: String {
+        public var kind: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The object's group and version.
-        package var apiVersion: String {
+        public var apiVersion: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The object's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The object's identifier.
-        package var uid: String {
+        public var uid: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
@@ -37,11 +49,19 @@ extension AuthenticationV1 {
     /// Further values about a user under one key.
     ///
     /// k8s.io.api.authentication.v1.ExtraValue
-    package struct ExtraValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 617) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
-        package var items: [String] {
+    public struct ExtraValue: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 50) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            items: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.items = items
+        }
+        /// The values.
+        public var items: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -50,17 +70,26 @@ extension AuthenticationV1 {
     /// Asks the server who one is.
     ///
     /// k8s.io.api.authentication.v1.SelfSubjectReview
-    package struct SelfSubjectReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 618) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SelfSubjectReview: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 51) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            status: AuthenticationV1.SelfSubjectReviewStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The answer.
-        package var status: AuthenticationV1.SelfSubjectReviewStatus {
+        public var status: AuthenticationV1.SelfSubjectReviewStatus {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -69,12 +98,19 @@ extension AuthenticationV1 {
     /// Who one is.
     ///
     /// k8s.io.api.authentication.v1.SelfSubjectReviewStatus
-    package struct SelfSubjectReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 619) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SelfSubjectReviewStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 52) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            userInfo: AuthenticationV1.UserInfo = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.userInfo = userInfo
+        }
         /// The user.
-        package var userInfo: AuthenticationV1.UserInfo {
+        public var userInfo: AuthenticationV1.UserInfo {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -83,22 +119,33 @@ extension AuthenticationV1 {
     /// Asks for a token of a ServiceAccount. Created as the subresource token of the account.
     ///
     /// k8s.io.api.authentication.v1.TokenRequest
-    package struct TokenRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 620) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TokenRequest: APIValue, APIObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 53) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AuthenticationV1.TokenRequestSpec = .init(),
+            status: AuthenticationV1.TokenRequestStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What the token shall be for.
-        package var spec: AuthenticationV1.TokenRequestSpec {
+        public var spec: AuthenticationV1.TokenRequestSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The token.
-        package var status: AuthenticationV1.TokenRequestStatus {
+        public var status: AuthenticationV1.TokenRequestStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -107,22 +154,33 @@ extension AuthenticationV1 {
     /// What a token shall be for.
     ///
     /// k8s.io.api.authentication.v1.TokenRequestSpec
-    package struct TokenRequestSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 621) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TokenRequestSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 54) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            audiences: [String] = [],
+            expirationSeconds: Int64? = nil,
+            boundObjectRef: AuthenticationV1.BoundObjectReference? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.audiences = audiences
+            self.expirationSeconds = expirationSeconds
+            self.boundObjectRef = boundObjectRef
+        }
         /// Who the token is for. The API server when empty.
-        package var audiences: [String] {
+        public var audiences: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// An object. The token ends to be valid when it is deleted.
-        package var boundObjectRef: AuthenticationV1.BoundObjectReference? {
+        public var boundObjectRef: AuthenticationV1.BoundObjectReference? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// How many seconds the token shall be valid. The server may choose otherwise. 3600 by default; at least 600.
-        package var expirationSeconds: Int64? {
+        public var expirationSeconds: Int64? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -131,17 +189,26 @@ extension AuthenticationV1 {
     /// A token.
     ///
     /// k8s.io.api.authentication.v1.TokenRequestStatus
-    package struct TokenRequestStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 622) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TokenRequestStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 55) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            token: String = "",
+            expirationTimestamp: MetaV1.Time = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.token = token
+            self.expirationTimestamp = expirationTimestamp
+        }
         /// The token itself.
-        package var token: String {
+        public var token: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// When the token ends to be valid.
-        package var expirationTimestamp: MetaV1.Time {
+        public var expirationTimestamp: MetaV1.Time {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -150,22 +217,33 @@ extension AuthenticationV1 {
     /// Asks the server who a token belongs to.
     ///
     /// k8s.io.api.authentication.v1.TokenReview
-    package struct TokenReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 623) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TokenReview: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 56) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AuthenticationV1.TokenReviewSpec = .init(),
+            status: AuthenticationV1.TokenReviewStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The token.
-        package var spec: AuthenticationV1.TokenReviewSpec {
+        public var spec: AuthenticationV1.TokenReviewSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The answer.
-        package var status: AuthenticationV1.TokenReviewStatus {
+        public var status: AuthenticationV1.TokenReviewStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -174,17 +252,26 @@ extension AuthenticationV1 {
     /// A token to look at.
     ///
     /// k8s.io.api.authentication.v1.TokenReviewSpec
-    package struct TokenReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 624) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TokenReviewSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 57) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            token: String = "",
+            audiences: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.token = token
+            self.audiences = audiences
+        }
         /// The token itself.
-        package var token: String {
+        public var token: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Who the token should be for. The API server when empty.
-        package var audiences: [String] {
+        public var audiences: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -193,27 +280,40 @@ extension AuthenticationV1 {
     /// Who a token belongs to.
     ///
     /// k8s.io.api.authentication.v1.TokenReviewStatus
-    package struct TokenReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 625) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TokenReviewStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 58) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            authenticated: Bool = false,
+            user: AuthenticationV1.UserInfo = .init(),
+            audiences: [String] = [],
+            error: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.authenticated = authenticated
+            self.user = user
+            self.audiences = audiences
+            self.error = error
+        }
         /// Whether the token belongs to a known user.
-        package var authenticated: Bool {
+        public var authenticated: Bool {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The user.
-        package var user: AuthenticationV1.UserInfo {
+        public var user: AuthenticationV1.UserInfo {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Why the token could not be looked at.
-        package var error: String {
+        public var error: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Those of the audiences asked for that the token is for.
-        package var audiences: [String] {
+        public var audiences: [String] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
@@ -222,27 +322,40 @@ extension AuthenticationV1 {
     /// A user.
     ///
     /// k8s.io.api.authentication.v1.UserInfo
-    package struct UserInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 626) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct UserInfo: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 59) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            username: String = "",
+            uid: String = "",
+            groups: [String] = [],
+            extra: [String: AuthenticationV1.ExtraValue] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.username = username
+            self.uid = uid
+            self.groups = groups
+            self.extra = extra
+        }
         /// The user's name.
-        package var username: String {
+        public var username: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// An identifier of the user that is not given twice.
-        package var uid: String {
+        public var uid: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The groups that the user is a member of.
-        package var groups: [String] {
+        public var groups: [String] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// Further values that the authenticator tells about the user.
-        package var extra: [String: AuthenticationV1.ExtraValue] {
+        public var extra: [String: AuthenticationV1.ExtraValue] {
             get { self.underlying[map: 4] }
             set { self.underlying[map: 4] = newValue }
         }

@@ -1,18 +1,25 @@
 // Made by protoc-gen-martlet from kubernetes/authorization/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.authorization.v1.
-package enum AuthorizationV1 {}
+/// The types of `k8s.io.api.authorization.v1`.
+public enum AuthorizationV1 {}
 
 extension AuthorizationV1 {
     /// Further values about a user under one key.
     ///
     /// k8s.io.api.authorization.v1.ExtraValue
-    package struct ExtraValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 986) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
-        package var items: [String] {
+    public struct ExtraValue: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 419) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            items: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.items = items
+        }
+        /// The values.
+        public var items: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -21,17 +28,26 @@ extension AuthorizationV1 {
     /// Which objects a list is limited to.
     ///
     /// k8s.io.api.authorization.v1.FieldSelectorAttributes
-    package struct FieldSelectorAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 987) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct FieldSelectorAttributes: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 420) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            rawSelector: String = "",
+            requirements: [MetaV1.FieldSelectorRequirement] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.rawSelector = rawSelector
+            self.requirements = requirements
+        }
         /// The selector in the form that queries have. Not along with requirements.
-        package var rawSelector: String {
+        public var rawSelector: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The selector's requirements, which must all hold.
-        package var requirements: [MetaV1.FieldSelectorRequirement] {
+        public var requirements: [MetaV1.FieldSelectorRequirement] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -40,17 +56,26 @@ extension AuthorizationV1 {
     /// Which objects a list is limited to.
     ///
     /// k8s.io.api.authorization.v1.LabelSelectorAttributes
-    package struct LabelSelectorAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 988) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct LabelSelectorAttributes: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 421) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            rawSelector: String = "",
+            requirements: [MetaV1.LabelSelectorRequirement] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.rawSelector = rawSelector
+            self.requirements = requirements
+        }
         /// The selector in the form that queries have. Not along with requirements.
-        package var rawSelector: String {
+        public var rawSelector: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The selector's requirements, which must all hold.
-        package var requirements: [MetaV1.LabelSelectorRequirement] {
+        public var requirements: [MetaV1.LabelSelectorRequirement] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -59,22 +84,33 @@ extension AuthorizationV1 {
     /// Asks whether a user may do something in one namespace.
     ///
     /// k8s.io.api.authorization.v1.LocalSubjectAccessReview
-    package struct LocalSubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 989) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct LocalSubjectAccessReview: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 422) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AuthorizationV1.SubjectAccessReviewSpec = .init(),
+            status: AuthorizationV1.SubjectAccessReviewStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The question.
-        package var spec: AuthorizationV1.SubjectAccessReviewSpec {
+        public var spec: AuthorizationV1.SubjectAccessReviewSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The answer.
-        package var status: AuthorizationV1.SubjectAccessReviewStatus {
+        public var status: AuthorizationV1.SubjectAccessReviewStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -83,17 +119,26 @@ extension AuthorizationV1 {
     /// Something to do with a path that is no resource.
     ///
     /// k8s.io.api.authorization.v1.NonResourceAttributes
-    package struct NonResourceAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 990) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NonResourceAttributes: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 423) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            path: String = "",
+            verb: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.path = path
+            self.verb = verb
+        }
         /// The path.
-        package var path: String {
+        public var path: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The method in small letters, such as get.
-        package var verb: String {
+        public var verb: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -102,17 +147,26 @@ extension AuthorizationV1 {
     /// Rights for paths that are no resources.
     ///
     /// k8s.io.api.authorization.v1.NonResourceRule
-    package struct NonResourceRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 991) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NonResourceRule: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 424) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            verbs: [String] = [],
+            nonResourceURLs: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.verbs = verbs
+            self.nonResourceURLs = nonResourceURLs
+        }
         /// What may be done. * means everything.
-        package var verbs: [String] {
+        public var verbs: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The paths. * at the end stands for the rest.
-        package var nonResourceURLs: [String] {
+        public var nonResourceURLs: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -121,52 +175,75 @@ extension AuthorizationV1 {
     /// Something to do with a resource.
     ///
     /// k8s.io.api.authorization.v1.ResourceAttributes
-    package struct ResourceAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 992) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceAttributes: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 425) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            namespace: String = "",
+            verb: String = "",
+            group: String = "",
+            version: String = "",
+            resource: String = "",
+            subresource: String = "",
+            name: String = "",
+            fieldSelector: AuthorizationV1.FieldSelectorAttributes? = nil,
+            labelSelector: AuthorizationV1.LabelSelectorAttributes? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.namespace = namespace
+            self.verb = verb
+            self.group = group
+            self.version = version
+            self.resource = resource
+            self.subresource = subresource
+            self.name = name
+            self.fieldSelector = fieldSelector
+            self.labelSelector = labelSelector
+        }
         /// The namespace. Empty for all, and for kinds of the whole cluster.
-        package var namespace: String {
+        public var namespace: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What is to be done, such as get. * means everything.
-        package var verb: String {
+        public var verb: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The group. * means all.
-        package var group: String {
+        public var group: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The version. * means all.
-        package var version: String {
+        public var version: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The resource, such as pods. * means all.
-        package var resource: String {
+        public var resource: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The subresource, such as log.
-        package var subresource: String {
+        public var subresource: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// The object's name. Empty for all.
-        package var name: String {
+        public var name: String {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
         /// The fields that the objects are limited by.
-        package var fieldSelector: AuthorizationV1.FieldSelectorAttributes? {
+        public var fieldSelector: AuthorizationV1.FieldSelectorAttributes? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
         /// The labels that the objects are limited by.
-        package var labelSelector: AuthorizationV1.LabelSelectorAttributes? {
+        public var labelSelector: AuthorizationV1.LabelSelectorAttributes? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
@@ -175,27 +252,40 @@ extension AuthorizationV1 {
     /// Rights for resources.
     ///
     /// k8s.io.api.authorization.v1.ResourceRule
-    package struct ResourceRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 993) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceRule: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 426) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            verbs: [String] = [],
+            apiGroups: [String] = [],
+            resources: [String] = [],
+            resourceNames: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.verbs = verbs
+            self.apiGroups = apiGroups
+            self.resources = resources
+            self.resourceNames = resourceNames
+        }
         /// What may be done. * means everything.
-        package var verbs: [String] {
+        public var verbs: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The groups. * means all.
-        package var apiGroups: [String] {
+        public var apiGroups: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The resources. * means all.
-        package var resources: [String] {
+        public var resources: [String] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// The names of the objects. All when empty.
-        package var resourceNames: [String] {
+        public var resourceNames: [String] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
@@ -204,22 +294,33 @@ extension AuthorizationV1 {
     /// Asks whether one may do something oneself.
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectAccessReview
-    package struct SelfSubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 994) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SelfSubjectAccessReview: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 427) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AuthorizationV1.SelfSubjectAccessReviewSpec = .init(),
+            status: AuthorizationV1.SubjectAccessReviewStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The question.
-        package var spec: AuthorizationV1.SelfSubjectAccessReviewSpec {
+        public var spec: AuthorizationV1.SelfSubjectAccessReviewSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The answer.
-        package var status: AuthorizationV1.SubjectAccessReviewStatus {
+        public var status: AuthorizationV1.SubjectAccessReviewStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -228,17 +329,26 @@ extension AuthorizationV1 {
     /// Something to do.
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectAccessReviewSpec
-    package struct SelfSubjectAccessReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 995) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SelfSubjectAccessReviewSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 428) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            resourceAttributes: AuthorizationV1.ResourceAttributes? = nil,
+            nonResourceAttributes: AuthorizationV1.NonResourceAttributes? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.resourceAttributes = resourceAttributes
+            self.nonResourceAttributes = nonResourceAttributes
+        }
         /// What is asked about, when it is a resource.
-        package var resourceAttributes: AuthorizationV1.ResourceAttributes? {
+        public var resourceAttributes: AuthorizationV1.ResourceAttributes? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// What is asked about, when it is a path. Just one of the two is set.
-        package var nonResourceAttributes: AuthorizationV1.NonResourceAttributes? {
+        public var nonResourceAttributes: AuthorizationV1.NonResourceAttributes? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -247,22 +357,33 @@ extension AuthorizationV1 {
     /// Asks what one may do oneself in a namespace.
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectRulesReview
-    package struct SelfSubjectRulesReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 996) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SelfSubjectRulesReview: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 429) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AuthorizationV1.SelfSubjectRulesReviewSpec = .init(),
+            status: AuthorizationV1.SubjectRulesReviewStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The question.
-        package var spec: AuthorizationV1.SelfSubjectRulesReviewSpec {
+        public var spec: AuthorizationV1.SelfSubjectRulesReviewSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The answer.
-        package var status: AuthorizationV1.SubjectRulesReviewStatus {
+        public var status: AuthorizationV1.SubjectRulesReviewStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -271,12 +392,19 @@ extension AuthorizationV1 {
     /// The namespace that is asked about.
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectRulesReviewSpec
-    package struct SelfSubjectRulesReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 997) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SelfSubjectRulesReviewSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 430) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            namespace: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.namespace = namespace
+        }
         /// The namespace's name.
-        package var namespace: String {
+        public var namespace: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -285,22 +413,33 @@ extension AuthorizationV1 {
     /// Asks whether a user may do something.
     ///
     /// k8s.io.api.authorization.v1.SubjectAccessReview
-    package struct SubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 998) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SubjectAccessReview: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 431) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AuthorizationV1.SubjectAccessReviewSpec = .init(),
+            status: AuthorizationV1.SubjectAccessReviewStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The question.
-        package var spec: AuthorizationV1.SubjectAccessReviewSpec {
+        public var spec: AuthorizationV1.SubjectAccessReviewSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The answer.
-        package var status: AuthorizationV1.SubjectAccessReviewStatus {
+        public var status: AuthorizationV1.SubjectAccessReviewStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -309,37 +448,54 @@ extension AuthorizationV1 {
     /// A user, and something to do.
     ///
     /// k8s.io.api.authorization.v1.SubjectAccessReviewSpec
-    package struct SubjectAccessReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 999) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SubjectAccessReviewSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 432) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            resourceAttributes: AuthorizationV1.ResourceAttributes? = nil,
+            nonResourceAttributes: AuthorizationV1.NonResourceAttributes? = nil,
+            user: String = "",
+            groups: [String] = [],
+            extra: [String: AuthorizationV1.ExtraValue] = [:],
+            uid: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.resourceAttributes = resourceAttributes
+            self.nonResourceAttributes = nonResourceAttributes
+            self.user = user
+            self.groups = groups
+            self.extra = extra
+            self.uid = uid
+        }
         /// What is asked about, when it is a resource.
-        package var resourceAttributes: AuthorizationV1.ResourceAttributes? {
+        public var resourceAttributes: AuthorizationV1.ResourceAttributes? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// What is asked about, when it is a path. Just one of the two is set.
-        package var nonResourceAttributes: AuthorizationV1.NonResourceAttributes? {
+        public var nonResourceAttributes: AuthorizationV1.NonResourceAttributes? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The user's name.
-        package var user: String {
+        public var user: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The groups that the user is a member of.
-        package var groups: [String] {
+        public var groups: [String] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// Further values about the user.
-        package var extra: [String: AuthorizationV1.ExtraValue] {
+        public var extra: [String: AuthorizationV1.ExtraValue] {
             get { self.underlying[map: 5] }
             set { self.underlying[map: 5] = newValue }
         }
         /// The user's identifier.
-        package var uid: String {
+        public var uid: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
@@ -348,27 +504,40 @@ extension AuthorizationV1 {
     /// Whether something may be done.
     ///
     /// k8s.io.api.authorization.v1.SubjectAccessReviewStatus
-    package struct SubjectAccessReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1000) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SubjectAccessReviewStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 433) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            allowed: Bool = false,
+            denied: Bool = false,
+            reason: String = "",
+            evaluationError: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.allowed = allowed
+            self.denied = denied
+            self.reason = reason
+            self.evaluationError = evaluationError
+        }
         /// Whether it is allowed.
-        package var allowed: Bool {
+        public var allowed: Bool {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Why.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// What went wrong with the decision. It can be valid all the same.
-        package var evaluationError: String {
+        public var evaluationError: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Whether it is forbidden, whatever other authorizers say. When neither is true, nobody allows it.
-        package var denied: Bool {
+        public var denied: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
@@ -377,27 +546,40 @@ extension AuthorizationV1 {
     /// What may be done. It may be incomplete.
     ///
     /// k8s.io.api.authorization.v1.SubjectRulesReviewStatus
-    package struct SubjectRulesReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1001) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SubjectRulesReviewStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 434) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            resourceRules: [AuthorizationV1.ResourceRule] = [],
+            nonResourceRules: [AuthorizationV1.NonResourceRule] = [],
+            incomplete: Bool = false,
+            evaluationError: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.resourceRules = resourceRules
+            self.nonResourceRules = nonResourceRules
+            self.incomplete = incomplete
+            self.evaluationError = evaluationError
+        }
         /// Rights for resources.
-        package var resourceRules: [AuthorizationV1.ResourceRule] {
+        public var resourceRules: [AuthorizationV1.ResourceRule] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Rights for paths.
-        package var nonResourceRules: [AuthorizationV1.NonResourceRule] {
+        public var nonResourceRules: [AuthorizationV1.NonResourceRule] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// Whether there may be more rights than told.
-        package var incomplete: Bool {
+        public var incomplete: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// What went wrong. The rights told are valid all the same.
-        package var evaluationError: String {
+        public var evaluationError: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }

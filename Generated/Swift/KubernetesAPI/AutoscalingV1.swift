@@ -1,13 +1,12 @@
 // Made by protoc-gen-martlet from kubernetes/autoscaling/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.autoscaling.v1.
-package enum AutoscalingV1 {}
+/// The types of `k8s.io.api.autoscaling.v1`.
+public enum AutoscalingV1 {}
 
 extension AutoscalingV1 {
     /// k8s.io.api.autoscaling.v1.ContainerResourceMetricSource
-    package struct ContainerResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1002) }
+    package struct ContainerResourceMetricSource: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 435) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -29,8 +28,8 @@ extension AutoscalingV1 {
     }
 
     /// k8s.io.api.autoscaling.v1.ContainerResourceMetricStatus
-    package struct ContainerResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1003) }
+    package struct ContainerResourceMetricStatus: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 436) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -54,30 +53,41 @@ extension AutoscalingV1 {
     /// Names an object whose version does not matter.
     ///
     /// k8s.io.api.autoscaling.v1.CrossVersionObjectReference
-    package struct CrossVersionObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1004) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CrossVersionObjectReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 437) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            kind: String = "",
+            name: String = "",
+            apiVersion: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.kind = kind
+            self.name = name
+            self.apiVersion = apiVersion
+        }
         /// The object's kind.
-        package var kind: String {
+        public var kind: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The object's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The object's group and version.
-        package var apiVersion: String {
+        public var apiVersion: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
     }
 
     /// k8s.io.api.autoscaling.v1.ExternalMetricSource
-    package struct ExternalMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1005) }
+    package struct ExternalMetricSource: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 438) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -99,8 +109,8 @@ extension AutoscalingV1 {
     }
 
     /// k8s.io.api.autoscaling.v1.ExternalMetricStatus
-    package struct ExternalMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1006) }
+    package struct ExternalMetricStatus: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 439) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -124,22 +134,33 @@ extension AutoscalingV1 {
     /// Sets the number of pods of a workload by their use of CPU.
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscaler
-    package struct HorizontalPodAutoscaler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1007) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct HorizontalPodAutoscaler: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 440) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AutoscalingV1.HorizontalPodAutoscalerSpec = .init(),
+            status: AutoscalingV1.HorizontalPodAutoscalerStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The workload and its bounds.
-        package var spec: AutoscalingV1.HorizontalPodAutoscalerSpec {
+        public var spec: AutoscalingV1.HorizontalPodAutoscalerSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The number of pods at present.
-        package var status: AutoscalingV1.HorizontalPodAutoscalerStatus {
+        public var status: AutoscalingV1.HorizontalPodAutoscalerStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -148,8 +169,8 @@ extension AutoscalingV1 {
     /// One observation about the state of a HorizontalPodAutoscaler.
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerCondition
-    package struct HorizontalPodAutoscalerCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1008) }
+    package struct HorizontalPodAutoscalerCondition: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 441) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -182,8 +203,8 @@ extension AutoscalingV1 {
     /// A list of HorizontalPodAutoscaler objects.
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerList
-    package struct HorizontalPodAutoscalerList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1009) }
+    package struct HorizontalPodAutoscalerList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 442) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -201,27 +222,40 @@ extension AutoscalingV1 {
     /// The workload and its bounds.
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerSpec
-    package struct HorizontalPodAutoscalerSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1010) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct HorizontalPodAutoscalerSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 443) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            scaleTargetRef: AutoscalingV1.CrossVersionObjectReference = .init(),
+            minReplicas: Int32? = nil,
+            maxReplicas: Int32 = 0,
+            targetCPUUtilizationPercentage: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.scaleTargetRef = scaleTargetRef
+            self.minReplicas = minReplicas
+            self.maxReplicas = maxReplicas
+            self.targetCPUUtilizationPercentage = targetCPUUtilizationPercentage
+        }
         /// The workload, such as a Deployment.
-        package var scaleTargetRef: AutoscalingV1.CrossVersionObjectReference {
+        public var scaleTargetRef: AutoscalingV1.CrossVersionObjectReference {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The least number of pods. 1 by default.
-        package var minReplicas: Int32? {
+        public var minReplicas: Int32? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The largest number of pods. Not less than minReplicas.
-        package var maxReplicas: Int32 {
+        public var maxReplicas: Int32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The use of CPU that is wanted, as a percentage of the pods' requests. 80 by default.
-        package var targetCPUUtilizationPercentage: Int32? {
+        public var targetCPUUtilizationPercentage: Int32? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -230,40 +264,55 @@ extension AutoscalingV1 {
     /// The number of pods at present.
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerStatus
-    package struct HorizontalPodAutoscalerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1011) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct HorizontalPodAutoscalerStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 444) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            observedGeneration: Int64? = nil,
+            lastScaleTime: MetaV1.Time? = nil,
+            currentReplicas: Int32 = 0,
+            desiredReplicas: Int32 = 0,
+            currentCPUUtilizationPercentage: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.observedGeneration = observedGeneration
+            self.lastScaleTime = lastScaleTime
+            self.currentReplicas = currentReplicas
+            self.desiredReplicas = desiredReplicas
+            self.currentCPUUtilizationPercentage = currentCPUUtilizationPercentage
+        }
         /// The latest metadata.generation that the controller has acted on.
-        package var observedGeneration: Int64? {
+        public var observedGeneration: Int64? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// When the number was changed last.
-        package var lastScaleTime: MetaV1.Time? {
+        public var lastScaleTime: MetaV1.Time? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The number of pods at present.
-        package var currentReplicas: Int32 {
+        public var currentReplicas: Int32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The number of pods that the use asks for.
-        package var desiredReplicas: Int32 {
+        public var desiredReplicas: Int32 {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The use of CPU at present, as a percentage of the pods' requests.
-        package var currentCPUUtilizationPercentage: Int32? {
+        public var currentCPUUtilizationPercentage: Int32? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
     }
 
     /// k8s.io.api.autoscaling.v1.MetricSpec
-    package struct MetricSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1012) }
+    package struct MetricSpec: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 445) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: AutoscalingV2.MetricSourceType {
@@ -293,8 +342,8 @@ extension AutoscalingV1 {
     }
 
     /// k8s.io.api.autoscaling.v1.MetricStatus
-    package struct MetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1013) }
+    package struct MetricStatus: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 446) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: AutoscalingV2.MetricSourceType {
@@ -324,8 +373,8 @@ extension AutoscalingV1 {
     }
 
     /// k8s.io.api.autoscaling.v1.ObjectMetricSource
-    package struct ObjectMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1014) }
+    package struct ObjectMetricSource: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 447) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var target: AutoscalingV1.CrossVersionObjectReference {
@@ -351,8 +400,8 @@ extension AutoscalingV1 {
     }
 
     /// k8s.io.api.autoscaling.v1.ObjectMetricStatus
-    package struct ObjectMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1015) }
+    package struct ObjectMetricStatus: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 448) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var target: AutoscalingV1.CrossVersionObjectReference {
@@ -378,8 +427,8 @@ extension AutoscalingV1 {
     }
 
     /// k8s.io.api.autoscaling.v1.PodsMetricSource
-    package struct PodsMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1016) }
+    package struct PodsMetricSource: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 449) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -397,8 +446,8 @@ extension AutoscalingV1 {
     }
 
     /// k8s.io.api.autoscaling.v1.PodsMetricStatus
-    package struct PodsMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1017) }
+    package struct PodsMetricStatus: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 450) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -416,8 +465,8 @@ extension AutoscalingV1 {
     }
 
     /// k8s.io.api.autoscaling.v1.ResourceMetricSource
-    package struct ResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1018) }
+    package struct ResourceMetricSource: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 451) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -435,8 +484,8 @@ extension AutoscalingV1 {
     }
 
     /// k8s.io.api.autoscaling.v1.ResourceMetricStatus
-    package struct ResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1019) }
+    package struct ResourceMetricStatus: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 452) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -456,22 +505,33 @@ extension AutoscalingV1 {
     /// The number of pods of a workload, in a form that is the same for all kinds.
     ///
     /// k8s.io.api.autoscaling.v1.Scale
-    package struct Scale: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1020) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Scale: APIValue, APIObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 453) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: AutoscalingV1.ScaleSpec = .init(),
+            status: AutoscalingV1.ScaleStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The number of pods that is wanted.
-        package var spec: AutoscalingV1.ScaleSpec {
+        public var spec: AutoscalingV1.ScaleSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The number of pods that there are.
-        package var status: AutoscalingV1.ScaleStatus {
+        public var status: AutoscalingV1.ScaleStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -480,12 +540,19 @@ extension AutoscalingV1 {
     /// The number of pods that is wanted.
     ///
     /// k8s.io.api.autoscaling.v1.ScaleSpec
-    package struct ScaleSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1021) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ScaleSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 454) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            replicas: Int32 = 0
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.replicas = replicas
+        }
         /// How many pods are wanted.
-        package var replicas: Int32 {
+        public var replicas: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -494,17 +561,26 @@ extension AutoscalingV1 {
     /// The number of pods that there are.
     ///
     /// k8s.io.api.autoscaling.v1.ScaleStatus
-    package struct ScaleStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1022) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ScaleStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 455) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            replicas: Int32 = 0,
+            selector: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.replicas = replicas
+            self.selector = selector
+        }
         /// How many pods there are.
-        package var replicas: Int32 {
+        public var replicas: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Which pods belong to the workload, in the form that queries have.
-        package var selector: String {
+        public var selector: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }

@@ -1,67 +1,103 @@
 // Made by protoc-gen-martlet from kubernetes/certificates/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.certificates.v1.
-@usableFromInline package enum CertificatesV1 {}
+/// The types of `k8s.io.api.certificates.v1`.
+public enum CertificatesV1 {}
 
 extension CertificatesV1 {
     /// The values of `CertificateSigningRequestCondition.type`.
-    @usableFromInline package struct RequestConditionType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var approved: Self { Self(rawValue: "Approved") }
-        @inlinable package static var denied: Self { Self(rawValue: "Denied") }
-        @inlinable package static var failed: Self { Self(rawValue: "Failed") }
+    public struct RequestConditionType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Approved`.
+        @inlinable public static var approved: Self { Self(rawValue: "Approved") }
+        /// The value `Denied`.
+        @inlinable public static var denied: Self { Self(rawValue: "Denied") }
+        /// The value `Failed`.
+        @inlinable public static var failed: Self { Self(rawValue: "Failed") }
     }
 
     /// The values of `CertificateSigningRequestSpec.usages`.
-    @usableFromInline package struct KeyUsage: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var signing: Self { Self(rawValue: "signing") }
-        @inlinable package static var digitalSignature: Self { Self(rawValue: "digital signature") }
-        @inlinable package static var contentCommitment: Self { Self(rawValue: "content commitment") }
-        @inlinable package static var keyEncipherment: Self { Self(rawValue: "key encipherment") }
-        @inlinable package static var keyAgreement: Self { Self(rawValue: "key agreement") }
-        @inlinable package static var dataEncipherment: Self { Self(rawValue: "data encipherment") }
-        @inlinable package static var certSign: Self { Self(rawValue: "cert sign") }
-        @inlinable package static var crlSign: Self { Self(rawValue: "crl sign") }
-        @inlinable package static var encipherOnly: Self { Self(rawValue: "encipher only") }
-        @inlinable package static var decipherOnly: Self { Self(rawValue: "decipher only") }
-        @inlinable package static var any: Self { Self(rawValue: "any") }
-        @inlinable package static var serverAuth: Self { Self(rawValue: "server auth") }
-        @inlinable package static var clientAuth: Self { Self(rawValue: "client auth") }
-        @inlinable package static var codeSigning: Self { Self(rawValue: "code signing") }
-        @inlinable package static var emailProtection: Self { Self(rawValue: "email protection") }
-        @inlinable package static var smime: Self { Self(rawValue: "s/mime") }
-        @inlinable package static var ipsecEndSystem: Self { Self(rawValue: "ipsec end system") }
-        @inlinable package static var ipsecTunnel: Self { Self(rawValue: "ipsec tunnel") }
-        @inlinable package static var ipsecUser: Self { Self(rawValue: "ipsec user") }
-        @inlinable package static var timestamping: Self { Self(rawValue: "timestamping") }
-        @inlinable package static var ocspSigning: Self { Self(rawValue: "ocsp signing") }
-        @inlinable package static var microsoftSgc: Self { Self(rawValue: "microsoft sgc") }
-        @inlinable package static var netscapeSgc: Self { Self(rawValue: "netscape sgc") }
+    public struct KeyUsage: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `signing`.
+        @inlinable public static var signing: Self { Self(rawValue: "signing") }
+        /// The value `digital signature`.
+        @inlinable public static var digitalSignature: Self { Self(rawValue: "digital signature") }
+        /// The value `content commitment`.
+        @inlinable public static var contentCommitment: Self { Self(rawValue: "content commitment") }
+        /// The value `key encipherment`.
+        @inlinable public static var keyEncipherment: Self { Self(rawValue: "key encipherment") }
+        /// The value `key agreement`.
+        @inlinable public static var keyAgreement: Self { Self(rawValue: "key agreement") }
+        /// The value `data encipherment`.
+        @inlinable public static var dataEncipherment: Self { Self(rawValue: "data encipherment") }
+        /// The value `cert sign`.
+        @inlinable public static var certSign: Self { Self(rawValue: "cert sign") }
+        /// The value `crl sign`.
+        @inlinable public static var crlSign: Self { Self(rawValue: "crl sign") }
+        /// The value `encipher only`.
+        @inlinable public static var encipherOnly: Self { Self(rawValue: "encipher only") }
+        /// The value `decipher only`.
+        @inlinable public static var decipherOnly: Self { Self(rawValue: "decipher only") }
+        /// The value `any`.
+        @inlinable public static var any: Self { Self(rawValue: "any") }
+        /// The value `server auth`.
+        @inlinable public static var serverAuth: Self { Self(rawValue: "server auth") }
+        /// The value `client auth`.
+        @inlinable public static var clientAuth: Self { Self(rawValue: "client auth") }
+        /// The value `code signing`.
+        @inlinable public static var codeSigning: Self { Self(rawValue: "code signing") }
+        /// The value `email protection`.
+        @inlinable public static var emailProtection: Self { Self(rawValue: "email protection") }
+        /// The value `s/mime`.
+        @inlinable public static var smime: Self { Self(rawValue: "s/mime") }
+        /// The value `ipsec end system`.
+        @inlinable public static var ipsecEndSystem: Self { Self(rawValue: "ipsec end system") }
+        /// The value `ipsec tunnel`.
+        @inlinable public static var ipsecTunnel: Self { Self(rawValue: "ipsec tunnel") }
+        /// The value `ipsec user`.
+        @inlinable public static var ipsecUser: Self { Self(rawValue: "ipsec user") }
+        /// The value `timestamping`.
+        @inlinable public static var timestamping: Self { Self(rawValue: "timestamping") }
+        /// The value `ocsp signing`.
+        @inlinable public static var ocspSigning: Self { Self(rawValue: "ocsp signing") }
+        /// The value `microsoft sgc`.
+        @inlinable public static var microsoftSgc: Self { Self(rawValue: "microsoft sgc") }
+        /// The value `netscape sgc`.
+        @inlinable public static var netscapeSgc: Self { Self(rawValue: "netscape sgc") }
     }
 
     /// Asks for a certificate. It is issued once the request is approved.
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequest
-    package struct CertificateSigningRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1064) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CertificateSigningRequest: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 497) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CertificatesV1.CertificateSigningRequestSpec = .init(),
+            status: CertificatesV1.CertificateSigningRequestStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What certificate is wanted, and by whom.
-        package var spec: CertificatesV1.CertificateSigningRequestSpec {
+        public var spec: CertificatesV1.CertificateSigningRequestSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Whether the request is approved, and the certificate.
-        package var status: CertificatesV1.CertificateSigningRequestStatus {
+        public var status: CertificatesV1.CertificateSigningRequestStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -70,37 +106,54 @@ extension CertificatesV1 {
     /// An observation about a request.
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestCondition
-    package struct CertificateSigningRequestCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1065) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CertificateSigningRequestCondition: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 498) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            type: CertificatesV1.RequestConditionType = .unset,
+            status: MetaV1.ConditionStatus = .unset,
+            reason: String = "",
+            message: String = "",
+            lastUpdateTime: MetaV1.Time = .init(),
+            lastTransitionTime: MetaV1.Time = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.type = type
+            self.status = status
+            self.reason = reason
+            self.message = message
+            self.lastUpdateTime = lastUpdateTime
+            self.lastTransitionTime = lastTransitionTime
+        }
         /// Approved, Denied or Failed.
-        package var type: CertificatesV1.RequestConditionType {
+        public var type: CertificatesV1.RequestConditionType {
             get { CertificatesV1.RequestConditionType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// One word in CamelCase, for programs, on why the condition has its status.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// A sentence, for people, on why the condition has its status.
-        package var message: String {
+        public var message: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// When the condition was last written.
-        package var lastUpdateTime: MetaV1.Time {
+        public var lastUpdateTime: MetaV1.Time {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// When status last changed.
-        package var lastTransitionTime: MetaV1.Time {
+        public var lastTransitionTime: MetaV1.Time {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// True, False or Unknown. For Approved and Denied only True.
-        package var status: MetaV1.ConditionStatus {
+        public var status: MetaV1.ConditionStatus {
             get { MetaV1.ConditionStatus(rawValue: self.underlying[6]) }
             set { self.underlying[6] = newValue.rawValue }
         }
@@ -109,8 +162,8 @@ extension CertificatesV1 {
     /// A list of CertificateSigningRequest objects.
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestList
-    package struct CertificateSigningRequestList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1066) }
+    package struct CertificateSigningRequestList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 499) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -128,47 +181,68 @@ extension CertificatesV1 {
     /// What certificate is wanted, and by whom. It cannot be changed.
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestSpec
-    package struct CertificateSigningRequestSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1067) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CertificateSigningRequestSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 500) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            request: [UInt8] = [],
+            signerName: String = "",
+            expirationSeconds: Int32? = nil,
+            usages: [CertificatesV1.KeyUsage] = [],
+            username: String = "",
+            uid: String = "",
+            groups: [String] = [],
+            extra: [String: CertificatesV1.ExtraValue] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.request = request
+            self.signerName = signerName
+            self.expirationSeconds = expirationSeconds
+            self.usages = usages
+            self.username = username
+            self.uid = uid
+            self.groups = groups
+            self.extra = extra
+        }
         /// The request, a PEM block of PKCS #10, in base64.
-        package var request: [UInt8] {
+        public var request: [UInt8] {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of who asks. Set by the server.
-        package var username: String {
+        public var username: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The identifier of who asks. Set by the server.
-        package var uid: String {
+        public var uid: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The groups of who asks. Set by the server.
-        package var groups: [String] {
+        public var groups: [String] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// What the key may be used for, such as digital signature or client auth.
-        package var usages: [CertificatesV1.KeyUsage] {
+        public var usages: [CertificatesV1.KeyUsage] {
             get { self.underlying[list: 5].map(CertificatesV1.KeyUsage.init(rawValue:)) }
             set { self.underlying[list: 5] = newValue.map { $0.rawValue } }
         }
         /// Further values about who asks. Set by the server.
-        package var extra: [String: CertificatesV1.ExtraValue] {
+        public var extra: [String: CertificatesV1.ExtraValue] {
             get { self.underlying[map: 6] }
             set { self.underlying[map: 6] = newValue }
         }
         /// The signer, such as kubernetes.io/kube-apiserver-client.
-        package var signerName: String {
+        public var signerName: String {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
         /// How many seconds the certificate shall be valid; at least 600. The signer may choose otherwise.
-        package var expirationSeconds: Int32? {
+        public var expirationSeconds: Int32? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
@@ -177,17 +251,26 @@ extension CertificatesV1 {
     /// Whether a request is approved, and the certificate.
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestStatus
-    package struct CertificateSigningRequestStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1068) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CertificateSigningRequestStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 501) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            conditions: [CertificatesV1.CertificateSigningRequestCondition] = [],
+            certificate: [UInt8] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.conditions = conditions
+            self.certificate = certificate
+        }
         /// The latest observations of the object's state, one of each type.
-        package var conditions: [CertificatesV1.CertificateSigningRequestCondition] {
+        public var conditions: [CertificatesV1.CertificateSigningRequestCondition] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The certificate and those above it as PEM blocks, in base64. Set by the signer.
-        package var certificate: [UInt8] {
+        public var certificate: [UInt8] {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -196,11 +279,19 @@ extension CertificatesV1 {
     /// Further values about a user under one key.
     ///
     /// k8s.io.api.certificates.v1.ExtraValue
-    package struct ExtraValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1069) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
-        package var items: [String] {
+    public struct ExtraValue: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 502) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            items: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.items = items
+        }
+        /// The values.
+        public var items: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }

@@ -1,585 +1,808 @@
 // Made by protoc-gen-martlet from kubernetes/core/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.core.v1.
-@usableFromInline package enum CoreV1 {}
+/// The types of `k8s.io.api.core.v1`.
+public enum CoreV1 {}
 
 extension CoreV1 {
     /// The values of `AppArmorProfile.type`, `SeccompProfile.type`.
-    @usableFromInline package struct ProfileType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var unconfined: Self { Self(rawValue: "Unconfined") }
-        @inlinable package static var runtimeDefault: Self { Self(rawValue: "RuntimeDefault") }
-        @inlinable package static var localhost: Self { Self(rawValue: "Localhost") }
+    public struct ProfileType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Unconfined`.
+        @inlinable public static var unconfined: Self { Self(rawValue: "Unconfined") }
+        /// The value `RuntimeDefault`.
+        @inlinable public static var runtimeDefault: Self { Self(rawValue: "RuntimeDefault") }
+        /// The value `Localhost`.
+        @inlinable public static var localhost: Self { Self(rawValue: "Localhost") }
     }
 
     /// The values of `AzureDiskVolumeSource.cachingMode`.
-    @usableFromInline package struct AzureDataDiskCachingMode: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var noneValue: Self { Self(rawValue: "None") }
-        @inlinable package static var readOnly: Self { Self(rawValue: "ReadOnly") }
-        @inlinable package static var readWrite: Self { Self(rawValue: "ReadWrite") }
+    public struct AzureDataDiskCachingMode: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `None`.
+        @inlinable public static var noneValue: Self { Self(rawValue: "None") }
+        /// The value `ReadOnly`.
+        @inlinable public static var readOnly: Self { Self(rawValue: "ReadOnly") }
+        /// The value `ReadWrite`.
+        @inlinable public static var readWrite: Self { Self(rawValue: "ReadWrite") }
     }
 
     /// The values of `AzureDiskVolumeSource.kind`.
-    @usableFromInline package struct AzureDataDiskKind: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var shared: Self { Self(rawValue: "Shared") }
-        @inlinable package static var dedicated: Self { Self(rawValue: "Dedicated") }
-        @inlinable package static var managed: Self { Self(rawValue: "Managed") }
+    public struct AzureDataDiskKind: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Shared`.
+        @inlinable public static var shared: Self { Self(rawValue: "Shared") }
+        /// The value `Dedicated`.
+        @inlinable public static var dedicated: Self { Self(rawValue: "Dedicated") }
+        /// The value `Managed`.
+        @inlinable public static var managed: Self { Self(rawValue: "Managed") }
     }
 
     /// The values of `ComponentCondition.type`.
-    @usableFromInline package struct ComponentConditionType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var healthy: Self { Self(rawValue: "Healthy") }
+    public struct ComponentConditionType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Healthy`.
+        @inlinable public static var healthy: Self { Self(rawValue: "Healthy") }
     }
 
     /// The values of `Container.imagePullPolicy`, `EphemeralContainerCommon.imagePullPolicy`,
     /// `ImageVolumeSource.pullPolicy`.
-    @usableFromInline package struct PullPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var always: Self { Self(rawValue: "Always") }
-        @inlinable package static var never: Self { Self(rawValue: "Never") }
-        @inlinable package static var ifNotPresent: Self { Self(rawValue: "IfNotPresent") }
+    public struct PullPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Always`.
+        @inlinable public static var always: Self { Self(rawValue: "Always") }
+        /// The value `Never`.
+        @inlinable public static var never: Self { Self(rawValue: "Never") }
+        /// The value `IfNotPresent`.
+        @inlinable public static var ifNotPresent: Self { Self(rawValue: "IfNotPresent") }
     }
 
     /// The values of `Container.terminationMessagePolicy`, `EphemeralContainerCommon.terminationMessagePolicy`.
-    @usableFromInline package struct TerminationMessagePolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var file: Self { Self(rawValue: "File") }
-        @inlinable package static var fallbackToLogsOnError: Self { Self(rawValue: "FallbackToLogsOnError") }
+    public struct TerminationMessagePolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `File`.
+        @inlinable public static var file: Self { Self(rawValue: "File") }
+        /// The value `FallbackToLogsOnError`.
+        @inlinable public static var fallbackToLogsOnError: Self { Self(rawValue: "FallbackToLogsOnError") }
     }
 
     /// The values of `Container.restartPolicy`, `EphemeralContainerCommon.restartPolicy`, `PodSpec.restartPolicy`.
-    @usableFromInline package struct RestartPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var always: Self { Self(rawValue: "Always") }
-        @inlinable package static var never: Self { Self(rawValue: "Never") }
-        @inlinable package static var onFailure: Self { Self(rawValue: "OnFailure") }
+    public struct RestartPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Always`.
+        @inlinable public static var always: Self { Self(rawValue: "Always") }
+        /// The value `Never`.
+        @inlinable public static var never: Self { Self(rawValue: "Never") }
+        /// The value `OnFailure`.
+        @inlinable public static var onFailure: Self { Self(rawValue: "OnFailure") }
     }
 
     /// The values of `ContainerPort.protocol`, `EndpointPort.protocol`, `PortStatus.protocol`, `ServicePort.protocol`,
     /// `IngressPortStatus.protocol`, `NetworkPolicyPort.protocol`.
-    @usableFromInline package struct PortProtocol: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var tcp: Self { Self(rawValue: "TCP") }
-        @inlinable package static var udp: Self { Self(rawValue: "UDP") }
-        @inlinable package static var sctp: Self { Self(rawValue: "SCTP") }
+    public struct PortProtocol: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `TCP`.
+        @inlinable public static var tcp: Self { Self(rawValue: "TCP") }
+        /// The value `UDP`.
+        @inlinable public static var udp: Self { Self(rawValue: "UDP") }
+        /// The value `SCTP`.
+        @inlinable public static var sctp: Self { Self(rawValue: "SCTP") }
     }
 
     /// The values of `ContainerResizePolicy.resourceName`, `ResourceStatus.name`, `ContainerResourceMetricSource.name`,
     /// `ContainerResourceMetricStatus.name`, `ResourceMetricSource.name`, `ResourceMetricStatus.name`.
-    @usableFromInline package struct ResourceName: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var cpu: Self { Self(rawValue: "cpu") }
-        @inlinable package static var memory: Self { Self(rawValue: "memory") }
-        @inlinable package static var storage: Self { Self(rawValue: "storage") }
-        @inlinable package static var ephemeralStorage: Self { Self(rawValue: "ephemeral-storage") }
-        @inlinable package static var pods: Self { Self(rawValue: "pods") }
-        @inlinable package static var services: Self { Self(rawValue: "services") }
-        @inlinable package static var replicationcontrollers: Self { Self(rawValue: "replicationcontrollers") }
-        @inlinable package static var resourcequotas: Self { Self(rawValue: "resourcequotas") }
-        @inlinable package static var secrets: Self { Self(rawValue: "secrets") }
-        @inlinable package static var configmaps: Self { Self(rawValue: "configmaps") }
-        @inlinable package static var persistentvolumeclaims: Self { Self(rawValue: "persistentvolumeclaims") }
-        @inlinable package static var servicesNodeports: Self { Self(rawValue: "services.nodeports") }
-        @inlinable package static var servicesLoadbalancers: Self { Self(rawValue: "services.loadbalancers") }
-        @inlinable package static var requestsCpu: Self { Self(rawValue: "requests.cpu") }
-        @inlinable package static var requestsMemory: Self { Self(rawValue: "requests.memory") }
-        @inlinable package static var requestsStorage: Self { Self(rawValue: "requests.storage") }
-        @inlinable package static var requestsEphemeralStorage: Self { Self(rawValue: "requests.ephemeral-storage") }
-        @inlinable package static var limitsCpu: Self { Self(rawValue: "limits.cpu") }
-        @inlinable package static var limitsMemory: Self { Self(rawValue: "limits.memory") }
-        @inlinable package static var limitsEphemeralStorage: Self { Self(rawValue: "limits.ephemeral-storage") }
+    public struct ResourceName: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `cpu`.
+        @inlinable public static var cpu: Self { Self(rawValue: "cpu") }
+        /// The value `memory`.
+        @inlinable public static var memory: Self { Self(rawValue: "memory") }
+        /// The value `storage`.
+        @inlinable public static var storage: Self { Self(rawValue: "storage") }
+        /// The value `ephemeral-storage`.
+        @inlinable public static var ephemeralStorage: Self { Self(rawValue: "ephemeral-storage") }
+        /// The value `pods`.
+        @inlinable public static var pods: Self { Self(rawValue: "pods") }
+        /// The value `services`.
+        @inlinable public static var services: Self { Self(rawValue: "services") }
+        /// The value `replicationcontrollers`.
+        @inlinable public static var replicationcontrollers: Self { Self(rawValue: "replicationcontrollers") }
+        /// The value `resourcequotas`.
+        @inlinable public static var resourcequotas: Self { Self(rawValue: "resourcequotas") }
+        /// The value `secrets`.
+        @inlinable public static var secrets: Self { Self(rawValue: "secrets") }
+        /// The value `configmaps`.
+        @inlinable public static var configmaps: Self { Self(rawValue: "configmaps") }
+        /// The value `persistentvolumeclaims`.
+        @inlinable public static var persistentvolumeclaims: Self { Self(rawValue: "persistentvolumeclaims") }
+        /// The value `services.nodeports`.
+        @inlinable public static var servicesNodeports: Self { Self(rawValue: "services.nodeports") }
+        /// The value `services.loadbalancers`.
+        @inlinable public static var servicesLoadbalancers: Self { Self(rawValue: "services.loadbalancers") }
+        /// The value `requests.cpu`.
+        @inlinable public static var requestsCpu: Self { Self(rawValue: "requests.cpu") }
+        /// The value `requests.memory`.
+        @inlinable public static var requestsMemory: Self { Self(rawValue: "requests.memory") }
+        /// The value `requests.storage`.
+        @inlinable public static var requestsStorage: Self { Self(rawValue: "requests.storage") }
+        /// The value `requests.ephemeral-storage`.
+        @inlinable public static var requestsEphemeralStorage: Self { Self(rawValue: "requests.ephemeral-storage") }
+        /// The value `limits.cpu`.
+        @inlinable public static var limitsCpu: Self { Self(rawValue: "limits.cpu") }
+        /// The value `limits.memory`.
+        @inlinable public static var limitsMemory: Self { Self(rawValue: "limits.memory") }
+        /// The value `limits.ephemeral-storage`.
+        @inlinable public static var limitsEphemeralStorage: Self { Self(rawValue: "limits.ephemeral-storage") }
     }
 
     /// The values of `ContainerResizePolicy.restartPolicy`.
-    @usableFromInline package struct ResourceResizeRestartPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var notRequired: Self { Self(rawValue: "NotRequired") }
-        @inlinable package static var restartContainer: Self { Self(rawValue: "RestartContainer") }
+    public struct ResourceResizeRestartPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `NotRequired`.
+        @inlinable public static var notRequired: Self { Self(rawValue: "NotRequired") }
+        /// The value `RestartContainer`.
+        @inlinable public static var restartContainer: Self { Self(rawValue: "RestartContainer") }
     }
 
     /// The values of `ContainerRestartRule.action`.
-    @usableFromInline package struct ContainerRestartRuleAction: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var restart: Self { Self(rawValue: "Restart") }
-        @inlinable package static var restartAllContainers: Self { Self(rawValue: "RestartAllContainers") }
+    public struct ContainerRestartRuleAction: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Restart`.
+        @inlinable public static var restart: Self { Self(rawValue: "Restart") }
+        /// The value `RestartAllContainers`.
+        @inlinable public static var restartAllContainers: Self { Self(rawValue: "RestartAllContainers") }
     }
 
     /// The values of `ContainerRestartRuleOnExitCodes.operator`, `PodFailurePolicyOnExitCodesRequirement.operator`.
-    @usableFromInline package struct ExitCodesOperator: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var `in`: Self { Self(rawValue: "In") }
-        @inlinable package static var notIn: Self { Self(rawValue: "NotIn") }
+    public struct ExitCodesOperator: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `In`.
+        @inlinable public static var `in`: Self { Self(rawValue: "In") }
+        /// The value `NotIn`.
+        @inlinable public static var notIn: Self { Self(rawValue: "NotIn") }
     }
 
     /// The values of `EmptyDirVolumeSource.medium`.
-    @usableFromInline package struct StorageMedium: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var memory: Self { Self(rawValue: "Memory") }
-        @inlinable package static var hugePages: Self { Self(rawValue: "HugePages") }
-        @inlinable package static var hugePagesPrefix: Self { Self(rawValue: "HugePages-") }
+    public struct StorageMedium: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Memory`.
+        @inlinable public static var memory: Self { Self(rawValue: "Memory") }
+        /// The value `HugePages`.
+        @inlinable public static var hugePages: Self { Self(rawValue: "HugePages") }
+        /// The value `HugePages-`.
+        @inlinable public static var hugePagesPrefix: Self { Self(rawValue: "HugePages-") }
     }
 
     /// The values of `HTTPGetAction.scheme`.
-    @usableFromInline package struct URIScheme: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var http: Self { Self(rawValue: "HTTP") }
-        @inlinable package static var https: Self { Self(rawValue: "HTTPS") }
+    public struct URIScheme: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `HTTP`.
+        @inlinable public static var http: Self { Self(rawValue: "HTTP") }
+        /// The value `HTTPS`.
+        @inlinable public static var https: Self { Self(rawValue: "HTTPS") }
     }
 
     /// The values of `HostPathVolumeSource.type`.
-    @usableFromInline package struct HostPathType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var directoryOrCreate: Self { Self(rawValue: "DirectoryOrCreate") }
-        @inlinable package static var directory: Self { Self(rawValue: "Directory") }
-        @inlinable package static var fileOrCreate: Self { Self(rawValue: "FileOrCreate") }
-        @inlinable package static var file: Self { Self(rawValue: "File") }
-        @inlinable package static var socket: Self { Self(rawValue: "Socket") }
-        @inlinable package static var charDevice: Self { Self(rawValue: "CharDevice") }
-        @inlinable package static var blockDevice: Self { Self(rawValue: "BlockDevice") }
+    public struct HostPathType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `DirectoryOrCreate`.
+        @inlinable public static var directoryOrCreate: Self { Self(rawValue: "DirectoryOrCreate") }
+        /// The value `Directory`.
+        @inlinable public static var directory: Self { Self(rawValue: "Directory") }
+        /// The value `FileOrCreate`.
+        @inlinable public static var fileOrCreate: Self { Self(rawValue: "FileOrCreate") }
+        /// The value `File`.
+        @inlinable public static var file: Self { Self(rawValue: "File") }
+        /// The value `Socket`.
+        @inlinable public static var socket: Self { Self(rawValue: "Socket") }
+        /// The value `CharDevice`.
+        @inlinable public static var charDevice: Self { Self(rawValue: "CharDevice") }
+        /// The value `BlockDevice`.
+        @inlinable public static var blockDevice: Self { Self(rawValue: "BlockDevice") }
     }
 
     /// The values of `LimitRangeItem.type`.
-    @usableFromInline package struct LimitType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var pod: Self { Self(rawValue: "Pod") }
-        @inlinable package static var container: Self { Self(rawValue: "Container") }
-        @inlinable package static var persistentVolumeClaim: Self { Self(rawValue: "PersistentVolumeClaim") }
+    public struct LimitType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Pod`.
+        @inlinable public static var pod: Self { Self(rawValue: "Pod") }
+        /// The value `Container`.
+        @inlinable public static var container: Self { Self(rawValue: "Container") }
+        /// The value `PersistentVolumeClaim`.
+        @inlinable public static var persistentVolumeClaim: Self { Self(rawValue: "PersistentVolumeClaim") }
     }
 
     /// The values of `LoadBalancerIngress.ipMode`.
-    @usableFromInline package struct LoadBalancerIPMode: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var vip: Self { Self(rawValue: "VIP") }
-        @inlinable package static var proxy: Self { Self(rawValue: "Proxy") }
+    public struct LoadBalancerIPMode: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `VIP`.
+        @inlinable public static var vip: Self { Self(rawValue: "VIP") }
+        /// The value `Proxy`.
+        @inlinable public static var proxy: Self { Self(rawValue: "Proxy") }
     }
 
     /// The values of `ModifyVolumeStatus.status`.
-    @usableFromInline package struct PersistentVolumeClaimModifyVolumeStatus: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var pending: Self { Self(rawValue: "Pending") }
-        @inlinable package static var inProgress: Self { Self(rawValue: "InProgress") }
-        @inlinable package static var infeasible: Self { Self(rawValue: "Infeasible") }
+    public struct PersistentVolumeClaimModifyVolumeStatus: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Pending`.
+        @inlinable public static var pending: Self { Self(rawValue: "Pending") }
+        /// The value `InProgress`.
+        @inlinable public static var inProgress: Self { Self(rawValue: "InProgress") }
+        /// The value `Infeasible`.
+        @inlinable public static var infeasible: Self { Self(rawValue: "Infeasible") }
     }
 
     /// The values of `NamespaceCondition.type`.
-    @usableFromInline package struct NamespaceConditionType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var namespaceDeletionDiscoveryFailure: Self { Self(rawValue: "NamespaceDeletionDiscoveryFailure") }
-        @inlinable package static var namespaceDeletionContentFailure: Self { Self(rawValue: "NamespaceDeletionContentFailure") }
-        @inlinable package static var namespaceDeletionGroupVersionParsingFailure: Self { Self(rawValue: "NamespaceDeletionGroupVersionParsingFailure") }
-        @inlinable package static var namespaceContentRemaining: Self { Self(rawValue: "NamespaceContentRemaining") }
-        @inlinable package static var namespaceFinalizersRemaining: Self { Self(rawValue: "NamespaceFinalizersRemaining") }
+    public struct NamespaceConditionType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `NamespaceDeletionDiscoveryFailure`.
+        @inlinable public static var namespaceDeletionDiscoveryFailure: Self {
+            Self(rawValue: "NamespaceDeletionDiscoveryFailure")
+        }
+        /// The value `NamespaceDeletionContentFailure`.
+        @inlinable public static var namespaceDeletionContentFailure: Self {
+            Self(rawValue: "NamespaceDeletionContentFailure")
+        }
+        /// The value `NamespaceDeletionGroupVersionParsingFailure`.
+        @inlinable public static var namespaceDeletionGroupVersionParsingFailure: Self {
+            Self(rawValue: "NamespaceDeletionGroupVersionParsingFailure")
+        }
+        /// The value `NamespaceContentRemaining`.
+        @inlinable public static var namespaceContentRemaining: Self { Self(rawValue: "NamespaceContentRemaining") }
+        /// The value `NamespaceFinalizersRemaining`.
+        @inlinable public static var namespaceFinalizersRemaining: Self {
+            Self(rawValue: "NamespaceFinalizersRemaining")
+        }
     }
 
     /// The values of `NamespaceSpec.finalizers`.
-    @usableFromInline package struct FinalizerName: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var kubernetes: Self { Self(rawValue: "kubernetes") }
+    public struct FinalizerName: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `kubernetes`.
+        @inlinable public static var kubernetes: Self { Self(rawValue: "kubernetes") }
     }
 
     /// The values of `NamespaceStatus.phase`.
-    @usableFromInline package struct NamespacePhase: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var active: Self { Self(rawValue: "Active") }
-        @inlinable package static var terminating: Self { Self(rawValue: "Terminating") }
+    public struct NamespacePhase: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Active`.
+        @inlinable public static var active: Self { Self(rawValue: "Active") }
+        /// The value `Terminating`.
+        @inlinable public static var terminating: Self { Self(rawValue: "Terminating") }
     }
 
     /// The values of `NodeAddress.type`.
-    @usableFromInline package struct NodeAddressType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var hostname: Self { Self(rawValue: "Hostname") }
-        @inlinable package static var internalIP: Self { Self(rawValue: "InternalIP") }
-        @inlinable package static var externalIP: Self { Self(rawValue: "ExternalIP") }
-        @inlinable package static var internalDNS: Self { Self(rawValue: "InternalDNS") }
-        @inlinable package static var externalDNS: Self { Self(rawValue: "ExternalDNS") }
+    public struct NodeAddressType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Hostname`.
+        @inlinable public static var hostname: Self { Self(rawValue: "Hostname") }
+        /// The value `InternalIP`.
+        @inlinable public static var internalIP: Self { Self(rawValue: "InternalIP") }
+        /// The value `ExternalIP`.
+        @inlinable public static var externalIP: Self { Self(rawValue: "ExternalIP") }
+        /// The value `InternalDNS`.
+        @inlinable public static var internalDNS: Self { Self(rawValue: "InternalDNS") }
+        /// The value `ExternalDNS`.
+        @inlinable public static var externalDNS: Self { Self(rawValue: "ExternalDNS") }
     }
 
     /// The values of `NodeCondition.type`.
-    @usableFromInline package struct NodeConditionType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var ready: Self { Self(rawValue: "Ready") }
-        @inlinable package static var memoryPressure: Self { Self(rawValue: "MemoryPressure") }
-        @inlinable package static var diskPressure: Self { Self(rawValue: "DiskPressure") }
-        @inlinable package static var pidPressure: Self { Self(rawValue: "PIDPressure") }
-        @inlinable package static var networkUnavailable: Self { Self(rawValue: "NetworkUnavailable") }
+    public struct NodeConditionType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Ready`.
+        @inlinable public static var ready: Self { Self(rawValue: "Ready") }
+        /// The value `MemoryPressure`.
+        @inlinable public static var memoryPressure: Self { Self(rawValue: "MemoryPressure") }
+        /// The value `DiskPressure`.
+        @inlinable public static var diskPressure: Self { Self(rawValue: "DiskPressure") }
+        /// The value `PIDPressure`.
+        @inlinable public static var pidPressure: Self { Self(rawValue: "PIDPressure") }
+        /// The value `NetworkUnavailable`.
+        @inlinable public static var networkUnavailable: Self { Self(rawValue: "NetworkUnavailable") }
     }
 
     /// The values of `NodeSelectorRequirement.operator`.
-    @usableFromInline package struct NodeSelectorOperator: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var `in`: Self { Self(rawValue: "In") }
-        @inlinable package static var notIn: Self { Self(rawValue: "NotIn") }
-        @inlinable package static var exists: Self { Self(rawValue: "Exists") }
-        @inlinable package static var doesNotExist: Self { Self(rawValue: "DoesNotExist") }
-        @inlinable package static var gt: Self { Self(rawValue: "Gt") }
-        @inlinable package static var lt: Self { Self(rawValue: "Lt") }
+    public struct NodeSelectorOperator: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `In`.
+        @inlinable public static var `in`: Self { Self(rawValue: "In") }
+        /// The value `NotIn`.
+        @inlinable public static var notIn: Self { Self(rawValue: "NotIn") }
+        /// The value `Exists`.
+        @inlinable public static var exists: Self { Self(rawValue: "Exists") }
+        /// The value `DoesNotExist`.
+        @inlinable public static var doesNotExist: Self { Self(rawValue: "DoesNotExist") }
+        /// The value `Gt`.
+        @inlinable public static var gt: Self { Self(rawValue: "Gt") }
+        /// The value `Lt`.
+        @inlinable public static var lt: Self { Self(rawValue: "Lt") }
     }
 
     /// The values of `NodeStatus.phase`.
-    @usableFromInline package struct NodePhase: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var pending: Self { Self(rawValue: "Pending") }
-        @inlinable package static var running: Self { Self(rawValue: "Running") }
-        @inlinable package static var terminated: Self { Self(rawValue: "Terminated") }
+    public struct NodePhase: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Pending`.
+        @inlinable public static var pending: Self { Self(rawValue: "Pending") }
+        /// The value `Running`.
+        @inlinable public static var running: Self { Self(rawValue: "Running") }
+        /// The value `Terminated`.
+        @inlinable public static var terminated: Self { Self(rawValue: "Terminated") }
     }
 
     /// The values of `PersistentVolumeClaimCondition.type`.
-    @usableFromInline package struct PersistentVolumeClaimConditionType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var resizing: Self { Self(rawValue: "Resizing") }
-        @inlinable package static var fileSystemResizePending: Self { Self(rawValue: "FileSystemResizePending") }
-        @inlinable package static var controllerResizeError: Self { Self(rawValue: "ControllerResizeError") }
-        @inlinable package static var nodeResizeError: Self { Self(rawValue: "NodeResizeError") }
-        @inlinable package static var modifyVolumeError: Self { Self(rawValue: "ModifyVolumeError") }
-        @inlinable package static var modifyingVolume: Self { Self(rawValue: "ModifyingVolume") }
-        @inlinable package static var unused: Self { Self(rawValue: "Unused") }
+    public struct PersistentVolumeClaimConditionType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Resizing`.
+        @inlinable public static var resizing: Self { Self(rawValue: "Resizing") }
+        /// The value `FileSystemResizePending`.
+        @inlinable public static var fileSystemResizePending: Self { Self(rawValue: "FileSystemResizePending") }
+        /// The value `ControllerResizeError`.
+        @inlinable public static var controllerResizeError: Self { Self(rawValue: "ControllerResizeError") }
+        /// The value `NodeResizeError`.
+        @inlinable public static var nodeResizeError: Self { Self(rawValue: "NodeResizeError") }
+        /// The value `ModifyVolumeError`.
+        @inlinable public static var modifyVolumeError: Self { Self(rawValue: "ModifyVolumeError") }
+        /// The value `ModifyingVolume`.
+        @inlinable public static var modifyingVolume: Self { Self(rawValue: "ModifyingVolume") }
+        /// The value `Unused`.
+        @inlinable public static var unused: Self { Self(rawValue: "Unused") }
     }
 
     /// The values of `PersistentVolumeClaimSpec.accessModes`, `PersistentVolumeClaimStatus.accessModes`,
     /// `PersistentVolumeSpec.accessModes`.
-    @usableFromInline package struct PersistentVolumeAccessMode: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var readWriteOnce: Self { Self(rawValue: "ReadWriteOnce") }
-        @inlinable package static var readOnlyMany: Self { Self(rawValue: "ReadOnlyMany") }
-        @inlinable package static var readWriteMany: Self { Self(rawValue: "ReadWriteMany") }
-        @inlinable package static var readWriteOncePod: Self { Self(rawValue: "ReadWriteOncePod") }
+    public struct PersistentVolumeAccessMode: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `ReadWriteOnce`.
+        @inlinable public static var readWriteOnce: Self { Self(rawValue: "ReadWriteOnce") }
+        /// The value `ReadOnlyMany`.
+        @inlinable public static var readOnlyMany: Self { Self(rawValue: "ReadOnlyMany") }
+        /// The value `ReadWriteMany`.
+        @inlinable public static var readWriteMany: Self { Self(rawValue: "ReadWriteMany") }
+        /// The value `ReadWriteOncePod`.
+        @inlinable public static var readWriteOncePod: Self { Self(rawValue: "ReadWriteOncePod") }
     }
 
     /// The values of `PersistentVolumeClaimSpec.volumeMode`, `PersistentVolumeSpec.volumeMode`.
-    @usableFromInline package struct PersistentVolumeMode: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var block: Self { Self(rawValue: "Block") }
-        @inlinable package static var filesystem: Self { Self(rawValue: "Filesystem") }
+    public struct PersistentVolumeMode: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Block`.
+        @inlinable public static var block: Self { Self(rawValue: "Block") }
+        /// The value `Filesystem`.
+        @inlinable public static var filesystem: Self { Self(rawValue: "Filesystem") }
     }
 
     /// The values of `PersistentVolumeClaimStatus.phase`.
-    @usableFromInline package struct PersistentVolumeClaimPhase: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var pending: Self { Self(rawValue: "Pending") }
-        @inlinable package static var bound: Self { Self(rawValue: "Bound") }
-        @inlinable package static var lost: Self { Self(rawValue: "Lost") }
+    public struct PersistentVolumeClaimPhase: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Pending`.
+        @inlinable public static var pending: Self { Self(rawValue: "Pending") }
+        /// The value `Bound`.
+        @inlinable public static var bound: Self { Self(rawValue: "Bound") }
+        /// The value `Lost`.
+        @inlinable public static var lost: Self { Self(rawValue: "Lost") }
     }
 
     /// The values of `PersistentVolumeSpec.persistentVolumeReclaimPolicy`, `StorageClass.reclaimPolicy`.
-    @usableFromInline package struct PersistentVolumeReclaimPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var recycle: Self { Self(rawValue: "Recycle") }
-        @inlinable package static var delete: Self { Self(rawValue: "Delete") }
-        @inlinable package static var retain: Self { Self(rawValue: "Retain") }
+    public struct PersistentVolumeReclaimPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Recycle`.
+        @inlinable public static var recycle: Self { Self(rawValue: "Recycle") }
+        /// The value `Delete`.
+        @inlinable public static var delete: Self { Self(rawValue: "Delete") }
+        /// The value `Retain`.
+        @inlinable public static var retain: Self { Self(rawValue: "Retain") }
     }
 
     /// The values of `PersistentVolumeStatus.phase`.
-    @usableFromInline package struct PersistentVolumePhase: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var pending: Self { Self(rawValue: "Pending") }
-        @inlinable package static var available: Self { Self(rawValue: "Available") }
-        @inlinable package static var bound: Self { Self(rawValue: "Bound") }
-        @inlinable package static var released: Self { Self(rawValue: "Released") }
-        @inlinable package static var failed: Self { Self(rawValue: "Failed") }
+    public struct PersistentVolumePhase: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Pending`.
+        @inlinable public static var pending: Self { Self(rawValue: "Pending") }
+        /// The value `Available`.
+        @inlinable public static var available: Self { Self(rawValue: "Available") }
+        /// The value `Bound`.
+        @inlinable public static var bound: Self { Self(rawValue: "Bound") }
+        /// The value `Released`.
+        @inlinable public static var released: Self { Self(rawValue: "Released") }
+        /// The value `Failed`.
+        @inlinable public static var failed: Self { Self(rawValue: "Failed") }
     }
 
     /// The values of `PodCondition.type`, `PodReadinessGate.conditionType`,
     /// `PodFailurePolicyOnPodConditionsPattern.type`.
-    @usableFromInline package struct PodConditionType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var containersReady: Self { Self(rawValue: "ContainersReady") }
-        @inlinable package static var initialized: Self { Self(rawValue: "Initialized") }
-        @inlinable package static var ready: Self { Self(rawValue: "Ready") }
-        @inlinable package static var podScheduled: Self { Self(rawValue: "PodScheduled") }
-        @inlinable package static var disruptionTarget: Self { Self(rawValue: "DisruptionTarget") }
-        @inlinable package static var podReadyToStartContainers: Self { Self(rawValue: "PodReadyToStartContainers") }
-        @inlinable package static var podResizePending: Self { Self(rawValue: "PodResizePending") }
-        @inlinable package static var podResizeInProgress: Self { Self(rawValue: "PodResizeInProgress") }
-        @inlinable package static var allContainersRestarting: Self { Self(rawValue: "AllContainersRestarting") }
+    public struct PodConditionType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `ContainersReady`.
+        @inlinable public static var containersReady: Self { Self(rawValue: "ContainersReady") }
+        /// The value `Initialized`.
+        @inlinable public static var initialized: Self { Self(rawValue: "Initialized") }
+        /// The value `Ready`.
+        @inlinable public static var ready: Self { Self(rawValue: "Ready") }
+        /// The value `PodScheduled`.
+        @inlinable public static var podScheduled: Self { Self(rawValue: "PodScheduled") }
+        /// The value `DisruptionTarget`.
+        @inlinable public static var disruptionTarget: Self { Self(rawValue: "DisruptionTarget") }
+        /// The value `PodReadyToStartContainers`.
+        @inlinable public static var podReadyToStartContainers: Self { Self(rawValue: "PodReadyToStartContainers") }
+        /// The value `PodResizePending`.
+        @inlinable public static var podResizePending: Self { Self(rawValue: "PodResizePending") }
+        /// The value `PodResizeInProgress`.
+        @inlinable public static var podResizeInProgress: Self { Self(rawValue: "PodResizeInProgress") }
+        /// The value `AllContainersRestarting`.
+        @inlinable public static var allContainersRestarting: Self { Self(rawValue: "AllContainersRestarting") }
     }
 
     /// The values of `PodOS.name`.
-    @usableFromInline package struct OSName: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var linux: Self { Self(rawValue: "linux") }
-        @inlinable package static var windows: Self { Self(rawValue: "windows") }
+    public struct OSName: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `linux`.
+        @inlinable public static var linux: Self { Self(rawValue: "linux") }
+        /// The value `windows`.
+        @inlinable public static var windows: Self { Self(rawValue: "windows") }
     }
 
     /// The values of `PodSecurityContext.fsGroupChangePolicy`.
-    @usableFromInline package struct PodFSGroupChangePolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var onRootMismatch: Self { Self(rawValue: "OnRootMismatch") }
-        @inlinable package static var always: Self { Self(rawValue: "Always") }
+    public struct PodFSGroupChangePolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `OnRootMismatch`.
+        @inlinable public static var onRootMismatch: Self { Self(rawValue: "OnRootMismatch") }
+        /// The value `Always`.
+        @inlinable public static var always: Self { Self(rawValue: "Always") }
     }
 
     /// The values of `PodSecurityContext.supplementalGroupsPolicy`.
-    @usableFromInline package struct SupplementalGroupsPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var merge: Self { Self(rawValue: "Merge") }
-        @inlinable package static var strict: Self { Self(rawValue: "Strict") }
+    public struct SupplementalGroupsPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Merge`.
+        @inlinable public static var merge: Self { Self(rawValue: "Merge") }
+        /// The value `Strict`.
+        @inlinable public static var strict: Self { Self(rawValue: "Strict") }
     }
 
     /// The values of `PodSecurityContext.seLinuxChangePolicy`.
-    @usableFromInline package struct PodSELinuxChangePolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var recursive: Self { Self(rawValue: "Recursive") }
-        @inlinable package static var mountOption: Self { Self(rawValue: "MountOption") }
+    public struct PodSELinuxChangePolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Recursive`.
+        @inlinable public static var recursive: Self { Self(rawValue: "Recursive") }
+        /// The value `MountOption`.
+        @inlinable public static var mountOption: Self { Self(rawValue: "MountOption") }
     }
 
     /// The values of `PodSpec.dnsPolicy`.
-    @usableFromInline package struct DNSPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var clusterFirstWithHostNet: Self { Self(rawValue: "ClusterFirstWithHostNet") }
-        @inlinable package static var clusterFirst: Self { Self(rawValue: "ClusterFirst") }
-        @inlinable package static var `default`: Self { Self(rawValue: "Default") }
-        @inlinable package static var noneValue: Self { Self(rawValue: "None") }
+    public struct DNSPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `ClusterFirstWithHostNet`.
+        @inlinable public static var clusterFirstWithHostNet: Self { Self(rawValue: "ClusterFirstWithHostNet") }
+        /// The value `ClusterFirst`.
+        @inlinable public static var clusterFirst: Self { Self(rawValue: "ClusterFirst") }
+        /// The value `Default`.
+        @inlinable public static var `default`: Self { Self(rawValue: "Default") }
+        /// The value `None`.
+        @inlinable public static var noneValue: Self { Self(rawValue: "None") }
     }
 
     /// The values of `PodSpec.preemptionPolicy`, `PriorityClass.preemptionPolicy`.
-    @usableFromInline package struct PreemptionPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var preemptLowerPriority: Self { Self(rawValue: "PreemptLowerPriority") }
-        @inlinable package static var never: Self { Self(rawValue: "Never") }
+    public struct PreemptionPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `PreemptLowerPriority`.
+        @inlinable public static var preemptLowerPriority: Self { Self(rawValue: "PreemptLowerPriority") }
+        /// The value `Never`.
+        @inlinable public static var never: Self { Self(rawValue: "Never") }
     }
 
     /// The values of `PodStatus.phase`.
-    @usableFromInline package struct PodPhase: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var pending: Self { Self(rawValue: "Pending") }
-        @inlinable package static var running: Self { Self(rawValue: "Running") }
-        @inlinable package static var succeeded: Self { Self(rawValue: "Succeeded") }
-        @inlinable package static var failed: Self { Self(rawValue: "Failed") }
-        @inlinable package static var unknown: Self { Self(rawValue: "Unknown") }
+    public struct PodPhase: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Pending`.
+        @inlinable public static var pending: Self { Self(rawValue: "Pending") }
+        /// The value `Running`.
+        @inlinable public static var running: Self { Self(rawValue: "Running") }
+        /// The value `Succeeded`.
+        @inlinable public static var succeeded: Self { Self(rawValue: "Succeeded") }
+        /// The value `Failed`.
+        @inlinable public static var failed: Self { Self(rawValue: "Failed") }
+        /// The value `Unknown`.
+        @inlinable public static var unknown: Self { Self(rawValue: "Unknown") }
     }
 
     /// The values of `PodStatus.qosClass`.
-    @usableFromInline package struct PodQOSClass: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var guaranteed: Self { Self(rawValue: "Guaranteed") }
-        @inlinable package static var burstable: Self { Self(rawValue: "Burstable") }
-        @inlinable package static var bestEffort: Self { Self(rawValue: "BestEffort") }
+    public struct PodQOSClass: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Guaranteed`.
+        @inlinable public static var guaranteed: Self { Self(rawValue: "Guaranteed") }
+        /// The value `Burstable`.
+        @inlinable public static var burstable: Self { Self(rawValue: "Burstable") }
+        /// The value `BestEffort`.
+        @inlinable public static var bestEffort: Self { Self(rawValue: "BestEffort") }
     }
 
     /// The values of `PodStatus.resize`.
-    @usableFromInline package struct PodResizeStatus: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var inProgress: Self { Self(rawValue: "InProgress") }
-        @inlinable package static var deferred: Self { Self(rawValue: "Deferred") }
-        @inlinable package static var infeasible: Self { Self(rawValue: "Infeasible") }
+    public struct PodResizeStatus: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `InProgress`.
+        @inlinable public static var inProgress: Self { Self(rawValue: "InProgress") }
+        /// The value `Deferred`.
+        @inlinable public static var deferred: Self { Self(rawValue: "Deferred") }
+        /// The value `Infeasible`.
+        @inlinable public static var infeasible: Self { Self(rawValue: "Infeasible") }
     }
 
     /// The values of `ReplicationControllerCondition.type`, `ReplicaSetCondition.type`.
-    @usableFromInline package struct ReplicationControllerConditionType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var replicaFailure: Self { Self(rawValue: "ReplicaFailure") }
+    public struct ReplicationControllerConditionType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `ReplicaFailure`.
+        @inlinable public static var replicaFailure: Self { Self(rawValue: "ReplicaFailure") }
     }
 
     /// The values of `ResourceHealth.health`.
-    @usableFromInline package struct ResourceHealthStatus: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var healthy: Self { Self(rawValue: "Healthy") }
-        @inlinable package static var unhealthy: Self { Self(rawValue: "Unhealthy") }
-        @inlinable package static var unknown: Self { Self(rawValue: "Unknown") }
+    public struct ResourceHealthStatus: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Healthy`.
+        @inlinable public static var healthy: Self { Self(rawValue: "Healthy") }
+        /// The value `Unhealthy`.
+        @inlinable public static var unhealthy: Self { Self(rawValue: "Unhealthy") }
+        /// The value `Unknown`.
+        @inlinable public static var unknown: Self { Self(rawValue: "Unknown") }
     }
 
     /// The values of `ResourceQuotaSpec.scopes`, `ScopedResourceSelectorRequirement.scopeName`.
-    @usableFromInline package struct ResourceQuotaScope: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var terminating: Self { Self(rawValue: "Terminating") }
-        @inlinable package static var notTerminating: Self { Self(rawValue: "NotTerminating") }
-        @inlinable package static var bestEffort: Self { Self(rawValue: "BestEffort") }
-        @inlinable package static var notBestEffort: Self { Self(rawValue: "NotBestEffort") }
-        @inlinable package static var priorityClass: Self { Self(rawValue: "PriorityClass") }
-        @inlinable package static var crossNamespacePodAffinity: Self { Self(rawValue: "CrossNamespacePodAffinity") }
-        @inlinable package static var volumeAttributesClass: Self { Self(rawValue: "VolumeAttributesClass") }
+    public struct ResourceQuotaScope: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Terminating`.
+        @inlinable public static var terminating: Self { Self(rawValue: "Terminating") }
+        /// The value `NotTerminating`.
+        @inlinable public static var notTerminating: Self { Self(rawValue: "NotTerminating") }
+        /// The value `BestEffort`.
+        @inlinable public static var bestEffort: Self { Self(rawValue: "BestEffort") }
+        /// The value `NotBestEffort`.
+        @inlinable public static var notBestEffort: Self { Self(rawValue: "NotBestEffort") }
+        /// The value `PriorityClass`.
+        @inlinable public static var priorityClass: Self { Self(rawValue: "PriorityClass") }
+        /// The value `CrossNamespacePodAffinity`.
+        @inlinable public static var crossNamespacePodAffinity: Self { Self(rawValue: "CrossNamespacePodAffinity") }
+        /// The value `VolumeAttributesClass`.
+        @inlinable public static var volumeAttributesClass: Self { Self(rawValue: "VolumeAttributesClass") }
     }
 
     /// The values of `Secret.type`.
-    @usableFromInline package struct SecretType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var opaque: Self { Self(rawValue: "Opaque") }
-        @inlinable package static var serviceAccountToken: Self { Self(rawValue: "kubernetes.io/service-account-token") }
-        @inlinable package static var dockercfg: Self { Self(rawValue: "kubernetes.io/dockercfg") }
-        @inlinable package static var dockerconfigjson: Self { Self(rawValue: "kubernetes.io/dockerconfigjson") }
-        @inlinable package static var basicAuth: Self { Self(rawValue: "kubernetes.io/basic-auth") }
-        @inlinable package static var sshAuth: Self { Self(rawValue: "kubernetes.io/ssh-auth") }
-        @inlinable package static var tls: Self { Self(rawValue: "kubernetes.io/tls") }
-        @inlinable package static var bootstrapToken: Self { Self(rawValue: "bootstrap.kubernetes.io/token") }
+    public struct SecretType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Opaque`.
+        @inlinable public static var opaque: Self { Self(rawValue: "Opaque") }
+        /// The value `kubernetes.io/service-account-token`.
+        @inlinable public static var serviceAccountToken: Self { Self(rawValue: "kubernetes.io/service-account-token") }
+        /// The value `kubernetes.io/dockercfg`.
+        @inlinable public static var dockercfg: Self { Self(rawValue: "kubernetes.io/dockercfg") }
+        /// The value `kubernetes.io/dockerconfigjson`.
+        @inlinable public static var dockerconfigjson: Self { Self(rawValue: "kubernetes.io/dockerconfigjson") }
+        /// The value `kubernetes.io/basic-auth`.
+        @inlinable public static var basicAuth: Self { Self(rawValue: "kubernetes.io/basic-auth") }
+        /// The value `kubernetes.io/ssh-auth`.
+        @inlinable public static var sshAuth: Self { Self(rawValue: "kubernetes.io/ssh-auth") }
+        /// The value `kubernetes.io/tls`.
+        @inlinable public static var tls: Self { Self(rawValue: "kubernetes.io/tls") }
+        /// The value `bootstrap.kubernetes.io/token`.
+        @inlinable public static var bootstrapToken: Self { Self(rawValue: "bootstrap.kubernetes.io/token") }
     }
 
     /// The values of `SecurityContext.procMount`.
-    @usableFromInline package struct ProcMountType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var `default`: Self { Self(rawValue: "Default") }
-        @inlinable package static var unmasked: Self { Self(rawValue: "Unmasked") }
+    public struct ProcMountType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Default`.
+        @inlinable public static var `default`: Self { Self(rawValue: "Default") }
+        /// The value `Unmasked`.
+        @inlinable public static var unmasked: Self { Self(rawValue: "Unmasked") }
     }
 
     /// The values of `ServiceSpec.type`.
-    @usableFromInline package struct ServiceType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var clusterIP: Self { Self(rawValue: "ClusterIP") }
-        @inlinable package static var nodePort: Self { Self(rawValue: "NodePort") }
-        @inlinable package static var loadBalancer: Self { Self(rawValue: "LoadBalancer") }
-        @inlinable package static var externalName: Self { Self(rawValue: "ExternalName") }
+    public struct ServiceType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `ClusterIP`.
+        @inlinable public static var clusterIP: Self { Self(rawValue: "ClusterIP") }
+        /// The value `NodePort`.
+        @inlinable public static var nodePort: Self { Self(rawValue: "NodePort") }
+        /// The value `LoadBalancer`.
+        @inlinable public static var loadBalancer: Self { Self(rawValue: "LoadBalancer") }
+        /// The value `ExternalName`.
+        @inlinable public static var externalName: Self { Self(rawValue: "ExternalName") }
     }
 
     /// The values of `ServiceSpec.sessionAffinity`.
-    @usableFromInline package struct ServiceAffinity: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var clientIP: Self { Self(rawValue: "ClientIP") }
-        @inlinable package static var noneValue: Self { Self(rawValue: "None") }
+    public struct ServiceAffinity: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `ClientIP`.
+        @inlinable public static var clientIP: Self { Self(rawValue: "ClientIP") }
+        /// The value `None`.
+        @inlinable public static var noneValue: Self { Self(rawValue: "None") }
     }
 
     /// The values of `ServiceSpec.externalTrafficPolicy`, `ServiceSpec.internalTrafficPolicy`.
-    @usableFromInline package struct ServiceTrafficPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var cluster: Self { Self(rawValue: "Cluster") }
-        @inlinable package static var local: Self { Self(rawValue: "Local") }
+    public struct ServiceTrafficPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Cluster`.
+        @inlinable public static var cluster: Self { Self(rawValue: "Cluster") }
+        /// The value `Local`.
+        @inlinable public static var local: Self { Self(rawValue: "Local") }
     }
 
     /// The values of `ServiceSpec.ipFamilyPolicy`.
-    @usableFromInline package struct IPFamilyPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var singleStack: Self { Self(rawValue: "SingleStack") }
-        @inlinable package static var preferDualStack: Self { Self(rawValue: "PreferDualStack") }
-        @inlinable package static var requireDualStack: Self { Self(rawValue: "RequireDualStack") }
+    public struct IPFamilyPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `SingleStack`.
+        @inlinable public static var singleStack: Self { Self(rawValue: "SingleStack") }
+        /// The value `PreferDualStack`.
+        @inlinable public static var preferDualStack: Self { Self(rawValue: "PreferDualStack") }
+        /// The value `RequireDualStack`.
+        @inlinable public static var requireDualStack: Self { Self(rawValue: "RequireDualStack") }
     }
 
     /// The values of `ServiceSpec.ipFamilies`.
-    @usableFromInline package struct IPFamily: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var ipv4: Self { Self(rawValue: "IPv4") }
-        @inlinable package static var ipv6: Self { Self(rawValue: "IPv6") }
+    public struct IPFamily: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `IPv4`.
+        @inlinable public static var ipv4: Self { Self(rawValue: "IPv4") }
+        /// The value `IPv6`.
+        @inlinable public static var ipv6: Self { Self(rawValue: "IPv6") }
     }
 
     /// The values of `Taint.effect`, `Toleration.effect`.
-    @usableFromInline package struct TaintEffect: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var noSchedule: Self { Self(rawValue: "NoSchedule") }
-        @inlinable package static var preferNoSchedule: Self { Self(rawValue: "PreferNoSchedule") }
-        @inlinable package static var noExecute: Self { Self(rawValue: "NoExecute") }
+    public struct TaintEffect: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `NoSchedule`.
+        @inlinable public static var noSchedule: Self { Self(rawValue: "NoSchedule") }
+        /// The value `PreferNoSchedule`.
+        @inlinable public static var preferNoSchedule: Self { Self(rawValue: "PreferNoSchedule") }
+        /// The value `NoExecute`.
+        @inlinable public static var noExecute: Self { Self(rawValue: "NoExecute") }
     }
 
     /// The values of `Toleration.operator`.
-    @usableFromInline package struct TolerationOperator: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var exists: Self { Self(rawValue: "Exists") }
-        @inlinable package static var equal: Self { Self(rawValue: "Equal") }
-        @inlinable package static var lt: Self { Self(rawValue: "Lt") }
-        @inlinable package static var gt: Self { Self(rawValue: "Gt") }
+    public struct TolerationOperator: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Exists`.
+        @inlinable public static var exists: Self { Self(rawValue: "Exists") }
+        /// The value `Equal`.
+        @inlinable public static var equal: Self { Self(rawValue: "Equal") }
+        /// The value `Lt`.
+        @inlinable public static var lt: Self { Self(rawValue: "Lt") }
+        /// The value `Gt`.
+        @inlinable public static var gt: Self { Self(rawValue: "Gt") }
     }
 
     /// The values of `TopologySpreadConstraint.whenUnsatisfiable`.
-    @usableFromInline package struct UnsatisfiableConstraintAction: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var doNotSchedule: Self { Self(rawValue: "DoNotSchedule") }
-        @inlinable package static var scheduleAnyway: Self { Self(rawValue: "ScheduleAnyway") }
+    public struct UnsatisfiableConstraintAction: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `DoNotSchedule`.
+        @inlinable public static var doNotSchedule: Self { Self(rawValue: "DoNotSchedule") }
+        /// The value `ScheduleAnyway`.
+        @inlinable public static var scheduleAnyway: Self { Self(rawValue: "ScheduleAnyway") }
     }
 
     /// The values of `TopologySpreadConstraint.nodeAffinityPolicy`, `TopologySpreadConstraint.nodeTaintsPolicy`.
-    @usableFromInline package struct NodeInclusionPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var ignore: Self { Self(rawValue: "Ignore") }
-        @inlinable package static var honor: Self { Self(rawValue: "Honor") }
+    public struct NodeInclusionPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Ignore`.
+        @inlinable public static var ignore: Self { Self(rawValue: "Ignore") }
+        /// The value `Honor`.
+        @inlinable public static var honor: Self { Self(rawValue: "Honor") }
     }
 
     /// The values of `VolumeMount.mountPropagation`.
-    @usableFromInline package struct MountPropagationMode: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var noneValue: Self { Self(rawValue: "None") }
-        @inlinable package static var hostToContainer: Self { Self(rawValue: "HostToContainer") }
-        @inlinable package static var bidirectional: Self { Self(rawValue: "Bidirectional") }
+    public struct MountPropagationMode: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `None`.
+        @inlinable public static var noneValue: Self { Self(rawValue: "None") }
+        /// The value `HostToContainer`.
+        @inlinable public static var hostToContainer: Self { Self(rawValue: "HostToContainer") }
+        /// The value `Bidirectional`.
+        @inlinable public static var bidirectional: Self { Self(rawValue: "Bidirectional") }
     }
 
     /// The values of `VolumeMount.recursiveReadOnly`, `VolumeMountStatus.recursiveReadOnly`.
-    @usableFromInline package struct RecursiveReadOnlyMode: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var disabled: Self { Self(rawValue: "Disabled") }
-        @inlinable package static var ifPossible: Self { Self(rawValue: "IfPossible") }
-        @inlinable package static var enabled: Self { Self(rawValue: "Enabled") }
+    public struct RecursiveReadOnlyMode: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Disabled`.
+        @inlinable public static var disabled: Self { Self(rawValue: "Disabled") }
+        /// The value `IfPossible`.
+        @inlinable public static var ifPossible: Self { Self(rawValue: "IfPossible") }
+        /// The value `Enabled`.
+        @inlinable public static var enabled: Self { Self(rawValue: "Enabled") }
     }
 
     /// A disk of Amazon's Elastic Block Store. It must exist, in the zone of the node.
     ///
     /// k8s.io.api.core.v1.AWSElasticBlockStoreVolumeSource
-    package struct AWSElasticBlockStoreVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 707) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AWSElasticBlockStoreVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 140) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            volumeID: String = "",
+            fsType: String = "",
+            partition: Int32 = 0,
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.volumeID = volumeID
+            self.fsType = fsType
+            self.partition = partition
+            self.readOnly = readOnly
+        }
         /// The identifier of the disk.
-        package var volumeID: String {
+        public var volumeID: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The number of the partition to mount; 0 or unset for the whole disk.
-        package var partition: Int32 {
+        public var partition: Int32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
@@ -588,22 +811,33 @@ extension CoreV1 {
     /// Wishes and demands on where a pod is placed.
     ///
     /// k8s.io.api.core.v1.Affinity
-    package struct Affinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 708) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Affinity: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 141) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            nodeAffinity: CoreV1.NodeAffinity? = nil,
+            podAffinity: CoreV1.PodAffinity? = nil,
+            podAntiAffinity: CoreV1.PodAntiAffinity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.nodeAffinity = nodeAffinity
+            self.podAffinity = podAffinity
+            self.podAntiAffinity = podAntiAffinity
+        }
         /// By the node's own labels.
-        package var nodeAffinity: CoreV1.NodeAffinity? {
+        public var nodeAffinity: CoreV1.NodeAffinity? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Near certain other pods.
-        package var podAffinity: CoreV1.PodAffinity? {
+        public var podAffinity: CoreV1.PodAffinity? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Away from certain other pods.
-        package var podAntiAffinity: CoreV1.PodAntiAffinity? {
+        public var podAntiAffinity: CoreV1.PodAntiAffinity? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -612,17 +846,26 @@ extension CoreV1 {
     /// The AppArmor profile of a pod or container.
     ///
     /// k8s.io.api.core.v1.AppArmorProfile
-    package struct AppArmorProfile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 709) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AppArmorProfile: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 142) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            type: CoreV1.ProfileType = .unset,
+            localhostProfile: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.type = type
+            self.localhostProfile = localhostProfile
+        }
         /// RuntimeDefault is the runtime's own profile, Localhost one loaded on the node, Unconfined none.
-        package var type: CoreV1.ProfileType {
+        public var type: CoreV1.ProfileType {
             get { CoreV1.ProfileType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The name of the profile on the node. Needed with type Localhost, and forbidden otherwise.
-        package var localhostProfile: String? {
+        public var localhostProfile: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -631,25 +874,34 @@ extension CoreV1 {
     /// A volume that is attached to a node.
     ///
     /// k8s.io.api.core.v1.AttachedVolume
-    package struct AttachedVolume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 710) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AttachedVolume: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 143) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            devicePath: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.devicePath = devicePath
+        }
         /// The volume's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The path of its device on the node.
-        package var devicePath: String {
+        public var devicePath: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
     }
 
     /// k8s.io.api.core.v1.AvoidPods
-    package struct AvoidPods: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 711) }
+    package struct AvoidPods: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 144) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var preferAvoidPods: [CoreV1.PreferAvoidPodsEntry] {
@@ -661,38 +913,55 @@ extension CoreV1 {
     /// A data disk of Azure.
     ///
     /// k8s.io.api.core.v1.AzureDiskVolumeSource
-    package struct AzureDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 712) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AzureDiskVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 145) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            diskName: String = "",
+            diskURI: String = "",
+            cachingMode: CoreV1.AzureDataDiskCachingMode? = nil,
+            fsType: String? = nil,
+            readOnly: Bool? = nil,
+            kind: CoreV1.AzureDataDiskKind? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.diskName = diskName
+            self.diskURI = diskURI
+            self.cachingMode = cachingMode
+            self.fsType = fsType
+            self.readOnly = readOnly
+            self.kind = kind
+        }
         /// The name of the disk.
-        package var diskName: String {
+        public var diskName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The address of the disk in the blob store or of the managed disk.
-        package var diskURI: String {
+        public var diskURI: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// How the host caches: None, ReadOnly or ReadWrite, the default.
-        package var cachingMode: CoreV1.AzureDataDiskCachingMode? {
+        public var cachingMode: CoreV1.AzureDataDiskCachingMode? {
             get { self.underlying[optional: 3].map(CoreV1.AzureDataDiskCachingMode.init(rawValue:)) }
             set { self.underlying[optional: 3] = newValue?.rawValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String? {
+        public var fsType: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool? {
+        public var readOnly: Bool? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// Shared (several disks in a storage account, the default), Dedicated (one) or Managed.
-        package var kind: CoreV1.AzureDataDiskKind? {
+        public var kind: CoreV1.AzureDataDiskKind? {
             get { self.underlying[optional: 6].map(CoreV1.AzureDataDiskKind.init(rawValue:)) }
             set { self.underlying[optional: 6] = newValue?.rawValue }
         }
@@ -701,27 +970,40 @@ extension CoreV1 {
     /// A file share of Azure.
     ///
     /// k8s.io.api.core.v1.AzureFilePersistentVolumeSource
-    package struct AzureFilePersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 713) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AzureFilePersistentVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 146) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            secretName: String = "",
+            shareName: String = "",
+            readOnly: Bool = false,
+            secretNamespace: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.secretName = secretName
+            self.shareName = shareName
+            self.readOnly = readOnly
+            self.secretNamespace = secretNamespace
+        }
         /// The Secret with the account's name and key.
-        package var secretName: String {
+        public var secretName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the share.
-        package var shareName: String {
+        public var shareName: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The namespace of the Secret; that of the claim when not set.
-        package var secretNamespace: String? {
+        public var secretNamespace: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -730,22 +1012,33 @@ extension CoreV1 {
     /// A file share of Azure.
     ///
     /// k8s.io.api.core.v1.AzureFileVolumeSource
-    package struct AzureFileVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 714) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AzureFileVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 147) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            secretName: String = "",
+            shareName: String = "",
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.secretName = secretName
+            self.shareName = shareName
+            self.readOnly = readOnly
+        }
         /// The Secret with the account's name and key.
-        package var secretName: String {
+        public var secretName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the share.
-        package var shareName: String {
+        public var shareName: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -754,17 +1047,26 @@ extension CoreV1 {
     /// Assigns a pod to a node. Schedulers create it as the subresource binding of the pod.
     ///
     /// k8s.io.api.core.v1.Binding
-    package struct Binding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 715) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Binding: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 148) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            target: CoreV1.ObjectReference = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.target = target
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The node.
-        package var target: CoreV1.ObjectReference {
+        public var target: CoreV1.ObjectReference {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -773,58 +1075,83 @@ extension CoreV1 {
     /// A volume that a CSI driver manages.
     ///
     /// k8s.io.api.core.v1.CSIPersistentVolumeSource
-    package struct CSIPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 716) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CSIPersistentVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 149) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            volumeHandle: String = "",
+            readOnly: Bool = false,
+            fsType: String = "",
+            volumeAttributes: [String: String] = [:],
+            controllerPublishSecretRef: CoreV1.SecretReference? = nil,
+            nodeStageSecretRef: CoreV1.SecretReference? = nil,
+            nodePublishSecretRef: CoreV1.SecretReference? = nil,
+            controllerExpandSecretRef: CoreV1.SecretReference? = nil,
+            nodeExpandSecretRef: CoreV1.SecretReference? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.volumeHandle = volumeHandle
+            self.readOnly = readOnly
+            self.fsType = fsType
+            self.volumeAttributes = volumeAttributes
+            self.controllerPublishSecretRef = controllerPublishSecretRef
+            self.nodeStageSecretRef = nodeStageSecretRef
+            self.nodePublishSecretRef = nodePublishSecretRef
+            self.controllerExpandSecretRef = controllerExpandSecretRef
+            self.nodeExpandSecretRef = nodeExpandSecretRef
+        }
         /// The name of the driver.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The driver's own identifier of the volume.
-        package var volumeHandle: String {
+        public var volumeHandle: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Further properties of the volume, for the driver.
-        package var volumeAttributes: [String: String] {
+        public var volumeAttributes: [String: String] {
             get { self.underlying[map: 5] }
             set { self.underlying[map: 5] = newValue }
         }
         /// The Secret for attaching and detaching the volume.
-        package var controllerPublishSecretRef: CoreV1.SecretReference? {
+        public var controllerPublishSecretRef: CoreV1.SecretReference? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// The Secret for preparing the volume on a node.
-        package var nodeStageSecretRef: CoreV1.SecretReference? {
+        public var nodeStageSecretRef: CoreV1.SecretReference? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// The Secret for mounting the volume into a pod.
-        package var nodePublishSecretRef: CoreV1.SecretReference? {
+        public var nodePublishSecretRef: CoreV1.SecretReference? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
         /// The Secret for enlarging the volume.
-        package var controllerExpandSecretRef: CoreV1.SecretReference? {
+        public var controllerExpandSecretRef: CoreV1.SecretReference? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
         /// The Secret for enlarging the volume's file system on the node.
-        package var nodeExpandSecretRef: CoreV1.SecretReference? {
+        public var nodeExpandSecretRef: CoreV1.SecretReference? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
         }
@@ -833,32 +1160,47 @@ extension CoreV1 {
     /// A volume that a CSI driver makes for this pod alone.
     ///
     /// k8s.io.api.core.v1.CSIVolumeSource
-    package struct CSIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 717) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CSIVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 150) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            readOnly: Bool? = nil,
+            fsType: String? = nil,
+            volumeAttributes: [String: String] = [:],
+            nodePublishSecretRef: CoreV1.LocalObjectReference? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.readOnly = readOnly
+            self.fsType = fsType
+            self.volumeAttributes = volumeAttributes
+            self.nodePublishSecretRef = nodePublishSecretRef
+        }
         /// The name of the driver.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool? {
+        public var readOnly: Bool? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The file system of the volume. When not set, the driver chooses.
-        package var fsType: String? {
+        public var fsType: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// Further properties of the volume, for the driver.
-        package var volumeAttributes: [String: String] {
+        public var volumeAttributes: [String: String] {
             get { self.underlying[map: 4] }
             set { self.underlying[map: 4] = newValue }
         }
         /// The Secret for mounting the volume into the pod.
-        package var nodePublishSecretRef: CoreV1.LocalObjectReference? {
+        public var nodePublishSecretRef: CoreV1.LocalObjectReference? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -867,17 +1209,26 @@ extension CoreV1 {
     /// Changes to the Linux capabilities that the runtime gives to a container.
     ///
     /// k8s.io.api.core.v1.Capabilities
-    package struct Capabilities: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 718) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Capabilities: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 151) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            add: [String] = [],
+            drop: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.add = add
+            self.drop = drop
+        }
         /// Capabilities to give beyond the runtime's, without CAP_: NET_ADMIN. ALL stands for every one.
-        package var add: [String] {
+        public var add: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Capabilities to take away. ALL stands for every one.
-        package var drop: [String] {
+        public var drop: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -886,37 +1237,54 @@ extension CoreV1 {
     /// A directory of a Ceph file system.
     ///
     /// k8s.io.api.core.v1.CephFSPersistentVolumeSource
-    package struct CephFSPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 719) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CephFSPersistentVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 152) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            monitors: [String] = [],
+            path: String = "",
+            user: String = "",
+            secretFile: String = "",
+            secretRef: CoreV1.SecretReference? = nil,
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.monitors = monitors
+            self.path = path
+            self.user = user
+            self.secretFile = secretFile
+            self.secretRef = secretRef
+            self.readOnly = readOnly
+        }
         /// The addresses of Ceph's monitors.
-        package var monitors: [String] {
+        public var monitors: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The directory to mount; / by default.
-        package var path: String {
+        public var path: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The user's name; admin by default.
-        package var user: String {
+        public var user: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The path of the user's key ring on the node; /etc/ceph/user.secret by default. secretRef goes before it.
-        package var secretFile: String {
+        public var secretFile: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.SecretReference? {
+        public var secretRef: CoreV1.SecretReference? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
@@ -925,37 +1293,54 @@ extension CoreV1 {
     /// A directory of a Ceph file system.
     ///
     /// k8s.io.api.core.v1.CephFSVolumeSource
-    package struct CephFSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 720) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CephFSVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 153) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            monitors: [String] = [],
+            path: String = "",
+            user: String = "",
+            secretFile: String = "",
+            secretRef: CoreV1.LocalObjectReference? = nil,
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.monitors = monitors
+            self.path = path
+            self.user = user
+            self.secretFile = secretFile
+            self.secretRef = secretRef
+            self.readOnly = readOnly
+        }
         /// The addresses of Ceph's monitors.
-        package var monitors: [String] {
+        public var monitors: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The directory to mount; / by default.
-        package var path: String {
+        public var path: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The user's name; admin by default.
-        package var user: String {
+        public var user: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The path of the user's key ring on the node; /etc/ceph/user.secret by default. secretRef goes before it.
-        package var secretFile: String {
+        public var secretFile: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.LocalObjectReference? {
+        public var secretRef: CoreV1.LocalObjectReference? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
@@ -964,28 +1349,41 @@ extension CoreV1 {
     /// A disk of OpenStack Cinder.
     ///
     /// k8s.io.api.core.v1.CinderPersistentVolumeSource
-    package struct CinderPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 721) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CinderPersistentVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 154) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            volumeID: String = "",
+            fsType: String = "",
+            readOnly: Bool = false,
+            secretRef: CoreV1.SecretReference? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.volumeID = volumeID
+            self.fsType = fsType
+            self.readOnly = readOnly
+            self.secretRef = secretRef
+        }
         /// The identifier of the disk.
-        package var volumeID: String {
+        public var volumeID: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.SecretReference? {
+        public var secretRef: CoreV1.SecretReference? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -994,28 +1392,41 @@ extension CoreV1 {
     /// A disk of OpenStack Cinder.
     ///
     /// k8s.io.api.core.v1.CinderVolumeSource
-    package struct CinderVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 722) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CinderVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 155) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            volumeID: String = "",
+            fsType: String = "",
+            readOnly: Bool = false,
+            secretRef: CoreV1.LocalObjectReference? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.volumeID = volumeID
+            self.fsType = fsType
+            self.readOnly = readOnly
+            self.secretRef = secretRef
+        }
         /// The identifier of the disk.
-        package var volumeID: String {
+        public var volumeID: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.LocalObjectReference? {
+        public var secretRef: CoreV1.LocalObjectReference? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -1024,12 +1435,19 @@ extension CoreV1 {
     /// How long a client stays with the same pod.
     ///
     /// k8s.io.api.core.v1.ClientIPConfig
-    package struct ClientIPConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 723) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ClientIPConfig: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 156) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            timeoutSeconds: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.timeoutSeconds = timeoutSeconds
+        }
         /// Seconds after which the choice is forgotten: 1 to 86400, 10800 by default.
-        package var timeoutSeconds: Int32? {
+        public var timeoutSeconds: Int32? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -1038,32 +1456,47 @@ extension CoreV1 {
     /// Puts the certificates of ClusterTrustBundle objects into a file.
     ///
     /// k8s.io.api.core.v1.ClusterTrustBundleProjection
-    package struct ClusterTrustBundleProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 724) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ClusterTrustBundleProjection: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 157) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String? = nil,
+            signerName: String? = nil,
+            labelSelector: MetaV1.LabelSelector? = nil,
+            optional: Bool? = nil,
+            path: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.signerName = signerName
+            self.labelSelector = labelSelector
+            self.optional = optional
+            self.path = path
+        }
         /// One bundle by its name. Not along with signerName and labelSelector.
-        package var name: String? {
+        public var name: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// All bundles of this signer that labelSelector selects.
-        package var signerName: String? {
+        public var signerName: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Which of the signer's bundles are meant. None are when it is not set, all when it is empty.
-        package var labelSelector: MetaV1.LabelSelector? {
+        public var labelSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The file, relative to the volume.
-        package var path: String {
+        public var path: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Lets the pod start although the named object or key does not exist. false by default.
-        package var optional: Bool? {
+        public var optional: Bool? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -1072,27 +1505,40 @@ extension CoreV1 {
     /// How one check of a component went.
     ///
     /// k8s.io.api.core.v1.ComponentCondition
-    package struct ComponentCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 725) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ComponentCondition: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 158) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            type: CoreV1.ComponentConditionType = .unset,
+            status: MetaV1.ConditionStatus = .unset,
+            message: String = "",
+            error: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.type = type
+            self.status = status
+            self.message = message
+            self.error = error
+        }
         /// The condition: Healthy.
-        package var type: CoreV1.ComponentConditionType {
+        public var type: CoreV1.ComponentConditionType {
             get { CoreV1.ComponentConditionType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// Whether the condition holds: True, False or Unknown.
-        package var status: MetaV1.ConditionStatus {
+        public var status: MetaV1.ConditionStatus {
             get { MetaV1.ConditionStatus(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// A sentence, for people, on why the condition has its status.
-        package var message: String {
+        public var message: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// An error code, when the check itself failed.
-        package var error: String {
+        public var error: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
@@ -1101,17 +1547,26 @@ extension CoreV1 {
     /// The health of a part of the control plane. Deprecated since v1.19; ask the parts themselves.
     ///
     /// k8s.io.api.core.v1.ComponentStatus
-    package struct ComponentStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 726) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ComponentStatus: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 159) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            conditions: [CoreV1.ComponentCondition] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.conditions = conditions
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// How the checks went.
-        package var conditions: [CoreV1.ComponentCondition] {
+        public var conditions: [CoreV1.ComponentCondition] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -1120,8 +1575,8 @@ extension CoreV1 {
     /// A list of ComponentStatus objects.
     ///
     /// k8s.io.api.core.v1.ComponentStatusList
-    package struct ComponentStatusList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 727) }
+    package struct ComponentStatusList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 160) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1139,27 +1594,40 @@ extension CoreV1 {
     /// Configuration for pods to read, as files, environment variables or arguments. At most 1 MiB in all.
     ///
     /// k8s.io.api.core.v1.ConfigMap
-    package struct ConfigMap: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 728) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ConfigMap: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 161) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            immutable: Bool? = nil,
+            data: [String: String] = [:],
+            binaryData: [String: [UInt8]] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.immutable = immutable
+            self.data = data
+            self.binaryData = binaryData
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The entries whose values are UTF-8 text. Keys are made of letters, digits, -, _ and . only.
-        package var data: [String: String] {
+        public var data: [String: String] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
         /// The entries whose values are bytes, in base64. No key may also be in data.
-        package var binaryData: [String: [UInt8]] {
+        public var binaryData: [String: [UInt8]] {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
         /// true forbids any later change of the entries, and of this field. false by default.
-        package var immutable: Bool? {
+        public var immutable: Bool? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -1168,51 +1636,81 @@ extension CoreV1 {
     /// Takes every entry of a ConfigMap as an environment variable.
     ///
     /// k8s.io.api.core.v1.ConfigMapEnvSource
-    package struct ConfigMapEnvSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 729) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ConfigMapEnvSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 162) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            optional: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.optional = optional
+        }
         /// Which object of the pod's namespace is meant.
-        package var localObjectReference: CoreV1.LocalObjectReference {
+        public var localObjectReference: CoreV1.LocalObjectReference {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Lets the pod start although the named object or key does not exist. false by default.
-        package var optional: Bool? {
+        public var optional: Bool? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
+        }
+        /// The object's name.
+        public var name: String {
+            get { self.localObjectReference.name }
+            set { self.localObjectReference.name = newValue }
         }
     }
 
     /// One entry of a ConfigMap in the pod's namespace.
     ///
     /// k8s.io.api.core.v1.ConfigMapKeySelector
-    package struct ConfigMapKeySelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 730) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ConfigMapKeySelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 163) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            key: String = "",
+            optional: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.key = key
+            self.optional = optional
+        }
         /// Which object of the pod's namespace is meant.
-        package var localObjectReference: CoreV1.LocalObjectReference {
+        public var localObjectReference: CoreV1.LocalObjectReference {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The entry's key.
-        package var key: String {
+        public var key: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Lets the pod start although the named object or key does not exist. false by default.
-        package var optional: Bool? {
+        public var optional: Bool? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
+        }
+        /// The object's name.
+        public var name: String {
+            get { self.localObjectReference.name }
+            set { self.localObjectReference.name = newValue }
         }
     }
 
     /// A list of ConfigMap objects.
     ///
     /// k8s.io.api.core.v1.ConfigMapList
-    package struct ConfigMapList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 731) }
+    package struct ConfigMapList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 164) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1230,32 +1728,47 @@ extension CoreV1 {
     /// A ConfigMap with a kubelet's configuration. No longer used.
     ///
     /// k8s.io.api.core.v1.ConfigMapNodeConfigSource
-    package struct ConfigMapNodeConfigSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 732) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ConfigMapNodeConfigSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 165) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            namespace: String = "",
+            name: String = "",
+            uid: String = "",
+            resourceVersion: String = "",
+            kubeletConfigKey: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.namespace = namespace
+            self.name = name
+            self.uid = uid
+            self.resourceVersion = resourceVersion
+            self.kubeletConfigKey = kubeletConfigKey
+        }
         /// Identifies the ConfigMap or the entry in it. No longer used.
-        package var namespace: String {
+        public var namespace: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Identifies the ConfigMap or the entry in it. No longer used.
-        package var name: String {
+        public var name: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Identifies the ConfigMap or the entry in it. No longer used.
-        package var uid: String {
+        public var uid: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Identifies the ConfigMap or the entry in it. No longer used.
-        package var resourceVersion: String {
+        public var resourceVersion: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Identifies the ConfigMap or the entry in it. No longer used.
-        package var kubeletConfigKey: String {
+        public var kubeletConfigKey: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
@@ -1264,195 +1777,284 @@ extension CoreV1 {
     /// Puts entries of a ConfigMap as files into a projected volume.
     ///
     /// k8s.io.api.core.v1.ConfigMapProjection
-    package struct ConfigMapProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 733) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ConfigMapProjection: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 166) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            items: [CoreV1.KeyToPath] = [],
+            optional: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.items = items
+            self.optional = optional
+        }
         /// Which object of the pod's namespace is meant.
-        package var localObjectReference: CoreV1.LocalObjectReference {
+        public var localObjectReference: CoreV1.LocalObjectReference {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Which entries become files, and at which paths. All, under their keys, when not set.
-        package var items: [CoreV1.KeyToPath] {
+        public var items: [CoreV1.KeyToPath] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// Lets the pod start although the named object or key does not exist. false by default.
-        package var optional: Bool? {
+        public var optional: Bool? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
+        }
+        /// The object's name.
+        public var name: String {
+            get { self.localObjectReference.name }
+            set { self.localObjectReference.name = newValue }
         }
     }
 
     /// Files made from the entries of a ConfigMap.
     ///
     /// k8s.io.api.core.v1.ConfigMapVolumeSource
-    package struct ConfigMapVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 734) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ConfigMapVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 167) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            items: [CoreV1.KeyToPath] = [],
+            defaultMode: Int32? = nil,
+            optional: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.items = items
+            self.defaultMode = defaultMode
+            self.optional = optional
+        }
         /// Which object of the pod's namespace is meant.
-        package var localObjectReference: CoreV1.LocalObjectReference {
+        public var localObjectReference: CoreV1.LocalObjectReference {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Which entries become files, and at which paths. All, under their keys, when not set.
-        package var items: [CoreV1.KeyToPath] {
+        public var items: [CoreV1.KeyToPath] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The permission bits of the files, 0 to 0777; 0644 by default. JSON has no octal numbers: there, write it in
         /// decimal.
-        package var defaultMode: Int32? {
+        public var defaultMode: Int32? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// Lets the pod start although the named object or key does not exist. false by default.
-        package var optional: Bool? {
+        public var optional: Bool? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
+        }
+        /// The object's name.
+        public var name: String {
+            get { self.localObjectReference.name }
+            set { self.localObjectReference.name = newValue }
         }
     }
 
     /// One program to run in a pod, with its image and surroundings.
     ///
     /// k8s.io.api.core.v1.Container
-    package struct Container: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 735) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Container: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 168) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            image: String = "",
+            command: [String] = [],
+            args: [String] = [],
+            workingDir: String = "",
+            ports: [CoreV1.ContainerPort] = [],
+            envFrom: [CoreV1.EnvFromSource] = [],
+            env: [CoreV1.EnvVar] = [],
+            resources: CoreV1.ResourceRequirements = .init(),
+            resizePolicy: [CoreV1.ContainerResizePolicy] = [],
+            restartPolicy: CoreV1.RestartPolicy? = nil,
+            restartPolicyRules: [CoreV1.ContainerRestartRule] = [],
+            volumeMounts: [CoreV1.VolumeMount] = [],
+            volumeDevices: [CoreV1.VolumeDevice] = [],
+            livenessProbe: CoreV1.Probe? = nil,
+            readinessProbe: CoreV1.Probe? = nil,
+            startupProbe: CoreV1.Probe? = nil,
+            lifecycle: CoreV1.Lifecycle? = nil,
+            terminationMessagePath: String = "",
+            terminationMessagePolicy: CoreV1.TerminationMessagePolicy = .unset,
+            imagePullPolicy: CoreV1.PullPolicy = .unset,
+            securityContext: CoreV1.SecurityContext? = nil,
+            stdin: Bool = false,
+            stdinOnce: Bool = false,
+            tty: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.image = image
+            self.command = command
+            self.args = args
+            self.workingDir = workingDir
+            self.ports = ports
+            self.envFrom = envFrom
+            self.env = env
+            self.resources = resources
+            self.resizePolicy = resizePolicy
+            self.restartPolicy = restartPolicy
+            self.restartPolicyRules = restartPolicyRules
+            self.volumeMounts = volumeMounts
+            self.volumeDevices = volumeDevices
+            self.livenessProbe = livenessProbe
+            self.readinessProbe = readinessProbe
+            self.startupProbe = startupProbe
+            self.lifecycle = lifecycle
+            self.terminationMessagePath = terminationMessagePath
+            self.terminationMessagePolicy = terminationMessagePolicy
+            self.imagePullPolicy = imagePullPolicy
+            self.securityContext = securityContext
+            self.stdin = stdin
+            self.stdinOnce = stdinOnce
+            self.tty = tty
+        }
         /// The container's name, unique within the pod. A DNS label. It cannot be changed.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The image to run. A name without a registry means one on Docker Hub, and without tag or digest, the tag
         /// latest.
-        package var image: String {
+        public var image: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The program to run, in place of the image's ENTRYPOINT. It is run without a shell. $(NAME) is replaced by
         /// the variable's value; $$ stands for $.
-        package var command: [String] {
+        public var command: [String] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// The program's arguments, in place of the image's CMD. $(NAME) is replaced by the variable's value; $$ stands
         /// for $.
-        package var args: [String] {
+        public var args: [String] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// The directory to start in. The image's own when not set.
-        package var workingDir: String {
+        public var workingDir: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The ports that the container listens on. A port not named here can be reached all the same.
-        package var ports: [CoreV1.ContainerPort] {
+        public var ports: [CoreV1.ContainerPort] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// Environment variables. They go before those of envFrom.
-        package var env: [CoreV1.EnvVar] {
+        public var env: [CoreV1.EnvVar] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// How much of CPU, memory and others the container asks for, and may use at most.
-        package var resources: CoreV1.ResourceRequirements {
+        public var resources: CoreV1.ResourceRequirements {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
         /// Where the pod's volumes stand in the container's file system.
-        package var volumeMounts: [CoreV1.VolumeMount] {
+        public var volumeMounts: [CoreV1.VolumeMount] {
             get { self.underlying[list: 9] }
             set { self.underlying[list: 9] = newValue }
         }
         /// Checks that the container is alive. When it fails, the container is restarted.
-        package var livenessProbe: CoreV1.Probe? {
+        public var livenessProbe: CoreV1.Probe? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
         }
         /// Checks that the container can serve. While it fails, Services send nothing to the pod.
-        package var readinessProbe: CoreV1.Probe? {
+        public var readinessProbe: CoreV1.Probe? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
         /// What to do after the container's start and before its end.
-        package var lifecycle: CoreV1.Lifecycle? {
+        public var lifecycle: CoreV1.Lifecycle? {
             get { self.underlying[optional: 12] }
             set { self.underlying[optional: 12] = newValue }
         }
         /// The file in which the container may leave a last message for its status, up to 4096 bytes.
         /// /dev/termination-log by default.
-        package var terminationMessagePath: String {
+        public var terminationMessagePath: String {
             get { self.underlying[13] }
             set { self.underlying[13] = newValue }
         }
         /// When to ask the registry: Always, IfNotPresent or Never. Always by default for the tag latest, IfNotPresent
         /// for all others.
-        package var imagePullPolicy: CoreV1.PullPolicy {
+        public var imagePullPolicy: CoreV1.PullPolicy {
             get { CoreV1.PullPolicy(rawValue: self.underlying[14]) }
             set { self.underlying[14] = newValue.rawValue }
         }
         /// Rights and limits of the container. They go before the pod's own.
-        package var securityContext: CoreV1.SecurityContext? {
+        public var securityContext: CoreV1.SecurityContext? {
             get { self.underlying[optional: 15] }
             set { self.underlying[optional: 15] = newValue }
         }
         /// Keeps the standard input open, so that one can attach to it. false by default.
-        package var stdin: Bool {
+        public var stdin: Bool {
             get { self.underlying[16] }
             set { self.underlying[16] = newValue }
         }
         /// Closes the standard input when the first client that attached to it leaves. false by default.
-        package var stdinOnce: Bool {
+        public var stdinOnce: Bool {
             get { self.underlying[17] }
             set { self.underlying[17] = newValue }
         }
         /// Gives the container a terminal. Needs stdin. false by default.
-        package var tty: Bool {
+        public var tty: Bool {
             get { self.underlying[18] }
             set { self.underlying[18] = newValue }
         }
         /// ConfigMaps and Secrets whose entries become environment variables. Of equal names, the later one counts.
-        package var envFrom: [CoreV1.EnvFromSource] {
+        public var envFrom: [CoreV1.EnvFromSource] {
             get { self.underlying[list: 19] }
             set { self.underlying[list: 19] = newValue }
         }
         /// File, the default, takes the last message from the file. FallbackToLogsOnError takes the end of the log when
         /// the file is empty and the container failed.
-        package var terminationMessagePolicy: CoreV1.TerminationMessagePolicy {
+        public var terminationMessagePolicy: CoreV1.TerminationMessagePolicy {
             get { CoreV1.TerminationMessagePolicy(rawValue: self.underlying[20]) }
             set { self.underlying[20] = newValue.rawValue }
         }
         /// Where the pod's block volumes stand as devices.
-        package var volumeDevices: [CoreV1.VolumeDevice] {
+        public var volumeDevices: [CoreV1.VolumeDevice] {
             get { self.underlying[list: 21] }
             set { self.underlying[list: 21] = newValue }
         }
         /// Checks that the container has started. Until it succeeds, the other probes wait; when it fails for good, the
         /// container is restarted.
-        package var startupProbe: CoreV1.Probe? {
+        public var startupProbe: CoreV1.Probe? {
             get { self.underlying[optional: 22] }
             set { self.underlying[optional: 22] = newValue }
         }
         /// What a change of a resource means for the running container.
-        package var resizePolicy: [CoreV1.ContainerResizePolicy] {
+        public var resizePolicy: [CoreV1.ContainerResizePolicy] {
             get { self.underlying[list: 23] }
             set { self.underlying[list: 23] = newValue }
         }
         /// Only for init containers, and only Always: the container starts before the others and keeps running beside
         /// them (a sidecar).
-        package var restartPolicy: CoreV1.RestartPolicy? {
+        public var restartPolicy: CoreV1.RestartPolicy? {
             get { self.underlying[optional: 24].map(CoreV1.RestartPolicy.init(rawValue:)) }
             set { self.underlying[optional: 24] = newValue?.rawValue }
         }
         /// Up to 20 rules for when the container exits. The first that matches decides, and otherwise the container's
         /// `restartPolicy`, which must be set.
-        package var restartPolicyRules: [CoreV1.ContainerRestartRule] {
+        public var restartPolicyRules: [CoreV1.ContainerRestartRule] {
             get { self.underlying[list: 25] }
             set { self.underlying[list: 25] = newValue }
         }
@@ -1461,22 +2063,33 @@ extension CoreV1 {
     /// Links a container's extended resource to a request of a ResourceClaim.
     ///
     /// k8s.io.api.core.v1.ContainerExtendedResourceRequest
-    package struct ContainerExtendedResourceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 736) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerExtendedResourceRequest: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 169) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            containerName: String = "",
+            resourceName: String = "",
+            requestName: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.containerName = containerName
+            self.resourceName = resourceName
+            self.requestName = requestName
+        }
         /// The container that asks for the resource.
-        package var containerName: String {
+        public var containerName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The extended resource.
-        package var resourceName: String {
+        public var resourceName: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The request in the claim that provides it.
-        package var requestName: String {
+        public var requestName: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -1485,17 +2098,26 @@ extension CoreV1 {
     /// An image that a node holds.
     ///
     /// k8s.io.api.core.v1.ContainerImage
-    package struct ContainerImage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 737) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerImage: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 170) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            names: [String] = [],
+            sizeBytes: Int64 = 0
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.names = names
+            self.sizeBytes = sizeBytes
+        }
         /// The names of the image, by tag and by digest.
-        package var names: [String] {
+        public var names: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Its size in bytes.
-        package var sizeBytes: Int64 {
+        public var sizeBytes: Int64 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -1504,33 +2126,48 @@ extension CoreV1 {
     /// A port that a container listens on.
     ///
     /// k8s.io.api.core.v1.ContainerPort
-    package struct ContainerPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 738) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerPort: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 171) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            hostPort: Int32 = 0,
+            containerPort: Int32 = 0,
+            `protocol`: CoreV1.PortProtocol = .unset,
+            hostIP: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.hostPort = hostPort
+            self.containerPort = containerPort
+            self.`protocol` = `protocol`
+            self.hostIP = hostIP
+        }
         /// A name that Services can use for the port. At most 15 characters, unique within the pod.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// A port of the node that leads to this one. With hostNetwork it must equal containerPort. Most pods need
         /// none.
-        package var hostPort: Int32 {
+        public var hostPort: Int32 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The number of the port, 1 to 65535.
-        package var containerPort: Int32 {
+        public var containerPort: Int32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// TCP, the default, UDP or SCTP.
-        package var `protocol`: CoreV1.PortProtocol {
+        public var `protocol`: CoreV1.PortProtocol {
             get { CoreV1.PortProtocol(rawValue: self.underlying[4]) }
             set { self.underlying[4] = newValue.rawValue }
         }
         /// The address of the node on which hostPort is open. All by default.
-        package var hostIP: String {
+        public var hostIP: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
@@ -1539,17 +2176,26 @@ extension CoreV1 {
     /// What a change of one resource means for the running container.
     ///
     /// k8s.io.api.core.v1.ContainerResizePolicy
-    package struct ContainerResizePolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 739) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerResizePolicy: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 172) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            resourceName: CoreV1.ResourceName = .unset,
+            restartPolicy: CoreV1.ResourceResizeRestartPolicy = .unset
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.resourceName = resourceName
+            self.restartPolicy = restartPolicy
+        }
         /// The resource: cpu or memory.
-        package var resourceName: CoreV1.ResourceName {
+        public var resourceName: CoreV1.ResourceName {
             get { CoreV1.ResourceName(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// NotRequired, the default, changes the limits under way. RestartContainer restarts it.
-        package var restartPolicy: CoreV1.ResourceResizeRestartPolicy {
+        public var restartPolicy: CoreV1.ResourceResizeRestartPolicy {
             get { CoreV1.ResourceResizeRestartPolicy(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
@@ -1558,17 +2204,26 @@ extension CoreV1 {
     /// A reaction to certain exit codes of a container.
     ///
     /// k8s.io.api.core.v1.ContainerRestartRule
-    package struct ContainerRestartRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 740) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerRestartRule: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 173) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            action: CoreV1.ContainerRestartRuleAction = .unset,
+            exitCodes: CoreV1.ContainerRestartRuleOnExitCodes? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.action = action
+            self.exitCodes = exitCodes
+        }
         /// Restart starts this container again, and RestartAllContainers the whole pod, from its first init container.
-        package var action: CoreV1.ContainerRestartRuleAction {
+        public var action: CoreV1.ContainerRestartRuleAction {
             get { CoreV1.ContainerRestartRuleAction(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The exit codes that the rule applies to.
-        package var exitCodes: CoreV1.ContainerRestartRuleOnExitCodes? {
+        public var exitCodes: CoreV1.ContainerRestartRuleOnExitCodes? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -1577,17 +2232,26 @@ extension CoreV1 {
     /// A condition on a container's exit code.
     ///
     /// k8s.io.api.core.v1.ContainerRestartRuleOnExitCodes
-    package struct ContainerRestartRuleOnExitCodes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 741) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerRestartRuleOnExitCodes: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 174) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            `operator`: CoreV1.ExitCodesOperator = .unset,
+            values: [Int32] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.`operator` = `operator`
+            self.values = values
+        }
         /// Whether the exit code must be among the values (In) or not (NotIn).
-        package var `operator`: CoreV1.ExitCodesOperator {
+        public var `operator`: CoreV1.ExitCodesOperator {
             get { CoreV1.ExitCodesOperator(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// Up to 255 exit codes.
-        package var values: [Int32] {
+        public var values: [Int32] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -1596,22 +2260,33 @@ extension CoreV1 {
     /// What a container is doing. At most one of the members is set; waiting is meant when none is.
     ///
     /// k8s.io.api.core.v1.ContainerState
-    package struct ContainerState: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 742) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerState: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 175) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            waiting: CoreV1.ContainerStateWaiting? = nil,
+            running: CoreV1.ContainerStateRunning? = nil,
+            terminated: CoreV1.ContainerStateTerminated? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.waiting = waiting
+            self.running = running
+            self.terminated = terminated
+        }
         /// The container is not running yet, or not any more.
-        package var waiting: CoreV1.ContainerStateWaiting? {
+        public var waiting: CoreV1.ContainerStateWaiting? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The container is running.
-        package var running: CoreV1.ContainerStateRunning? {
+        public var running: CoreV1.ContainerStateRunning? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The container has ended.
-        package var terminated: CoreV1.ContainerStateTerminated? {
+        public var terminated: CoreV1.ContainerStateTerminated? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -1620,12 +2295,19 @@ extension CoreV1 {
     /// A running container.
     ///
     /// k8s.io.api.core.v1.ContainerStateRunning
-    package struct ContainerStateRunning: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 743) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerStateRunning: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 176) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            startedAt: MetaV1.Time = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.startedAt = startedAt
+        }
         /// When it was started.
-        package var startedAt: MetaV1.Time {
+        public var startedAt: MetaV1.Time {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -1634,42 +2316,61 @@ extension CoreV1 {
     /// A container that has ended.
     ///
     /// k8s.io.api.core.v1.ContainerStateTerminated
-    package struct ContainerStateTerminated: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 744) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerStateTerminated: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 177) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            exitCode: Int32 = 0,
+            signal: Int32 = 0,
+            reason: String = "",
+            message: String = "",
+            startedAt: MetaV1.Time = .init(),
+            finishedAt: MetaV1.Time = .init(),
+            containerID: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.exitCode = exitCode
+            self.signal = signal
+            self.reason = reason
+            self.message = message
+            self.startedAt = startedAt
+            self.finishedAt = finishedAt
+            self.containerID = containerID
+        }
         /// The status that its process exited with.
-        package var exitCode: Int32 {
+        public var exitCode: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The signal that ended it, where one did.
-        package var signal: Int32 {
+        public var signal: Int32 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// One word on why it ended, such as Completed, Error or OOMKilled.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The last message that the container left.
-        package var message: String {
+        public var message: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// When it was started.
-        package var startedAt: MetaV1.Time {
+        public var startedAt: MetaV1.Time {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// When it ended.
-        package var finishedAt: MetaV1.Time {
+        public var finishedAt: MetaV1.Time {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// Its identifier, as TYPE://ID.
-        package var containerID: String {
+        public var containerID: String {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
@@ -1678,17 +2379,26 @@ extension CoreV1 {
     /// A container that is about to start.
     ///
     /// k8s.io.api.core.v1.ContainerStateWaiting
-    package struct ContainerStateWaiting: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 745) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerStateWaiting: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 178) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            reason: String = "",
+            message: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.reason = reason
+            self.message = message
+        }
         /// One word on what it waits for, such as ContainerCreating or ImagePullBackOff.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The details, for people.
-        package var message: String {
+        public var message: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -1697,82 +2407,117 @@ extension CoreV1 {
     /// What a node reports about a container.
     ///
     /// k8s.io.api.core.v1.ContainerStatus
-    package struct ContainerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 746) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 179) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            state: CoreV1.ContainerState = .init(),
+            lastState: CoreV1.ContainerState = .init(),
+            ready: Bool = false,
+            restartCount: Int32 = 0,
+            image: String = "",
+            imageID: String = "",
+            containerID: String = "",
+            started: Bool? = nil,
+            allocatedResources: [String: Resource.Quantity] = [:],
+            resources: CoreV1.ResourceRequirements? = nil,
+            volumeMounts: [CoreV1.VolumeMountStatus] = [],
+            user: CoreV1.ContainerUser? = nil,
+            allocatedResourcesStatus: [CoreV1.ResourceStatus] = [],
+            stopSignal: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.state = state
+            self.lastState = lastState
+            self.ready = ready
+            self.restartCount = restartCount
+            self.image = image
+            self.imageID = imageID
+            self.containerID = containerID
+            self.started = started
+            self.allocatedResources = allocatedResources
+            self.resources = resources
+            self.volumeMounts = volumeMounts
+            self.user = user
+            self.allocatedResourcesStatus = allocatedResourcesStatus
+            self.stopSignal = stopSignal
+        }
         /// The container's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What it is doing now.
-        package var state: CoreV1.ContainerState {
+        public var state: CoreV1.ContainerState {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// How it ended last time.
-        package var lastState: CoreV1.ContainerState {
+        public var lastState: CoreV1.ContainerState {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Whether its readiness probe succeeds. Without one, whether it has started.
-        package var ready: Bool {
+        public var ready: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// How many times it was restarted.
-        package var restartCount: Int32 {
+        public var restartCount: Int32 {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The image that it runs. It may be another name for the image asked for.
-        package var image: String {
+        public var image: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// The identifier of the image.
-        package var imageID: String {
+        public var imageID: String {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
         /// Its identifier, as TYPE://ID.
-        package var containerID: String {
+        public var containerID: String {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
         /// Whether its startup probe has succeeded and the hook postStart is done.
-        package var started: Bool? {
+        public var started: Bool? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
         /// The requests that the node has granted.
-        package var allocatedResources: [String: Resource.Quantity] {
+        public var allocatedResources: [String: Resource.Quantity] {
             get { self.underlying[map: 10] }
             set { self.underlying[map: 10] = newValue }
         }
         /// The requests and limits in force.
-        package var resources: CoreV1.ResourceRequirements? {
+        public var resources: CoreV1.ResourceRequirements? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
         /// The volumes in its file system.
-        package var volumeMounts: [CoreV1.VolumeMountStatus] {
+        public var volumeMounts: [CoreV1.VolumeMountStatus] {
             get { self.underlying[list: 12] }
             set { self.underlying[list: 12] = newValue }
         }
         /// The user that its first process runs as.
-        package var user: CoreV1.ContainerUser? {
+        public var user: CoreV1.ContainerUser? {
             get { self.underlying[optional: 13] }
             set { self.underlying[optional: 13] = newValue }
         }
         /// The health of devices given to it.
-        package var allocatedResourcesStatus: [CoreV1.ResourceStatus] {
+        public var allocatedResourcesStatus: [CoreV1.ResourceStatus] {
             get { self.underlying[list: 14] }
             set { self.underlying[list: 14] = newValue }
         }
         /// The signal that will stop the container.
-        package var stopSignal: String? {
+        public var stopSignal: String? {
             get { self.underlying[optional: 15] }
             set { self.underlying[optional: 15] = newValue }
         }
@@ -1781,12 +2526,19 @@ extension CoreV1 {
     /// The user that a container's first process runs as.
     ///
     /// k8s.io.api.core.v1.ContainerUser
-    package struct ContainerUser: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 747) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerUser: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 180) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            linux: CoreV1.LinuxContainerUser? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.linux = linux
+        }
         /// The user on Linux.
-        package var linux: CoreV1.LinuxContainerUser? {
+        public var linux: CoreV1.LinuxContainerUser? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -1795,12 +2547,19 @@ extension CoreV1 {
     /// A port that a service of the node listens on.
     ///
     /// k8s.io.api.core.v1.DaemonEndpoint
-    package struct DaemonEndpoint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 748) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DaemonEndpoint: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 181) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            port: Int32 = 0
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.port = port
+        }
         /// The number of the port.
-        package var port: Int32 {
+        public var port: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -1809,12 +2568,19 @@ extension CoreV1 {
     /// Puts facts about the pod as files into a projected volume.
     ///
     /// k8s.io.api.core.v1.DownwardAPIProjection
-    package struct DownwardAPIProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 749) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DownwardAPIProjection: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 182) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            items: [CoreV1.DownwardAPIVolumeFile] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.items = items
+        }
         /// The files.
-        package var items: [CoreV1.DownwardAPIVolumeFile] {
+        public var items: [CoreV1.DownwardAPIVolumeFile] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -1823,27 +2589,40 @@ extension CoreV1 {
     /// A file with a fact about the pod.
     ///
     /// k8s.io.api.core.v1.DownwardAPIVolumeFile
-    package struct DownwardAPIVolumeFile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 750) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DownwardAPIVolumeFile: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 183) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            path: String = "",
+            fieldRef: CoreV1.ObjectFieldSelector? = nil,
+            resourceFieldRef: CoreV1.ResourceFieldSelector? = nil,
+            mode: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.path = path
+            self.fieldRef = fieldRef
+            self.resourceFieldRef = resourceFieldRef
+            self.mode = mode
+        }
         /// The file, relative to the volume. No part of it may be "..".
-        package var path: String {
+        public var path: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// A field of the pod: its name, namespace, uid, labels or annotations.
-        package var fieldRef: CoreV1.ObjectFieldSelector? {
+        public var fieldRef: CoreV1.ObjectFieldSelector? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// A request or limit of a container.
-        package var resourceFieldRef: CoreV1.ResourceFieldSelector? {
+        public var resourceFieldRef: CoreV1.ResourceFieldSelector? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The permission bits of the file, 0 to 0777. defaultMode applies when not set.
-        package var mode: Int32? {
+        public var mode: Int32? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -1852,18 +2631,27 @@ extension CoreV1 {
     /// Files with facts about the pod.
     ///
     /// k8s.io.api.core.v1.DownwardAPIVolumeSource
-    package struct DownwardAPIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 751) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DownwardAPIVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 184) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            items: [CoreV1.DownwardAPIVolumeFile] = [],
+            defaultMode: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.items = items
+            self.defaultMode = defaultMode
+        }
         /// The files.
-        package var items: [CoreV1.DownwardAPIVolumeFile] {
+        public var items: [CoreV1.DownwardAPIVolumeFile] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The permission bits of the files, 0 to 0777; 0644 by default. JSON has no octal numbers: there, write it in
         /// decimal.
-        package var defaultMode: Int32? {
+        public var defaultMode: Int32? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -1872,18 +2660,27 @@ extension CoreV1 {
     /// A directory that is empty at first and goes with the pod.
     ///
     /// k8s.io.api.core.v1.EmptyDirVolumeSource
-    package struct EmptyDirVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 752) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EmptyDirVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 185) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            medium: CoreV1.StorageMedium = .unset,
+            sizeLimit: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.medium = medium
+            self.sizeLimit = sizeLimit
+        }
         /// Where the files are kept. Memory keeps them in a tmpfs, which counts as memory used. By default they are on
         /// the node's disk.
-        package var medium: CoreV1.StorageMedium {
+        public var medium: CoreV1.StorageMedium {
             get { CoreV1.StorageMedium(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// How much it may hold. Beyond that the pod is evicted. No limit by default.
-        package var sizeLimit: Resource.Quantity? {
+        public var sizeLimit: Resource.Quantity? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -1892,27 +2689,40 @@ extension CoreV1 {
     /// One address that a Service leads to.
     ///
     /// k8s.io.api.core.v1.EndpointAddress
-    package struct EndpointAddress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 753) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EndpointAddress: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 186) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ip: String = "",
+            hostname: String = "",
+            nodeName: String? = nil,
+            targetRef: CoreV1.ObjectReference? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ip = ip
+            self.hostname = hostname
+            self.nodeName = nodeName
+            self.targetRef = targetRef
+        }
         /// The address. Not a loopback, link-local or multicast one.
-        package var ip: String {
+        public var ip: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The object behind the address, mostly a pod.
-        package var targetRef: CoreV1.ObjectReference? {
+        public var targetRef: CoreV1.ObjectReference? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The name of the endpoint in DNS.
-        package var hostname: String {
+        public var hostname: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The node that the endpoint is on.
-        package var nodeName: String? {
+        public var nodeName: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -1921,27 +2731,40 @@ extension CoreV1 {
     /// One port that a Service leads to.
     ///
     /// k8s.io.api.core.v1.EndpointPort
-    package struct EndpointPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 754) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EndpointPort: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 187) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            port: Int32 = 0,
+            `protocol`: CoreV1.PortProtocol = .unset,
+            appProtocol: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.port = port
+            self.`protocol` = `protocol`
+            self.appProtocol = appProtocol
+        }
         /// The port's name. It must be that of the Service's port; may be empty if there is just one.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The number of the port.
-        package var port: Int32 {
+        public var port: Int32 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// TCP, the default, UDP or SCTP.
-        package var `protocol`: CoreV1.PortProtocol {
+        public var `protocol`: CoreV1.PortProtocol {
             get { CoreV1.PortProtocol(rawValue: self.underlying[3]) }
             set { self.underlying[3] = newValue.rawValue }
         }
         /// The protocol spoken on the port, such as kubernetes.io/h2c.
-        package var appProtocol: String? {
+        public var appProtocol: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -1950,22 +2773,33 @@ extension CoreV1 {
     /// Addresses with the same ports. Each address goes with each port.
     ///
     /// k8s.io.api.core.v1.EndpointSubset
-    package struct EndpointSubset: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 755) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EndpointSubset: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 188) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            addresses: [CoreV1.EndpointAddress] = [],
+            notReadyAddresses: [CoreV1.EndpointAddress] = [],
+            ports: [CoreV1.EndpointPort] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.addresses = addresses
+            self.notReadyAddresses = notReadyAddresses
+            self.ports = ports
+        }
         /// Addresses that are ready.
-        package var addresses: [CoreV1.EndpointAddress] {
+        public var addresses: [CoreV1.EndpointAddress] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Addresses that are not ready, because they start, end or fail their probe.
-        package var notReadyAddresses: [CoreV1.EndpointAddress] {
+        public var notReadyAddresses: [CoreV1.EndpointAddress] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The ports of the addresses.
-        package var ports: [CoreV1.EndpointPort] {
+        public var ports: [CoreV1.EndpointPort] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
@@ -1974,17 +2808,26 @@ extension CoreV1 {
     /// The addresses that a Service leads to. EndpointSlices hold the same in parts.
     ///
     /// k8s.io.api.core.v1.Endpoints
-    package struct Endpoints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 756) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Endpoints: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 189) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            subsets: [CoreV1.EndpointSubset] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.subsets = subsets
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The addresses, grouped by their ports.
-        package var subsets: [CoreV1.EndpointSubset] {
+        public var subsets: [CoreV1.EndpointSubset] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -1993,8 +2836,8 @@ extension CoreV1 {
     /// A list of Endpoints objects.
     ///
     /// k8s.io.api.core.v1.EndpointsList
-    package struct EndpointsList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 757) }
+    package struct EndpointsList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 190) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -2012,22 +2855,33 @@ extension CoreV1 {
     /// An object whose entries become environment variables.
     ///
     /// k8s.io.api.core.v1.EnvFromSource
-    package struct EnvFromSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 758) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EnvFromSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 191) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            prefix: String = "",
+            configMapRef: CoreV1.ConfigMapEnvSource? = nil,
+            secretRef: CoreV1.SecretEnvSource? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.prefix = prefix
+            self.configMapRef = configMapRef
+            self.secretRef = secretRef
+        }
         /// Text to put before each key.
-        package var prefix: String {
+        public var prefix: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// A ConfigMap.
-        package var configMapRef: CoreV1.ConfigMapEnvSource? {
+        public var configMapRef: CoreV1.ConfigMapEnvSource? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// A Secret.
-        package var secretRef: CoreV1.SecretEnvSource? {
+        public var secretRef: CoreV1.SecretEnvSource? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -2036,22 +2890,33 @@ extension CoreV1 {
     /// One environment variable.
     ///
     /// k8s.io.api.core.v1.EnvVar
-    package struct EnvVar: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 759) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EnvVar: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 192) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            value: String = "",
+            valueFrom: CoreV1.EnvVarSource? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.value = value
+            self.valueFrom = valueFrom
+        }
         /// The variable's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The value. $(NAME) is replaced by an earlier variable's value; $$ stands for $. Empty by default.
-        package var value: String {
+        public var value: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Where to take the value from. Not along with value.
-        package var valueFrom: CoreV1.EnvVarSource? {
+        public var valueFrom: CoreV1.EnvVarSource? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -2060,32 +2925,47 @@ extension CoreV1 {
     /// Where a variable's value comes from. Just one member is set.
     ///
     /// k8s.io.api.core.v1.EnvVarSource
-    package struct EnvVarSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 760) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EnvVarSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 193) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            fieldRef: CoreV1.ObjectFieldSelector? = nil,
+            resourceFieldRef: CoreV1.ResourceFieldSelector? = nil,
+            configMapKeyRef: CoreV1.ConfigMapKeySelector? = nil,
+            secretKeyRef: CoreV1.SecretKeySelector? = nil,
+            fileKeyRef: CoreV1.FileKeySelector? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.fieldRef = fieldRef
+            self.resourceFieldRef = resourceFieldRef
+            self.configMapKeyRef = configMapKeyRef
+            self.secretKeyRef = secretKeyRef
+            self.fileKeyRef = fileKeyRef
+        }
         /// A field of the pod, such as metadata.name, spec.nodeName or status.podIP.
-        package var fieldRef: CoreV1.ObjectFieldSelector? {
+        public var fieldRef: CoreV1.ObjectFieldSelector? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// A request or limit of a container.
-        package var resourceFieldRef: CoreV1.ResourceFieldSelector? {
+        public var resourceFieldRef: CoreV1.ResourceFieldSelector? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// An entry of a ConfigMap.
-        package var configMapKeyRef: CoreV1.ConfigMapKeySelector? {
+        public var configMapKeyRef: CoreV1.ConfigMapKeySelector? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// An entry of a Secret.
-        package var secretKeyRef: CoreV1.SecretKeySelector? {
+        public var secretKeyRef: CoreV1.SecretKeySelector? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// A variable from a file in an emptyDir volume, read when the container starts.
-        package var fileKeyRef: CoreV1.FileKeySelector? {
+        public var fileKeyRef: CoreV1.FileKeySelector? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -2094,156 +2974,400 @@ extension CoreV1 {
     /// A container added to a running pod, to look into it. It is never restarted, and cannot be removed.
     ///
     /// k8s.io.api.core.v1.EphemeralContainer
-    package struct EphemeralContainer: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 761) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
-        package var ephemeralContainerCommon: CoreV1.EphemeralContainerCommon {
+    public struct EphemeralContainer: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 194) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            image: String = "",
+            command: [String] = [],
+            args: [String] = [],
+            workingDir: String = "",
+            ports: [CoreV1.ContainerPort] = [],
+            envFrom: [CoreV1.EnvFromSource] = [],
+            env: [CoreV1.EnvVar] = [],
+            resources: CoreV1.ResourceRequirements = .init(),
+            resizePolicy: [CoreV1.ContainerResizePolicy] = [],
+            restartPolicy: CoreV1.RestartPolicy? = nil,
+            restartPolicyRules: [CoreV1.ContainerRestartRule] = [],
+            volumeMounts: [CoreV1.VolumeMount] = [],
+            volumeDevices: [CoreV1.VolumeDevice] = [],
+            livenessProbe: CoreV1.Probe? = nil,
+            readinessProbe: CoreV1.Probe? = nil,
+            startupProbe: CoreV1.Probe? = nil,
+            lifecycle: CoreV1.Lifecycle? = nil,
+            terminationMessagePath: String = "",
+            terminationMessagePolicy: CoreV1.TerminationMessagePolicy = .unset,
+            imagePullPolicy: CoreV1.PullPolicy = .unset,
+            securityContext: CoreV1.SecurityContext? = nil,
+            stdin: Bool = false,
+            stdinOnce: Bool = false,
+            tty: Bool = false,
+            targetContainerName: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.image = image
+            self.command = command
+            self.args = args
+            self.workingDir = workingDir
+            self.ports = ports
+            self.envFrom = envFrom
+            self.env = env
+            self.resources = resources
+            self.resizePolicy = resizePolicy
+            self.restartPolicy = restartPolicy
+            self.restartPolicyRules = restartPolicyRules
+            self.volumeMounts = volumeMounts
+            self.volumeDevices = volumeDevices
+            self.livenessProbe = livenessProbe
+            self.readinessProbe = readinessProbe
+            self.startupProbe = startupProbe
+            self.lifecycle = lifecycle
+            self.terminationMessagePath = terminationMessagePath
+            self.terminationMessagePolicy = terminationMessagePolicy
+            self.imagePullPolicy = imagePullPolicy
+            self.securityContext = securityContext
+            self.stdin = stdin
+            self.stdinOnce = stdinOnce
+            self.tty = tty
+            self.targetContainerName = targetContainerName
+        }
+        /// The fields that it shares with other containers.
+        public var ephemeralContainerCommon: CoreV1.EphemeralContainerCommon {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The container whose processes this one shall see. The pod's own setting applies when not set.
-        package var targetContainerName: String {
+        public var targetContainerName: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
+        }
+        /// The container's name, unique within the pod. A DNS label. It cannot be changed.
+        public var name: String {
+            get { self.ephemeralContainerCommon.name }
+            set { self.ephemeralContainerCommon.name = newValue }
+        }
+        /// The image to run. A name without a registry means one on Docker Hub, and without tag or digest, the tag
+        /// latest.
+        public var image: String {
+            get { self.ephemeralContainerCommon.image }
+            set { self.ephemeralContainerCommon.image = newValue }
+        }
+        /// The program to run, in place of the image's ENTRYPOINT. It is run without a shell. $(NAME) is replaced by
+        /// the variable's value; $$ stands for $.
+        public var command: [String] {
+            get { self.ephemeralContainerCommon.command }
+            set { self.ephemeralContainerCommon.command = newValue }
+        }
+        /// The program's arguments, in place of the image's CMD. $(NAME) is replaced by the variable's value; $$ stands
+        /// for $.
+        public var args: [String] {
+            get { self.ephemeralContainerCommon.args }
+            set { self.ephemeralContainerCommon.args = newValue }
+        }
+        /// The directory to start in. The image's own when not set.
+        public var workingDir: String {
+            get { self.ephemeralContainerCommon.workingDir }
+            set { self.ephemeralContainerCommon.workingDir = newValue }
+        }
+        /// Not allowed for ephemeral containers.
+        public var ports: [CoreV1.ContainerPort] {
+            get { self.ephemeralContainerCommon.ports }
+            set { self.ephemeralContainerCommon.ports = newValue }
+        }
+        /// ConfigMaps and Secrets whose entries become environment variables. Of equal names, the later one counts.
+        public var envFrom: [CoreV1.EnvFromSource] {
+            get { self.ephemeralContainerCommon.envFrom }
+            set { self.ephemeralContainerCommon.envFrom = newValue }
+        }
+        /// Environment variables. They go before those of envFrom.
+        public var env: [CoreV1.EnvVar] {
+            get { self.ephemeralContainerCommon.env }
+            set { self.ephemeralContainerCommon.env = newValue }
+        }
+        /// Not allowed for ephemeral containers.
+        public var resources: CoreV1.ResourceRequirements {
+            get { self.ephemeralContainerCommon.resources }
+            set { self.ephemeralContainerCommon.resources = newValue }
+        }
+        /// Not allowed for ephemeral containers.
+        public var resizePolicy: [CoreV1.ContainerResizePolicy] {
+            get { self.ephemeralContainerCommon.resizePolicy }
+            set { self.ephemeralContainerCommon.resizePolicy = newValue }
+        }
+        /// Not allowed for ephemeral containers.
+        public var restartPolicy: CoreV1.RestartPolicy? {
+            get { self.ephemeralContainerCommon.restartPolicy }
+            set { self.ephemeralContainerCommon.restartPolicy = newValue }
+        }
+        /// Not allowed for ephemeral containers.
+        public var restartPolicyRules: [CoreV1.ContainerRestartRule] {
+            get { self.ephemeralContainerCommon.restartPolicyRules }
+            set { self.ephemeralContainerCommon.restartPolicyRules = newValue }
+        }
+        /// Where the pod's volumes stand in the container's file system.
+        public var volumeMounts: [CoreV1.VolumeMount] {
+            get { self.ephemeralContainerCommon.volumeMounts }
+            set { self.ephemeralContainerCommon.volumeMounts = newValue }
+        }
+        /// Where the pod's block volumes stand as devices.
+        public var volumeDevices: [CoreV1.VolumeDevice] {
+            get { self.ephemeralContainerCommon.volumeDevices }
+            set { self.ephemeralContainerCommon.volumeDevices = newValue }
+        }
+        /// Not allowed for ephemeral containers.
+        public var livenessProbe: CoreV1.Probe? {
+            get { self.ephemeralContainerCommon.livenessProbe }
+            set { self.ephemeralContainerCommon.livenessProbe = newValue }
+        }
+        /// Not allowed for ephemeral containers.
+        public var readinessProbe: CoreV1.Probe? {
+            get { self.ephemeralContainerCommon.readinessProbe }
+            set { self.ephemeralContainerCommon.readinessProbe = newValue }
+        }
+        /// Not allowed for ephemeral containers.
+        public var startupProbe: CoreV1.Probe? {
+            get { self.ephemeralContainerCommon.startupProbe }
+            set { self.ephemeralContainerCommon.startupProbe = newValue }
+        }
+        /// Not allowed for ephemeral containers.
+        public var lifecycle: CoreV1.Lifecycle? {
+            get { self.ephemeralContainerCommon.lifecycle }
+            set { self.ephemeralContainerCommon.lifecycle = newValue }
+        }
+        /// The file in which the container may leave a last message for its status, up to 4096 bytes.
+        /// /dev/termination-log by default.
+        public var terminationMessagePath: String {
+            get { self.ephemeralContainerCommon.terminationMessagePath }
+            set { self.ephemeralContainerCommon.terminationMessagePath = newValue }
+        }
+        /// File, the default, takes the last message from the file. FallbackToLogsOnError takes the end of the log when
+        /// the file is empty and the container failed.
+        public var terminationMessagePolicy: CoreV1.TerminationMessagePolicy {
+            get { self.ephemeralContainerCommon.terminationMessagePolicy }
+            set { self.ephemeralContainerCommon.terminationMessagePolicy = newValue }
+        }
+        /// When to ask the registry: Always, IfNotPresent or Never. Always by default for the tag latest, IfNotPresent
+        /// for all others.
+        public var imagePullPolicy: CoreV1.PullPolicy {
+            get { self.ephemeralContainerCommon.imagePullPolicy }
+            set { self.ephemeralContainerCommon.imagePullPolicy = newValue }
+        }
+        /// Rights and limits of the container. They go before the pod's own.
+        public var securityContext: CoreV1.SecurityContext? {
+            get { self.ephemeralContainerCommon.securityContext }
+            set { self.ephemeralContainerCommon.securityContext = newValue }
+        }
+        /// Keeps the standard input open, so that one can attach to it. false by default.
+        public var stdin: Bool {
+            get { self.ephemeralContainerCommon.stdin }
+            set { self.ephemeralContainerCommon.stdin = newValue }
+        }
+        /// Closes the standard input when the first client that attached to it leaves. false by default.
+        public var stdinOnce: Bool {
+            get { self.ephemeralContainerCommon.stdinOnce }
+            set { self.ephemeralContainerCommon.stdinOnce = newValue }
+        }
+        /// Gives the container a terminal. Needs stdin. false by default.
+        public var tty: Bool {
+            get { self.ephemeralContainerCommon.tty }
+            set { self.ephemeralContainerCommon.tty = newValue }
         }
     }
 
     /// What an ephemeral container has in common with other containers.
     ///
     /// k8s.io.api.core.v1.EphemeralContainerCommon
-    package struct EphemeralContainerCommon: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 762) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EphemeralContainerCommon: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 195) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            image: String = "",
+            command: [String] = [],
+            args: [String] = [],
+            workingDir: String = "",
+            ports: [CoreV1.ContainerPort] = [],
+            envFrom: [CoreV1.EnvFromSource] = [],
+            env: [CoreV1.EnvVar] = [],
+            resources: CoreV1.ResourceRequirements = .init(),
+            resizePolicy: [CoreV1.ContainerResizePolicy] = [],
+            restartPolicy: CoreV1.RestartPolicy? = nil,
+            restartPolicyRules: [CoreV1.ContainerRestartRule] = [],
+            volumeMounts: [CoreV1.VolumeMount] = [],
+            volumeDevices: [CoreV1.VolumeDevice] = [],
+            livenessProbe: CoreV1.Probe? = nil,
+            readinessProbe: CoreV1.Probe? = nil,
+            startupProbe: CoreV1.Probe? = nil,
+            lifecycle: CoreV1.Lifecycle? = nil,
+            terminationMessagePath: String = "",
+            terminationMessagePolicy: CoreV1.TerminationMessagePolicy = .unset,
+            imagePullPolicy: CoreV1.PullPolicy = .unset,
+            securityContext: CoreV1.SecurityContext? = nil,
+            stdin: Bool = false,
+            stdinOnce: Bool = false,
+            tty: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.image = image
+            self.command = command
+            self.args = args
+            self.workingDir = workingDir
+            self.ports = ports
+            self.envFrom = envFrom
+            self.env = env
+            self.resources = resources
+            self.resizePolicy = resizePolicy
+            self.restartPolicy = restartPolicy
+            self.restartPolicyRules = restartPolicyRules
+            self.volumeMounts = volumeMounts
+            self.volumeDevices = volumeDevices
+            self.livenessProbe = livenessProbe
+            self.readinessProbe = readinessProbe
+            self.startupProbe = startupProbe
+            self.lifecycle = lifecycle
+            self.terminationMessagePath = terminationMessagePath
+            self.terminationMessagePolicy = terminationMessagePolicy
+            self.imagePullPolicy = imagePullPolicy
+            self.securityContext = securityContext
+            self.stdin = stdin
+            self.stdinOnce = stdinOnce
+            self.tty = tty
+        }
         /// The container's name, unique within the pod. A DNS label. It cannot be changed.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The image to run. A name without a registry means one on Docker Hub, and without tag or digest, the tag
         /// latest.
-        package var image: String {
+        public var image: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The program to run, in place of the image's ENTRYPOINT. It is run without a shell. $(NAME) is replaced by
         /// the variable's value; $$ stands for $.
-        package var command: [String] {
+        public var command: [String] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// The program's arguments, in place of the image's CMD. $(NAME) is replaced by the variable's value; $$ stands
         /// for $.
-        package var args: [String] {
+        public var args: [String] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// The directory to start in. The image's own when not set.
-        package var workingDir: String {
+        public var workingDir: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// Not allowed for ephemeral containers.
-        package var ports: [CoreV1.ContainerPort] {
+        public var ports: [CoreV1.ContainerPort] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// Environment variables. They go before those of envFrom.
-        package var env: [CoreV1.EnvVar] {
+        public var env: [CoreV1.EnvVar] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// Not allowed for ephemeral containers.
-        package var resources: CoreV1.ResourceRequirements {
+        public var resources: CoreV1.ResourceRequirements {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
         /// Where the pod's volumes stand in the container's file system.
-        package var volumeMounts: [CoreV1.VolumeMount] {
+        public var volumeMounts: [CoreV1.VolumeMount] {
             get { self.underlying[list: 9] }
             set { self.underlying[list: 9] = newValue }
         }
         /// Not allowed for ephemeral containers.
-        package var livenessProbe: CoreV1.Probe? {
+        public var livenessProbe: CoreV1.Probe? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
         }
         /// Not allowed for ephemeral containers.
-        package var readinessProbe: CoreV1.Probe? {
+        public var readinessProbe: CoreV1.Probe? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
         /// Not allowed for ephemeral containers.
-        package var lifecycle: CoreV1.Lifecycle? {
+        public var lifecycle: CoreV1.Lifecycle? {
             get { self.underlying[optional: 12] }
             set { self.underlying[optional: 12] = newValue }
         }
         /// The file in which the container may leave a last message for its status, up to 4096 bytes.
         /// /dev/termination-log by default.
-        package var terminationMessagePath: String {
+        public var terminationMessagePath: String {
             get { self.underlying[13] }
             set { self.underlying[13] = newValue }
         }
         /// When to ask the registry: Always, IfNotPresent or Never. Always by default for the tag latest, IfNotPresent
         /// for all others.
-        package var imagePullPolicy: CoreV1.PullPolicy {
+        public var imagePullPolicy: CoreV1.PullPolicy {
             get { CoreV1.PullPolicy(rawValue: self.underlying[14]) }
             set { self.underlying[14] = newValue.rawValue }
         }
         /// Rights and limits of the container. They go before the pod's own.
-        package var securityContext: CoreV1.SecurityContext? {
+        public var securityContext: CoreV1.SecurityContext? {
             get { self.underlying[optional: 15] }
             set { self.underlying[optional: 15] = newValue }
         }
         /// Keeps the standard input open, so that one can attach to it. false by default.
-        package var stdin: Bool {
+        public var stdin: Bool {
             get { self.underlying[16] }
             set { self.underlying[16] = newValue }
         }
         /// Closes the standard input when the first client that attached to it leaves. false by default.
-        package var stdinOnce: Bool {
+        public var stdinOnce: Bool {
             get { self.underlying[17] }
             set { self.underlying[17] = newValue }
         }
         /// Gives the container a terminal. Needs stdin. false by default.
-        package var tty: Bool {
+        public var tty: Bool {
             get { self.underlying[18] }
             set { self.underlying[18] = newValue }
         }
         /// ConfigMaps and Secrets whose entries become environment variables. Of equal names, the later one counts.
-        package var envFrom: [CoreV1.EnvFromSource] {
+        public var envFrom: [CoreV1.EnvFromSource] {
             get { self.underlying[list: 19] }
             set { self.underlying[list: 19] = newValue }
         }
         /// File, the default, takes the last message from the file. FallbackToLogsOnError takes the end of the log when
         /// the file is empty and the container failed.
-        package var terminationMessagePolicy: CoreV1.TerminationMessagePolicy {
+        public var terminationMessagePolicy: CoreV1.TerminationMessagePolicy {
             get { CoreV1.TerminationMessagePolicy(rawValue: self.underlying[20]) }
             set { self.underlying[20] = newValue.rawValue }
         }
         /// Where the pod's block volumes stand as devices.
-        package var volumeDevices: [CoreV1.VolumeDevice] {
+        public var volumeDevices: [CoreV1.VolumeDevice] {
             get { self.underlying[list: 21] }
             set { self.underlying[list: 21] = newValue }
         }
         /// Not allowed for ephemeral containers.
-        package var startupProbe: CoreV1.Probe? {
+        public var startupProbe: CoreV1.Probe? {
             get { self.underlying[optional: 22] }
             set { self.underlying[optional: 22] = newValue }
         }
         /// Not allowed for ephemeral containers.
-        package var resizePolicy: [CoreV1.ContainerResizePolicy] {
+        public var resizePolicy: [CoreV1.ContainerResizePolicy] {
             get { self.underlying[list: 23] }
             set { self.underlying[list: 23] = newValue }
         }
         /// Not allowed for ephemeral containers.
-        package var restartPolicy: CoreV1.RestartPolicy? {
+        public var restartPolicy: CoreV1.RestartPolicy? {
             get { self.underlying[optional: 24].map(CoreV1.RestartPolicy.init(rawValue:)) }
             set { self.underlying[optional: 24] = newValue?.rawValue }
         }
         /// Not allowed for ephemeral containers.
-        package var restartPolicyRules: [CoreV1.ContainerRestartRule] {
+        public var restartPolicyRules: [CoreV1.ContainerRestartRule] {
             get { self.underlying[list: 25] }
             set { self.underlying[list: 25] = newValue }
         }
@@ -2252,12 +3376,19 @@ extension CoreV1 {
     /// A volume made from a claim that lives as long as the pod.
     ///
     /// k8s.io.api.core.v1.EphemeralVolumeSource
-    package struct EphemeralVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 763) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EphemeralVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 196) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            volumeClaimTemplate: CoreV1.PersistentVolumeClaimTemplate? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.volumeClaimTemplate = volumeClaimTemplate
+        }
         /// What the claim is made from. It is named POD-VOLUME.
-        package var volumeClaimTemplate: CoreV1.PersistentVolumeClaimTemplate? {
+        public var volumeClaimTemplate: CoreV1.PersistentVolumeClaimTemplate? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -2266,82 +3397,117 @@ extension CoreV1 {
     /// Something that happened to an object. Events are kept for a short time only, and may be lost.
     ///
     /// k8s.io.api.core.v1.Event
-    package struct Event: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 764) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Event: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 197) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            involvedObject: CoreV1.ObjectReference = .init(),
+            reason: String = "",
+            message: String = "",
+            source: CoreV1.EventSource = .init(),
+            firstTimestamp: MetaV1.Time = .init(),
+            lastTimestamp: MetaV1.Time = .init(),
+            count: Int32 = 0,
+            type: String = "",
+            eventTime: MetaV1.MicroTime = .init(),
+            series: CoreV1.EventSeries? = nil,
+            action: String = "",
+            related: CoreV1.ObjectReference? = nil,
+            reportingComponent: String = "",
+            reportingInstance: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.involvedObject = involvedObject
+            self.reason = reason
+            self.message = message
+            self.source = source
+            self.firstTimestamp = firstTimestamp
+            self.lastTimestamp = lastTimestamp
+            self.count = count
+            self.type = type
+            self.eventTime = eventTime
+            self.series = series
+            self.action = action
+            self.related = related
+            self.reportingComponent = reportingComponent
+            self.reportingInstance = reportingInstance
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The object.
-        package var involvedObject: CoreV1.ObjectReference {
+        public var involvedObject: CoreV1.ObjectReference {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// What happened, in one word, for programs.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// What happened, for people.
-        package var message: String {
+        public var message: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Who reports it.
-        package var source: CoreV1.EventSource {
+        public var source: CoreV1.EventSource {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// When it happened first.
-        package var firstTimestamp: MetaV1.Time {
+        public var firstTimestamp: MetaV1.Time {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// When it happened last.
-        package var lastTimestamp: MetaV1.Time {
+        public var lastTimestamp: MetaV1.Time {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
         /// How many times it happened.
-        package var count: Int32 {
+        public var count: Int32 {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
         /// Normal or Warning.
-        package var type: String {
+        public var type: String {
             get { self.underlying[9] }
             set { self.underlying[9] = newValue }
         }
         /// When it was seen first.
-        package var eventTime: MetaV1.MicroTime {
+        public var eventTime: MetaV1.MicroTime {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
         /// How often it has happened, while it goes on.
-        package var series: CoreV1.EventSeries? {
+        public var series: CoreV1.EventSeries? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
         /// What was done or failed.
-        package var action: String {
+        public var action: String {
             get { self.underlying[12] }
             set { self.underlying[12] = newValue }
         }
         /// Another object that takes part.
-        package var related: CoreV1.ObjectReference? {
+        public var related: CoreV1.ObjectReference? {
             get { self.underlying[optional: 13] }
             set { self.underlying[optional: 13] = newValue }
         }
         /// The program that reports it, such as kubelet.
-        package var reportingComponent: String {
+        public var reportingComponent: String {
             get { self.underlying[14] }
             set { self.underlying[14] = newValue }
         }
         /// Which of the programs, such as the node's name.
-        package var reportingInstance: String {
+        public var reportingInstance: String {
             get { self.underlying[15] }
             set { self.underlying[15] = newValue }
         }
@@ -2350,8 +3516,8 @@ extension CoreV1 {
     /// A list of Event objects.
     ///
     /// k8s.io.api.core.v1.EventList
-    package struct EventList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 765) }
+    package struct EventList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 198) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -2369,17 +3535,26 @@ extension CoreV1 {
     /// A repetition of the same event.
     ///
     /// k8s.io.api.core.v1.EventSeries
-    package struct EventSeries: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 766) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EventSeries: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 199) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            count: Int32 = 0,
+            lastObservedTime: MetaV1.MicroTime = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.count = count
+            self.lastObservedTime = lastObservedTime
+        }
         /// How many times it has happened.
-        package var count: Int32 {
+        public var count: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// When it was seen last.
-        package var lastObservedTime: MetaV1.MicroTime {
+        public var lastObservedTime: MetaV1.MicroTime {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -2388,17 +3563,26 @@ extension CoreV1 {
     /// Who reports an event.
     ///
     /// k8s.io.api.core.v1.EventSource
-    package struct EventSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 767) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EventSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 200) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            component: String = "",
+            host: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.component = component
+            self.host = host
+        }
         /// The program.
-        package var component: String {
+        public var component: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The node that the program runs on.
-        package var host: String {
+        public var host: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -2407,12 +3591,19 @@ extension CoreV1 {
     /// A command to run in the container. It succeeds with exit status 0.
     ///
     /// k8s.io.api.core.v1.ExecAction
-    package struct ExecAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 768) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ExecAction: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 201) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            command: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.command = command
+        }
         /// The program and its arguments. It is run without a shell.
-        package var command: [String] {
+        public var command: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -2421,33 +3612,48 @@ extension CoreV1 {
     /// A disk on Fibre Channel.
     ///
     /// k8s.io.api.core.v1.FCVolumeSource
-    package struct FCVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 769) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct FCVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 202) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            targetWWNs: [String] = [],
+            lun: Int32? = nil,
+            fsType: String = "",
+            readOnly: Bool = false,
+            wwids: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.targetWWNs = targetWWNs
+            self.lun = lun
+            self.fsType = fsType
+            self.readOnly = readOnly
+            self.wwids = wwids
+        }
         /// The world wide names of the targets. Together with lun.
-        package var targetWWNs: [String] {
+        public var targetWWNs: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The number of the unit at the target.
-        package var lun: Int32? {
+        public var lun: Int32? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// World wide identifiers of the volume, in place of targetWWNs and lun.
-        package var wwids: [String] {
+        public var wwids: [String] {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
@@ -2456,27 +3662,40 @@ extension CoreV1 {
     /// A variable in a file of `NAME='value'` lines.
     ///
     /// k8s.io.api.core.v1.FileKeySelector
-    package struct FileKeySelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 770) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct FileKeySelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 203) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            volumeName: String = "",
+            path: String = "",
+            key: String = "",
+            optional: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.volumeName = volumeName
+            self.path = path
+            self.key = key
+            self.optional = optional
+        }
         /// The emptyDir volume that has the file.
-        package var volumeName: String {
+        public var volumeName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file's path inside the volume, without `..`.
-        package var path: String {
+        public var path: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The variable's name in the file.
-        package var key: String {
+        public var key: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Lets the container start without the variable if it is not found.
-        package var optional: Bool? {
+        public var optional: Bool? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -2485,33 +3704,48 @@ extension CoreV1 {
     /// A volume of a driver that is a program on the node. Superseded by CSI.
     ///
     /// k8s.io.api.core.v1.FlexPersistentVolumeSource
-    package struct FlexPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 771) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct FlexPersistentVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 204) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            fsType: String = "",
+            secretRef: CoreV1.SecretReference? = nil,
+            readOnly: Bool = false,
+            options: [String: String] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.fsType = fsType
+            self.secretRef = secretRef
+            self.readOnly = readOnly
+            self.options = options
+        }
         /// The name of the driver.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.SecretReference? {
+        public var secretRef: CoreV1.SecretReference? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Further options for the driver.
-        package var options: [String: String] {
+        public var options: [String: String] {
             get { self.underlying[map: 5] }
             set { self.underlying[map: 5] = newValue }
         }
@@ -2520,33 +3754,48 @@ extension CoreV1 {
     /// A volume of a driver that is a program on the node. Superseded by CSI.
     ///
     /// k8s.io.api.core.v1.FlexVolumeSource
-    package struct FlexVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 772) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct FlexVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 205) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            fsType: String = "",
+            secretRef: CoreV1.LocalObjectReference? = nil,
+            readOnly: Bool = false,
+            options: [String: String] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.fsType = fsType
+            self.secretRef = secretRef
+            self.readOnly = readOnly
+            self.options = options
+        }
         /// The name of the driver.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.LocalObjectReference? {
+        public var secretRef: CoreV1.LocalObjectReference? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Further options for the driver.
-        package var options: [String: String] {
+        public var options: [String: String] {
             get { self.underlying[map: 5] }
             set { self.underlying[map: 5] = newValue }
         }
@@ -2555,17 +3804,26 @@ extension CoreV1 {
     /// A volume of Flocker, which is no longer maintained.
     ///
     /// k8s.io.api.core.v1.FlockerVolumeSource
-    package struct FlockerVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 773) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct FlockerVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 206) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            datasetName: String = "",
+            datasetUUID: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.datasetName = datasetName
+            self.datasetUUID = datasetUUID
+        }
         /// The name of the data set. Superseded by datasetUUID.
-        package var datasetName: String {
+        public var datasetName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The identifier of the data set.
-        package var datasetUUID: String {
+        public var datasetUUID: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -2574,28 +3832,41 @@ extension CoreV1 {
     /// A disk of Google Compute Engine. It must exist, in the zone of the node.
     ///
     /// k8s.io.api.core.v1.GCEPersistentDiskVolumeSource
-    package struct GCEPersistentDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 774) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct GCEPersistentDiskVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 207) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            pdName: String = "",
+            fsType: String = "",
+            partition: Int32 = 0,
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.pdName = pdName
+            self.fsType = fsType
+            self.partition = partition
+            self.readOnly = readOnly
+        }
         /// The name of the disk.
-        package var pdName: String {
+        public var pdName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The number of the partition to mount; 0 or unset for the whole disk.
-        package var partition: Int32 {
+        public var partition: Int32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
@@ -2604,17 +3875,26 @@ extension CoreV1 {
     /// A question to the gRPC health service.
     ///
     /// k8s.io.api.core.v1.GRPCAction
-    package struct GRPCAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 775) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct GRPCAction: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 208) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            port: Int32 = 0,
+            service: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.port = port
+            self.service = service
+        }
         /// The port to ask at, 1 to 65535.
-        package var port: Int32 {
+        public var port: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The service to ask about. Empty, the default, is the server as a whole.
-        package var service: String? {
+        public var service: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -2623,22 +3903,33 @@ extension CoreV1 {
     /// A directory with a clone of a git repository. Deprecated: clone it in an init container.
     ///
     /// k8s.io.api.core.v1.GitRepoVolumeSource
-    package struct GitRepoVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 776) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct GitRepoVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 209) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            repository: String = "",
+            revision: String = "",
+            directory: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.repository = repository
+            self.revision = revision
+            self.directory = directory
+        }
         /// The address of the repository.
-        package var repository: String {
+        public var repository: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The commit to check out.
-        package var revision: String {
+        public var revision: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The directory to clone into; . is the volume itself.
-        package var directory: String {
+        public var directory: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -2647,27 +3938,40 @@ extension CoreV1 {
     /// A volume of GlusterFS.
     ///
     /// k8s.io.api.core.v1.GlusterfsPersistentVolumeSource
-    package struct GlusterfsPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 777) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct GlusterfsPersistentVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 210) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            endpoints: String = "",
+            path: String = "",
+            readOnly: Bool = false,
+            endpointsNamespace: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.endpoints = endpoints
+            self.path = path
+            self.readOnly = readOnly
+            self.endpointsNamespace = endpointsNamespace
+        }
         /// The Endpoints object with the servers' addresses.
-        package var endpoints: String {
+        public var endpoints: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the volume.
-        package var path: String {
+        public var path: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The namespace of the endpoints; that of the claim when not set.
-        package var endpointsNamespace: String? {
+        public var endpointsNamespace: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -2676,22 +3980,33 @@ extension CoreV1 {
     /// A volume of GlusterFS.
     ///
     /// k8s.io.api.core.v1.GlusterfsVolumeSource
-    package struct GlusterfsVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 778) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct GlusterfsVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 211) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            endpoints: String = "",
+            path: String = "",
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.endpoints = endpoints
+            self.path = path
+            self.readOnly = readOnly
+        }
         /// The Endpoints object with the servers' addresses.
-        package var endpoints: String {
+        public var endpoints: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the volume.
-        package var path: String {
+        public var path: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -2700,32 +4015,47 @@ extension CoreV1 {
     /// A GET request. It succeeds with a status from 200 to 399.
     ///
     /// k8s.io.api.core.v1.HTTPGetAction
-    package struct HTTPGetAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 779) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct HTTPGetAction: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 212) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            path: String = "",
+            port: IntStr.IntOrString = .init(),
+            host: String = "",
+            scheme: CoreV1.URIScheme = .unset,
+            httpHeaders: [CoreV1.HTTPHeader] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.path = path
+            self.port = port
+            self.host = host
+            self.scheme = scheme
+            self.httpHeaders = httpHeaders
+        }
         /// The path to ask for; / by default.
-        package var path: String {
+        public var path: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The port to ask at: a number, or the name of a port of the container.
-        package var port: IntStr.IntOrString {
+        public var port: IntStr.IntOrString {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The host to ask; the pod's own address by default. To set the header Host, use httpHeaders.
-        package var host: String {
+        public var host: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// HTTP, the default, or HTTPS. The certificate is not verified.
-        package var scheme: CoreV1.URIScheme {
+        public var scheme: CoreV1.URIScheme {
             get { CoreV1.URIScheme(rawValue: self.underlying[4]) }
             set { self.underlying[4] = newValue.rawValue }
         }
         /// Further headers of the request.
-        package var httpHeaders: [CoreV1.HTTPHeader] {
+        public var httpHeaders: [CoreV1.HTTPHeader] {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
@@ -2734,17 +4064,26 @@ extension CoreV1 {
     /// One header of a request.
     ///
     /// k8s.io.api.core.v1.HTTPHeader
-    package struct HTTPHeader: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 780) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct HTTPHeader: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 213) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            value: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.value = value
+        }
         /// The header's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The header's value.
-        package var value: String {
+        public var value: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -2753,17 +4092,26 @@ extension CoreV1 {
     /// A line of the pod's /etc/hosts.
     ///
     /// k8s.io.api.core.v1.HostAlias
-    package struct HostAlias: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 781) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct HostAlias: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 214) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ip: String = "",
+            hostnames: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ip = ip
+            self.hostnames = hostnames
+        }
         /// The address.
-        package var ip: String {
+        public var ip: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The names for it.
-        package var hostnames: [String] {
+        public var hostnames: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -2772,12 +4120,19 @@ extension CoreV1 {
     /// One address of a node.
     ///
     /// k8s.io.api.core.v1.HostIP
-    package struct HostIP: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 782) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct HostIP: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 215) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ip: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ip = ip
+        }
         /// The address.
-        package var ip: String {
+        public var ip: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -2786,18 +4141,27 @@ extension CoreV1 {
     /// A file or directory of the node. It gives the pod a way to the node, so most clusters forbid it.
     ///
     /// k8s.io.api.core.v1.HostPathVolumeSource
-    package struct HostPathVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 783) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct HostPathVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 216) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            path: String = "",
+            type: CoreV1.HostPathType? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.path = path
+            self.type = type
+        }
         /// The path on the node. A symbolic link is followed.
-        package var path: String {
+        public var path: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What must be there: Directory, File, Socket, CharDevice or BlockDevice; DirectoryOrCreate and FileOrCreate
         /// make it. Nothing is checked by default.
-        package var type: CoreV1.HostPathType? {
+        public var type: CoreV1.HostPathType? {
             get { self.underlying[optional: 2].map(CoreV1.HostPathType.init(rawValue:)) }
             set { self.underlying[optional: 2] = newValue?.rawValue }
         }
@@ -2806,63 +4170,90 @@ extension CoreV1 {
     /// A disk on iSCSI.
     ///
     /// k8s.io.api.core.v1.ISCSIPersistentVolumeSource
-    package struct ISCSIPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 784) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ISCSIPersistentVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 217) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            targetPortal: String = "",
+            iqn: String = "",
+            lun: Int32 = 0,
+            iscsiInterface: String = "",
+            fsType: String = "",
+            readOnly: Bool = false,
+            portals: [String] = [],
+            chapAuthDiscovery: Bool = false,
+            chapAuthSession: Bool = false,
+            secretRef: CoreV1.SecretReference? = nil,
+            initiatorName: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.targetPortal = targetPortal
+            self.iqn = iqn
+            self.lun = lun
+            self.iscsiInterface = iscsiInterface
+            self.fsType = fsType
+            self.readOnly = readOnly
+            self.portals = portals
+            self.chapAuthDiscovery = chapAuthDiscovery
+            self.chapAuthSession = chapAuthSession
+            self.secretRef = secretRef
+            self.initiatorName = initiatorName
+        }
         /// The address of the target, with the port unless that is 860 or 3260.
-        package var targetPortal: String {
+        public var targetPortal: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The qualified name of the target.
-        package var iqn: String {
+        public var iqn: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The number of the unit at the target.
-        package var lun: Int32 {
+        public var lun: Int32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The interface that the initiator uses; default by default.
-        package var iscsiInterface: String {
+        public var iscsiInterface: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// Further addresses of the target.
-        package var portals: [String] {
+        public var portals: [String] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// Whether discovery is authenticated by CHAP.
-        package var chapAuthDiscovery: Bool {
+        public var chapAuthDiscovery: Bool {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.SecretReference? {
+        public var secretRef: CoreV1.SecretReference? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
         }
         /// Whether the session is authenticated by CHAP.
-        package var chapAuthSession: Bool {
+        public var chapAuthSession: Bool {
             get { self.underlying[11] }
             set { self.underlying[11] = newValue }
         }
         /// The initiator's own name, in place of the node's.
-        package var initiatorName: String? {
+        public var initiatorName: String? {
             get { self.underlying[optional: 12] }
             set { self.underlying[optional: 12] = newValue }
         }
@@ -2871,63 +4262,90 @@ extension CoreV1 {
     /// A disk on iSCSI.
     ///
     /// k8s.io.api.core.v1.ISCSIVolumeSource
-    package struct ISCSIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 785) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ISCSIVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 218) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            targetPortal: String = "",
+            iqn: String = "",
+            lun: Int32 = 0,
+            iscsiInterface: String = "",
+            fsType: String = "",
+            readOnly: Bool = false,
+            portals: [String] = [],
+            chapAuthDiscovery: Bool = false,
+            chapAuthSession: Bool = false,
+            secretRef: CoreV1.LocalObjectReference? = nil,
+            initiatorName: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.targetPortal = targetPortal
+            self.iqn = iqn
+            self.lun = lun
+            self.iscsiInterface = iscsiInterface
+            self.fsType = fsType
+            self.readOnly = readOnly
+            self.portals = portals
+            self.chapAuthDiscovery = chapAuthDiscovery
+            self.chapAuthSession = chapAuthSession
+            self.secretRef = secretRef
+            self.initiatorName = initiatorName
+        }
         /// The address of the target, with the port unless that is 860 or 3260.
-        package var targetPortal: String {
+        public var targetPortal: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The qualified name of the target.
-        package var iqn: String {
+        public var iqn: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The number of the unit at the target.
-        package var lun: Int32 {
+        public var lun: Int32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The interface that the initiator uses; default by default.
-        package var iscsiInterface: String {
+        public var iscsiInterface: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// Further addresses of the target.
-        package var portals: [String] {
+        public var portals: [String] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// Whether discovery is authenticated by CHAP.
-        package var chapAuthDiscovery: Bool {
+        public var chapAuthDiscovery: Bool {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.LocalObjectReference? {
+        public var secretRef: CoreV1.LocalObjectReference? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
         }
         /// Whether the session is authenticated by CHAP.
-        package var chapAuthSession: Bool {
+        public var chapAuthSession: Bool {
             get { self.underlying[11] }
             set { self.underlying[11] = newValue }
         }
         /// The initiator's own name, in place of the node's.
-        package var initiatorName: String? {
+        public var initiatorName: String? {
             get { self.underlying[optional: 12] }
             set { self.underlying[optional: 12] = newValue }
         }
@@ -2936,18 +4354,27 @@ extension CoreV1 {
     /// The files of an image, read-only.
     ///
     /// k8s.io.api.core.v1.ImageVolumeSource
-    package struct ImageVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 786) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ImageVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 219) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            reference: String = "",
+            pullPolicy: CoreV1.PullPolicy = .unset
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.reference = reference
+            self.pullPolicy = pullPolicy
+        }
         /// The image, named as for containers.
-        package var reference: String {
+        public var reference: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// When to ask the registry: Always, IfNotPresent or Never. Always by default for the tag latest, IfNotPresent
         /// for all others.
-        package var pullPolicy: CoreV1.PullPolicy {
+        public var pullPolicy: CoreV1.PullPolicy {
             get { CoreV1.PullPolicy(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
@@ -2956,12 +4383,19 @@ extension CoreV1 {
     /// The state of an image volume.
     ///
     /// k8s.io.api.core.v1.ImageVolumeStatus
-    package struct ImageVolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 787) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ImageVolumeStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 220) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            imageRef: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.imageRef = imageRef
+        }
         /// The mounted image, with its digest.
-        package var imageRef: String {
+        public var imageRef: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -2970,22 +4404,33 @@ extension CoreV1 {
     /// Puts one entry into a file.
     ///
     /// k8s.io.api.core.v1.KeyToPath
-    package struct KeyToPath: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 788) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct KeyToPath: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 221) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            path: String = "",
+            mode: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.path = path
+            self.mode = mode
+        }
         /// The entry's key.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file, relative to the volume. No part of it may be "..".
-        package var path: String {
+        public var path: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The permission bits of the file, 0 to 0777. defaultMode applies when not set.
-        package var mode: Int32? {
+        public var mode: Int32? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -2994,22 +4439,33 @@ extension CoreV1 {
     /// What to do at a container's start and end.
     ///
     /// k8s.io.api.core.v1.Lifecycle
-    package struct Lifecycle: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 789) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Lifecycle: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 222) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            postStart: CoreV1.LifecycleHandler? = nil,
+            preStop: CoreV1.LifecycleHandler? = nil,
+            stopSignal: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.postStart = postStart
+            self.preStop = preStop
+            self.stopSignal = stopSignal
+        }
         /// Done right after the start, alongside the program. When it fails, the container is ended.
-        package var postStart: CoreV1.LifecycleHandler? {
+        public var postStart: CoreV1.LifecycleHandler? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Done before the container is told to end. The time it takes counts towards the pod's grace period.
-        package var preStop: CoreV1.LifecycleHandler? {
+        public var preStop: CoreV1.LifecycleHandler? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The signal that stops the container, instead of its image's. It needs `spec.os.name`.
-        package var stopSignal: String? {
+        public var stopSignal: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -3018,27 +4474,40 @@ extension CoreV1 {
     /// One thing to do. Just one member is set.
     ///
     /// k8s.io.api.core.v1.LifecycleHandler
-    package struct LifecycleHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 790) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct LifecycleHandler: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 223) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            exec: CoreV1.ExecAction? = nil,
+            httpGet: CoreV1.HTTPGetAction? = nil,
+            tcpSocket: CoreV1.TCPSocketAction? = nil,
+            sleep: CoreV1.SleepAction? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.exec = exec
+            self.httpGet = httpGet
+            self.tcpSocket = tcpSocket
+            self.sleep = sleep
+        }
         /// Run a command in the container.
-        package var exec: CoreV1.ExecAction? {
+        public var exec: CoreV1.ExecAction? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Send an HTTP request.
-        package var httpGet: CoreV1.HTTPGetAction? {
+        public var httpGet: CoreV1.HTTPGetAction? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Not supported for hooks; kept for old objects.
-        package var tcpSocket: CoreV1.TCPSocketAction? {
+        public var tcpSocket: CoreV1.TCPSocketAction? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// Wait.
-        package var sleep: CoreV1.SleepAction? {
+        public var sleep: CoreV1.SleepAction? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -3047,17 +4516,26 @@ extension CoreV1 {
     /// Limits and defaults for the resources of single objects in a namespace.
     ///
     /// k8s.io.api.core.v1.LimitRange
-    package struct LimitRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 791) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct LimitRange: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 224) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CoreV1.LimitRangeSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The limits.
-        package var spec: CoreV1.LimitRangeSpec {
+        public var spec: CoreV1.LimitRangeSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -3066,37 +4544,54 @@ extension CoreV1 {
     /// Limits for one kind of thing.
     ///
     /// k8s.io.api.core.v1.LimitRangeItem
-    package struct LimitRangeItem: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 792) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct LimitRangeItem: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 225) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            type: CoreV1.LimitType = .unset,
+            max: [String: Resource.Quantity] = [:],
+            min: [String: Resource.Quantity] = [:],
+            `default`: [String: Resource.Quantity] = [:],
+            defaultRequest: [String: Resource.Quantity] = [:],
+            maxLimitRequestRatio: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.type = type
+            self.max = max
+            self.min = min
+            self.`default` = `default`
+            self.defaultRequest = defaultRequest
+            self.maxLimitRequestRatio = maxLimitRequestRatio
+        }
         /// What is limited: Pod, Container or PersistentVolumeClaim.
-        package var type: CoreV1.LimitType {
+        public var type: CoreV1.LimitType {
             get { CoreV1.LimitType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The most that may be asked for, by resource.
-        package var max: [String: Resource.Quantity] {
+        public var max: [String: Resource.Quantity] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
         /// The least that must be asked for, by resource.
-        package var min: [String: Resource.Quantity] {
+        public var min: [String: Resource.Quantity] {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
         /// The limits that containers without any get, by resource.
-        package var `default`: [String: Resource.Quantity] {
+        public var `default`: [String: Resource.Quantity] {
             get { self.underlying[map: 4] }
             set { self.underlying[map: 4] = newValue }
         }
         /// The requests that containers without any get, by resource.
-        package var defaultRequest: [String: Resource.Quantity] {
+        public var defaultRequest: [String: Resource.Quantity] {
             get { self.underlying[map: 5] }
             set { self.underlying[map: 5] = newValue }
         }
         /// How many times larger than the request a limit may be, by resource.
-        package var maxLimitRequestRatio: [String: Resource.Quantity] {
+        public var maxLimitRequestRatio: [String: Resource.Quantity] {
             get { self.underlying[map: 6] }
             set { self.underlying[map: 6] = newValue }
         }
@@ -3105,8 +4600,8 @@ extension CoreV1 {
     /// A list of LimitRange objects.
     ///
     /// k8s.io.api.core.v1.LimitRangeList
-    package struct LimitRangeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 793) }
+    package struct LimitRangeList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 226) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3124,12 +4619,19 @@ extension CoreV1 {
     /// The limits of a namespace.
     ///
     /// k8s.io.api.core.v1.LimitRangeSpec
-    package struct LimitRangeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 794) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct LimitRangeSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 227) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            limits: [CoreV1.LimitRangeItem] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.limits = limits
+        }
         /// The limits, by kind of thing.
-        package var limits: [CoreV1.LimitRangeItem] {
+        public var limits: [CoreV1.LimitRangeItem] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -3138,30 +4640,41 @@ extension CoreV1 {
     /// A user on Linux.
     ///
     /// k8s.io.api.core.v1.LinuxContainerUser
-    package struct LinuxContainerUser: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 795) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct LinuxContainerUser: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 228) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            uid: Int64 = 0,
+            gid: Int64 = 0,
+            supplementalGroups: [Int64] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.uid = uid
+            self.gid = gid
+            self.supplementalGroups = supplementalGroups
+        }
         /// The user's number.
-        package var uid: Int64 {
+        public var uid: Int64 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The number of the first group.
-        package var gid: Int64 {
+        public var gid: Int64 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The numbers of all further groups.
-        package var supplementalGroups: [Int64] {
+        public var supplementalGroups: [Int64] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
     }
 
     /// k8s.io.api.core.v1.List
-    package struct List: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 796) }
+    package struct List: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 229) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3179,27 +4692,40 @@ extension CoreV1 {
     /// One way from outside to a Service.
     ///
     /// k8s.io.api.core.v1.LoadBalancerIngress
-    package struct LoadBalancerIngress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 797) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct LoadBalancerIngress: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 230) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ip: String = "",
+            hostname: String = "",
+            ipMode: CoreV1.LoadBalancerIPMode? = nil,
+            ports: [CoreV1.PortStatus] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ip = ip
+            self.hostname = hostname
+            self.ipMode = ipMode
+            self.ports = ports
+        }
         /// The address, where the load balancer has one.
-        package var ip: String {
+        public var ip: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name, where the load balancer has one.
-        package var hostname: String {
+        public var hostname: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// VIP when packets arrive with the balancer's address, Proxy when with a node's or pod's.
-        package var ipMode: CoreV1.LoadBalancerIPMode? {
+        public var ipMode: CoreV1.LoadBalancerIPMode? {
             get { self.underlying[optional: 3].map(CoreV1.LoadBalancerIPMode.init(rawValue:)) }
             set { self.underlying[optional: 3] = newValue?.rawValue }
         }
         /// The ports that are open, and any errors.
-        package var ports: [CoreV1.PortStatus] {
+        public var ports: [CoreV1.PortStatus] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
@@ -3208,12 +4734,19 @@ extension CoreV1 {
     /// The state of a load balancer.
     ///
     /// k8s.io.api.core.v1.LoadBalancerStatus
-    package struct LoadBalancerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 798) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct LoadBalancerStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 231) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ingress: [CoreV1.LoadBalancerIngress] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ingress = ingress
+        }
         /// The ways to it.
-        package var ingress: [CoreV1.LoadBalancerIngress] {
+        public var ingress: [CoreV1.LoadBalancerIngress] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -3222,12 +4755,19 @@ extension CoreV1 {
     /// Names an object in the same namespace.
     ///
     /// k8s.io.api.core.v1.LocalObjectReference
-    package struct LocalObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 799) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct LocalObjectReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 232) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+        }
         /// The object's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -3236,17 +4776,26 @@ extension CoreV1 {
     /// A disk, partition or directory of one node. Needs nodeAffinity.
     ///
     /// k8s.io.api.core.v1.LocalVolumeSource
-    package struct LocalVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 800) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct LocalVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 233) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            path: String = "",
+            fsType: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.path = path
+            self.fsType = fsType
+        }
         /// The path on the node.
-        package var path: String {
+        public var path: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file system to make when path is an unformatted device. Found out by default.
-        package var fsType: String? {
+        public var fsType: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -3255,17 +4804,26 @@ extension CoreV1 {
     /// How a change of the volume's attributes goes.
     ///
     /// k8s.io.api.core.v1.ModifyVolumeStatus
-    package struct ModifyVolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 801) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ModifyVolumeStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 234) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            targetVolumeAttributesClassName: String = "",
+            status: CoreV1.PersistentVolumeClaimModifyVolumeStatus = .unset
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.targetVolumeAttributesClassName = targetVolumeAttributesClassName
+            self.status = status
+        }
         /// The class to change to.
-        package var targetVolumeAttributesClassName: String {
+        public var targetVolumeAttributesClassName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Pending, InProgress or Infeasible.
-        package var status: CoreV1.PersistentVolumeClaimModifyVolumeStatus {
+        public var status: CoreV1.PersistentVolumeClaimModifyVolumeStatus {
             get { CoreV1.PersistentVolumeClaimModifyVolumeStatus(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
@@ -3274,22 +4832,33 @@ extension CoreV1 {
     /// A directory of an NFS server.
     ///
     /// k8s.io.api.core.v1.NFSVolumeSource
-    package struct NFSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 802) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NFSVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 235) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            server: String = "",
+            path: String = "",
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.server = server
+            self.path = path
+            self.readOnly = readOnly
+        }
         /// The name or address of the server.
-        package var server: String {
+        public var server: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The directory that the server exports.
-        package var path: String {
+        public var path: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -3298,22 +4867,33 @@ extension CoreV1 {
     /// A scope for names. Deleting it deletes everything in it.
     ///
     /// k8s.io.api.core.v1.Namespace
-    package struct Namespace: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 803) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Namespace: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 236) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CoreV1.NamespaceSpec = .init(),
+            status: CoreV1.NamespaceStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What holds the namespace.
-        package var spec: CoreV1.NamespaceSpec {
+        public var spec: CoreV1.NamespaceSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Whether the namespace is in use or ending.
-        package var status: CoreV1.NamespaceStatus {
+        public var status: CoreV1.NamespaceStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -3322,32 +4902,47 @@ extension CoreV1 {
     /// One observation about the state of a Namespace.
     ///
     /// k8s.io.api.core.v1.NamespaceCondition
-    package struct NamespaceCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 804) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NamespaceCondition: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 237) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            type: CoreV1.NamespaceConditionType = .unset,
+            status: MetaV1.ConditionStatus = .unset,
+            lastTransitionTime: MetaV1.Time = .init(),
+            reason: String = "",
+            message: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.type = type
+            self.status = status
+            self.lastTransitionTime = lastTransitionTime
+            self.reason = reason
+            self.message = message
+        }
         /// What the condition is about. There is at most one condition of each type.
-        package var type: CoreV1.NamespaceConditionType {
+        public var type: CoreV1.NamespaceConditionType {
             get { CoreV1.NamespaceConditionType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// Whether the condition holds: True, False or Unknown.
-        package var status: MetaV1.ConditionStatus {
+        public var status: MetaV1.ConditionStatus {
             get { MetaV1.ConditionStatus(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// When status last changed.
-        package var lastTransitionTime: MetaV1.Time {
+        public var lastTransitionTime: MetaV1.Time {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// One word in CamelCase, for programs, on why the condition has its status.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// A sentence, for people, on why the condition has its status.
-        package var message: String {
+        public var message: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
@@ -3356,8 +4951,8 @@ extension CoreV1 {
     /// A list of Namespace objects.
     ///
     /// k8s.io.api.core.v1.NamespaceList
-    package struct NamespaceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 805) }
+    package struct NamespaceList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 238) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3375,12 +4970,19 @@ extension CoreV1 {
     /// What holds a namespace.
     ///
     /// k8s.io.api.core.v1.NamespaceSpec
-    package struct NamespaceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 806) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NamespaceSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 239) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            finalizers: [CoreV1.FinalizerName] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.finalizers = finalizers
+        }
         /// Who must be done before the namespace may go.
-        package var finalizers: [CoreV1.FinalizerName] {
+        public var finalizers: [CoreV1.FinalizerName] {
             get { self.underlying[list: 1].map(CoreV1.FinalizerName.init(rawValue:)) }
             set { self.underlying[list: 1] = newValue.map { $0.rawValue } }
         }
@@ -3389,17 +4991,26 @@ extension CoreV1 {
     /// The state of a namespace.
     ///
     /// k8s.io.api.core.v1.NamespaceStatus
-    package struct NamespaceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 807) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NamespaceStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 240) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            phase: CoreV1.NamespacePhase = .unset,
+            conditions: [CoreV1.NamespaceCondition] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.phase = phase
+            self.conditions = conditions
+        }
         /// Active, or Terminating while it is being emptied.
-        package var phase: CoreV1.NamespacePhase {
+        public var phase: CoreV1.NamespacePhase {
             get { CoreV1.NamespacePhase(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The latest observations of the object's state, one of each type.
-        package var conditions: [CoreV1.NamespaceCondition] {
+        public var conditions: [CoreV1.NamespaceCondition] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -3408,22 +5019,33 @@ extension CoreV1 {
     /// A machine that pods run on.
     ///
     /// k8s.io.api.core.v1.Node
-    package struct Node: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 808) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Node: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 241) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CoreV1.NodeSpec = .init(),
+            status: CoreV1.NodeStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What is wanted of the node.
-        package var spec: CoreV1.NodeSpec {
+        public var spec: CoreV1.NodeSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// What the node has, and how it is.
-        package var status: CoreV1.NodeStatus {
+        public var status: CoreV1.NodeStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -3432,17 +5054,26 @@ extension CoreV1 {
     /// An address of a node.
     ///
     /// k8s.io.api.core.v1.NodeAddress
-    package struct NodeAddress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 809) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeAddress: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 242) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            type: CoreV1.NodeAddressType = .unset,
+            address: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.type = type
+            self.address = address
+        }
         /// Hostname, InternalIP, ExternalIP, InternalDNS or ExternalDNS.
-        package var type: CoreV1.NodeAddressType {
+        public var type: CoreV1.NodeAddressType {
             get { CoreV1.NodeAddressType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The address or name.
-        package var address: String {
+        public var address: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -3451,17 +5082,26 @@ extension CoreV1 {
     /// Wishes and demands on a node's labels.
     ///
     /// k8s.io.api.core.v1.NodeAffinity
-    package struct NodeAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 810) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeAffinity: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 243) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requiredDuringSchedulingIgnoredDuringExecution: CoreV1.NodeSelector? = nil,
+            preferredDuringSchedulingIgnoredDuringExecution: [CoreV1.PreferredSchedulingTerm] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requiredDuringSchedulingIgnoredDuringExecution = requiredDuringSchedulingIgnoredDuringExecution
+            self.preferredDuringSchedulingIgnoredDuringExecution = preferredDuringSchedulingIgnoredDuringExecution
+        }
         /// What must hold when the pod is placed. Later changes to the node do not evict the pod.
-        package var requiredDuringSchedulingIgnoredDuringExecution: CoreV1.NodeSelector? {
+        public var requiredDuringSchedulingIgnoredDuringExecution: CoreV1.NodeSelector? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// What should hold. The node with the largest sum of weights is favoured.
-        package var preferredDuringSchedulingIgnoredDuringExecution: [CoreV1.PreferredSchedulingTerm] {
+        public var preferredDuringSchedulingIgnoredDuringExecution: [CoreV1.PreferredSchedulingTerm] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -3470,22 +5110,33 @@ extension CoreV1 {
     /// The node's own resources that one ResourceClaim takes.
     ///
     /// k8s.io.api.core.v1.NodeAllocatableResourceClaimStatus
-    package struct NodeAllocatableResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 811) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeAllocatableResourceClaimStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 244) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            resourceClaimName: String = "",
+            containers: [String] = [],
+            resources: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.resourceClaimName = resourceClaimName
+            self.containers = containers
+            self.resources = resources
+        }
         /// The name of the claim.
-        package var resourceClaimName: String {
+        public var resourceClaimName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The containers that use the claim.
-        package var containers: [String] {
+        public var containers: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The amounts, by resource.
-        package var resources: [String: Resource.Quantity] {
+        public var resources: [String: Resource.Quantity] {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
@@ -3494,37 +5145,54 @@ extension CoreV1 {
     /// One observation about the state of a Node.
     ///
     /// k8s.io.api.core.v1.NodeCondition
-    package struct NodeCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 812) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeCondition: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 245) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            type: CoreV1.NodeConditionType = .unset,
+            status: MetaV1.ConditionStatus = .unset,
+            lastHeartbeatTime: MetaV1.Time = .init(),
+            lastTransitionTime: MetaV1.Time = .init(),
+            reason: String = "",
+            message: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.type = type
+            self.status = status
+            self.lastHeartbeatTime = lastHeartbeatTime
+            self.lastTransitionTime = lastTransitionTime
+            self.reason = reason
+            self.message = message
+        }
         /// What the condition is about. There is at most one condition of each type.
-        package var type: CoreV1.NodeConditionType {
+        public var type: CoreV1.NodeConditionType {
             get { CoreV1.NodeConditionType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// Whether the condition holds: True, False or Unknown.
-        package var status: MetaV1.ConditionStatus {
+        public var status: MetaV1.ConditionStatus {
             get { MetaV1.ConditionStatus(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// When the condition was last reported.
-        package var lastHeartbeatTime: MetaV1.Time {
+        public var lastHeartbeatTime: MetaV1.Time {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// When status last changed.
-        package var lastTransitionTime: MetaV1.Time {
+        public var lastTransitionTime: MetaV1.Time {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// One word in CamelCase, for programs, on why the condition has its status.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// A sentence, for people, on why the condition has its status.
-        package var message: String {
+        public var message: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
@@ -3533,12 +5201,19 @@ extension CoreV1 {
     /// The kubelet's configuration from a ConfigMap. No longer used.
     ///
     /// k8s.io.api.core.v1.NodeConfigSource
-    package struct NodeConfigSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 813) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeConfigSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 246) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            configMap: CoreV1.ConfigMapNodeConfigSource? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.configMap = configMap
+        }
         /// No longer used.
-        package var configMap: CoreV1.ConfigMapNodeConfigSource? {
+        public var configMap: CoreV1.ConfigMapNodeConfigSource? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -3547,27 +5222,40 @@ extension CoreV1 {
     /// The kubelet's configuration from a ConfigMap. No longer used.
     ///
     /// k8s.io.api.core.v1.NodeConfigStatus
-    package struct NodeConfigStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 814) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeConfigStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 247) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            assigned: CoreV1.NodeConfigSource? = nil,
+            active: CoreV1.NodeConfigSource? = nil,
+            lastKnownGood: CoreV1.NodeConfigSource? = nil,
+            error: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.assigned = assigned
+            self.active = active
+            self.lastKnownGood = lastKnownGood
+            self.error = error
+        }
         /// No longer used.
-        package var assigned: CoreV1.NodeConfigSource? {
+        public var assigned: CoreV1.NodeConfigSource? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// No longer used.
-        package var active: CoreV1.NodeConfigSource? {
+        public var active: CoreV1.NodeConfigSource? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// No longer used.
-        package var lastKnownGood: CoreV1.NodeConfigSource? {
+        public var lastKnownGood: CoreV1.NodeConfigSource? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// No longer used.
-        package var error: String {
+        public var error: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
@@ -3576,12 +5264,19 @@ extension CoreV1 {
     /// The ports of the node's own services.
     ///
     /// k8s.io.api.core.v1.NodeDaemonEndpoints
-    package struct NodeDaemonEndpoints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 815) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeDaemonEndpoints: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 248) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            kubeletEndpoint: CoreV1.DaemonEndpoint = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.kubeletEndpoint = kubeletEndpoint
+        }
         /// The port of the kubelet.
-        package var kubeletEndpoint: CoreV1.DaemonEndpoint {
+        public var kubeletEndpoint: CoreV1.DaemonEndpoint {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -3590,12 +5285,19 @@ extension CoreV1 {
     /// What the node's container runtime can do, whatever the handler.
     ///
     /// k8s.io.api.core.v1.NodeFeatures
-    package struct NodeFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 816) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeFeatures: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 249) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            supplementalGroupsPolicy: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.supplementalGroupsPolicy = supplementalGroupsPolicy
+        }
         /// Whether it knows the pod's supplementalGroupsPolicy.
-        package var supplementalGroupsPolicy: Bool? {
+        public var supplementalGroupsPolicy: Bool? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -3604,8 +5306,8 @@ extension CoreV1 {
     /// A list of Node objects.
     ///
     /// k8s.io.api.core.v1.NodeList
-    package struct NodeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 817) }
+    package struct NodeList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 250) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3623,8 +5325,8 @@ extension CoreV1 {
     /// What a request that is passed on to a node is told.
     ///
     /// k8s.io.api.core.v1.NodeProxyOptions
-    package struct NodeProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 818) }
+    package struct NodeProxyOptions: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 251) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path on the node's kubelet that is asked for.
@@ -3637,17 +5339,26 @@ extension CoreV1 {
     /// One handler of the node's container runtime.
     ///
     /// k8s.io.api.core.v1.NodeRuntimeHandler
-    package struct NodeRuntimeHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 819) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeRuntimeHandler: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 252) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            features: CoreV1.NodeRuntimeHandlerFeatures? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.features = features
+        }
         /// The handler's name; empty for the default one.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What the handler can do.
-        package var features: CoreV1.NodeRuntimeHandlerFeatures? {
+        public var features: CoreV1.NodeRuntimeHandlerFeatures? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -3656,17 +5367,26 @@ extension CoreV1 {
     /// What a runtime handler can do.
     ///
     /// k8s.io.api.core.v1.NodeRuntimeHandlerFeatures
-    package struct NodeRuntimeHandlerFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 820) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeRuntimeHandlerFeatures: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 253) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            recursiveReadOnlyMounts: Bool? = nil,
+            userNamespaces: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.recursiveReadOnlyMounts = recursiveReadOnlyMounts
+            self.userNamespaces = userNamespaces
+        }
         /// Whether it can mount trees read-only as a whole.
-        package var recursiveReadOnlyMounts: Bool? {
+        public var recursiveReadOnlyMounts: Bool? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Whether it can give pods users of their own.
-        package var userNamespaces: Bool? {
+        public var userNamespaces: Bool? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -3675,12 +5395,19 @@ extension CoreV1 {
     /// A question to nodes. One of the terms must hold.
     ///
     /// k8s.io.api.core.v1.NodeSelector
-    package struct NodeSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 821) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 254) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            nodeSelectorTerms: [CoreV1.NodeSelectorTerm] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.nodeSelectorTerms = nodeSelectorTerms
+        }
         /// The terms.
-        package var nodeSelectorTerms: [CoreV1.NodeSelectorTerm] {
+        public var nodeSelectorTerms: [CoreV1.NodeSelectorTerm] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -3689,22 +5416,33 @@ extension CoreV1 {
     /// A condition that a label or field of a node has to meet.
     ///
     /// k8s.io.api.core.v1.NodeSelectorRequirement
-    package struct NodeSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 822) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeSelectorRequirement: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 255) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            `operator`: CoreV1.NodeSelectorOperator = .unset,
+            values: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.`operator` = `operator`
+            self.values = values
+        }
         /// The label's key, or the field's name.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// In, NotIn, Exists, DoesNotExist, Gt or Lt.
-        package var `operator`: CoreV1.NodeSelectorOperator {
+        public var `operator`: CoreV1.NodeSelectorOperator {
             get { CoreV1.NodeSelectorOperator(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// The values to compare with: none for Exists and DoesNotExist, one integer for Gt and Lt.
-        package var values: [String] {
+        public var values: [String] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
@@ -3713,17 +5451,26 @@ extension CoreV1 {
     /// Requirements that must all hold. An empty term selects nothing.
     ///
     /// k8s.io.api.core.v1.NodeSelectorTerm
-    package struct NodeSelectorTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 823) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeSelectorTerm: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 256) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            matchExpressions: [CoreV1.NodeSelectorRequirement] = [],
+            matchFields: [CoreV1.NodeSelectorRequirement] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.matchExpressions = matchExpressions
+            self.matchFields = matchFields
+        }
         /// Requirements on labels.
-        package var matchExpressions: [CoreV1.NodeSelectorRequirement] {
+        public var matchExpressions: [CoreV1.NodeSelectorRequirement] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Requirements on fields. The only one is metadata.name.
-        package var matchFields: [CoreV1.NodeSelectorRequirement] {
+        public var matchFields: [CoreV1.NodeSelectorRequirement] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -3732,42 +5479,61 @@ extension CoreV1 {
     /// What is wanted of a node.
     ///
     /// k8s.io.api.core.v1.NodeSpec
-    package struct NodeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 824) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 257) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            podCIDR: String = "",
+            podCIDRs: [String] = [],
+            providerID: String = "",
+            unschedulable: Bool = false,
+            taints: [CoreV1.Taint] = [],
+            configSource: CoreV1.NodeConfigSource? = nil,
+            externalID: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.podCIDR = podCIDR
+            self.podCIDRs = podCIDRs
+            self.providerID = providerID
+            self.unschedulable = unschedulable
+            self.taints = taints
+            self.configSource = configSource
+            self.externalID = externalID
+        }
         /// The network that the node's pods get addresses from.
-        package var podCIDR: String {
+        public var podCIDR: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// No longer used.
-        package var externalID: String {
+        public var externalID: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The identifier of the machine at its cloud provider, as PROVIDER://ID.
-        package var providerID: String {
+        public var providerID: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Whether new pods are kept off the node, as after kubectl cordon.
-        package var unschedulable: Bool {
+        public var unschedulable: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// What keeps pods off that do not tolerate it.
-        package var taints: [CoreV1.Taint] {
+        public var taints: [CoreV1.Taint] {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
         /// No longer used.
-        package var configSource: CoreV1.NodeConfigSource? {
+        public var configSource: CoreV1.NodeConfigSource? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// The same for each IP family, at most one each; the first equals podCIDR.
-        package var podCIDRs: [String] {
+        public var podCIDRs: [String] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
@@ -3776,77 +5542,110 @@ extension CoreV1 {
     /// What a node has, and how it is.
     ///
     /// k8s.io.api.core.v1.NodeStatus
-    package struct NodeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 825) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 258) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            capacity: [String: Resource.Quantity] = [:],
+            allocatable: [String: Resource.Quantity] = [:],
+            phase: CoreV1.NodePhase = .unset,
+            conditions: [CoreV1.NodeCondition] = [],
+            addresses: [CoreV1.NodeAddress] = [],
+            daemonEndpoints: CoreV1.NodeDaemonEndpoints = .init(),
+            nodeInfo: CoreV1.NodeSystemInfo = .init(),
+            images: [CoreV1.ContainerImage] = [],
+            volumesInUse: [String] = [],
+            volumesAttached: [CoreV1.AttachedVolume] = [],
+            config: CoreV1.NodeConfigStatus? = nil,
+            runtimeHandlers: [CoreV1.NodeRuntimeHandler] = [],
+            features: CoreV1.NodeFeatures? = nil,
+            declaredFeatures: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.capacity = capacity
+            self.allocatable = allocatable
+            self.phase = phase
+            self.conditions = conditions
+            self.addresses = addresses
+            self.daemonEndpoints = daemonEndpoints
+            self.nodeInfo = nodeInfo
+            self.images = images
+            self.volumesInUse = volumesInUse
+            self.volumesAttached = volumesAttached
+            self.config = config
+            self.runtimeHandlers = runtimeHandlers
+            self.features = features
+            self.declaredFeatures = declaredFeatures
+        }
         /// The node's resources in all.
-        package var capacity: [String: Resource.Quantity] {
+        public var capacity: [String: Resource.Quantity] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
         /// What of them pods may use.
-        package var allocatable: [String: Resource.Quantity] {
+        public var allocatable: [String: Resource.Quantity] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
         /// No longer set.
-        package var phase: CoreV1.NodePhase {
+        public var phase: CoreV1.NodePhase {
             get { CoreV1.NodePhase(rawValue: self.underlying[3]) }
             set { self.underlying[3] = newValue.rawValue }
         }
         /// The latest observations of the object's state, one of each type.
-        package var conditions: [CoreV1.NodeCondition] {
+        public var conditions: [CoreV1.NodeCondition] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// The addresses of the node.
-        package var addresses: [CoreV1.NodeAddress] {
+        public var addresses: [CoreV1.NodeAddress] {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
         /// The ports of the node's own services.
-        package var daemonEndpoints: CoreV1.NodeDaemonEndpoints {
+        public var daemonEndpoints: CoreV1.NodeDaemonEndpoints {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// The machine's identifiers and the versions of its software.
-        package var nodeInfo: CoreV1.NodeSystemInfo {
+        public var nodeInfo: CoreV1.NodeSystemInfo {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
         /// The images that the node holds.
-        package var images: [CoreV1.ContainerImage] {
+        public var images: [CoreV1.ContainerImage] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// Volumes that are mounted, and must not be detached.
-        package var volumesInUse: [String] {
+        public var volumesInUse: [String] {
             get { self.underlying[list: 9] }
             set { self.underlying[list: 9] = newValue }
         }
         /// Volumes that are attached.
-        package var volumesAttached: [CoreV1.AttachedVolume] {
+        public var volumesAttached: [CoreV1.AttachedVolume] {
             get { self.underlying[list: 10] }
             set { self.underlying[list: 10] = newValue }
         }
         /// No longer used.
-        package var config: CoreV1.NodeConfigStatus? {
+        public var config: CoreV1.NodeConfigStatus? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
         /// The handlers of the container runtime.
-        package var runtimeHandlers: [CoreV1.NodeRuntimeHandler] {
+        public var runtimeHandlers: [CoreV1.NodeRuntimeHandler] {
             get { self.underlying[list: 12] }
             set { self.underlying[list: 12] = newValue }
         }
         /// What the container runtime can do.
-        package var features: CoreV1.NodeFeatures? {
+        public var features: CoreV1.NodeFeatures? {
             get { self.underlying[optional: 13] }
             set { self.underlying[optional: 13] = newValue }
         }
         /// The sorted names of the recent features that the kubelet supports.
-        package var declaredFeatures: [String] {
+        public var declaredFeatures: [String] {
             get { self.underlying[list: 14] }
             set { self.underlying[list: 14] = newValue }
         }
@@ -3855,12 +5654,19 @@ extension CoreV1 {
     /// The swap space of a node.
     ///
     /// k8s.io.api.core.v1.NodeSwapStatus
-    package struct NodeSwapStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 826) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeSwapStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 259) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            capacity: Int64? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.capacity = capacity
+        }
         /// Its size in bytes.
-        package var capacity: Int64? {
+        public var capacity: Int64? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -3869,62 +5675,89 @@ extension CoreV1 {
     /// A machine's identifiers and the versions of its software.
     ///
     /// k8s.io.api.core.v1.NodeSystemInfo
-    package struct NodeSystemInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 827) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeSystemInfo: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 260) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            machineID: String = "",
+            systemUUID: String = "",
+            bootID: String = "",
+            kernelVersion: String = "",
+            osImage: String = "",
+            containerRuntimeVersion: String = "",
+            kubeletVersion: String = "",
+            kubeProxyVersion: String = "",
+            operatingSystem: String = "",
+            architecture: String = "",
+            swap: CoreV1.NodeSwapStatus? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.machineID = machineID
+            self.systemUUID = systemUUID
+            self.bootID = bootID
+            self.kernelVersion = kernelVersion
+            self.osImage = osImage
+            self.containerRuntimeVersion = containerRuntimeVersion
+            self.kubeletVersion = kubeletVersion
+            self.kubeProxyVersion = kubeProxyVersion
+            self.operatingSystem = operatingSystem
+            self.architecture = architecture
+            self.swap = swap
+        }
         /// The machine's identifier from /etc/machine-id.
-        package var machineID: String {
+        public var machineID: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The identifier that the machine's firmware gives.
-        package var systemUUID: String {
+        public var systemUUID: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// An identifier that changes with each boot.
-        package var bootID: String {
+        public var bootID: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The version of the kernel.
-        package var kernelVersion: String {
+        public var kernelVersion: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The name of the operating system.
-        package var osImage: String {
+        public var osImage: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The container runtime and its version, as NAME://VERSION.
-        package var containerRuntimeVersion: String {
+        public var containerRuntimeVersion: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// The version of the kubelet.
-        package var kubeletVersion: String {
+        public var kubeletVersion: String {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
         /// No longer meaningful.
-        package var kubeProxyVersion: String {
+        public var kubeProxyVersion: String {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
         /// linux or windows.
-        package var operatingSystem: String {
+        public var operatingSystem: String {
             get { self.underlying[9] }
             set { self.underlying[9] = newValue }
         }
         /// The processor's architecture, such as amd64 or arm64.
-        package var architecture: String {
+        public var architecture: String {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
         /// The node's swap space.
-        package var swap: CoreV1.NodeSwapStatus? {
+        public var swap: CoreV1.NodeSwapStatus? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
@@ -3933,17 +5766,26 @@ extension CoreV1 {
     /// A field of an object.
     ///
     /// k8s.io.api.core.v1.ObjectFieldSelector
-    package struct ObjectFieldSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 828) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ObjectFieldSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 261) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            apiVersion: String = "",
+            fieldPath: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.apiVersion = apiVersion
+            self.fieldPath = fieldPath
+        }
         /// The version in which the field is named; v1 by default.
-        package var apiVersion: String {
+        public var apiVersion: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The field, such as metadata.name or metadata.labels['app'].
-        package var fieldPath: String {
+        public var fieldPath: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -3952,42 +5794,61 @@ extension CoreV1 {
     /// Names an object anywhere.
     ///
     /// k8s.io.api.core.v1.ObjectReference
-    package struct ObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 829) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ObjectReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 262) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            kind: String = "",
+            namespace: String = "",
+            name: String = "",
+            uid: String = "",
+            apiVersion: String = "",
+            resourceVersion: String = "",
+            fieldPath: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.kind = kind
+            self.namespace = namespace
+            self.name = name
+            self.uid = uid
+            self.apiVersion = apiVersion
+            self.resourceVersion = resourceVersion
+            self.fieldPath = fieldPath
+        }
         /// The object's kind.
-        package var kind: String {
+        public var kind: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The object's namespace.
-        package var namespace: String {
+        public var namespace: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The object's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The object's identifier.
-        package var uid: String {
+        public var uid: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The object's group and version.
-        package var apiVersion: String {
+        public var apiVersion: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The version of the object that is meant.
-        package var resourceVersion: String {
+        public var resourceVersion: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// The part of the object that is meant, such as spec.containers{web}.
-        package var fieldPath: String {
+        public var fieldPath: String {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
@@ -3996,22 +5857,33 @@ extension CoreV1 {
     /// A volume of the cluster, made by hand or by a provisioner, that one claim can have.
     ///
     /// k8s.io.api.core.v1.PersistentVolume
-    package struct PersistentVolume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 830) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PersistentVolume: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 263) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CoreV1.PersistentVolumeSpec = .init(),
+            status: CoreV1.PersistentVolumeStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What the volume is, and how it may be used.
-        package var spec: CoreV1.PersistentVolumeSpec {
+        public var spec: CoreV1.PersistentVolumeSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Whether the volume is free, bound, released or broken.
-        package var status: CoreV1.PersistentVolumeStatus {
+        public var status: CoreV1.PersistentVolumeStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -4020,22 +5892,33 @@ extension CoreV1 {
     /// A demand for storage. A volume that meets it is bound to it, or made for it.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaim
-    package struct PersistentVolumeClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 831) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PersistentVolumeClaim: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 264) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CoreV1.PersistentVolumeClaimSpec = .init(),
+            status: CoreV1.PersistentVolumeClaimStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What storage is wanted.
-        package var spec: CoreV1.PersistentVolumeClaimSpec {
+        public var spec: CoreV1.PersistentVolumeClaimSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Which storage there is.
-        package var status: CoreV1.PersistentVolumeClaimStatus {
+        public var status: CoreV1.PersistentVolumeClaimStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -4044,37 +5927,54 @@ extension CoreV1 {
     /// One observation about the state of a PersistentVolumeClaim.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimCondition
-    package struct PersistentVolumeClaimCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 832) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PersistentVolumeClaimCondition: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 265) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            type: CoreV1.PersistentVolumeClaimConditionType = .unset,
+            status: MetaV1.ConditionStatus = .unset,
+            lastProbeTime: MetaV1.Time = .init(),
+            lastTransitionTime: MetaV1.Time = .init(),
+            reason: String = "",
+            message: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.type = type
+            self.status = status
+            self.lastProbeTime = lastProbeTime
+            self.lastTransitionTime = lastTransitionTime
+            self.reason = reason
+            self.message = message
+        }
         /// What the condition is about. There is at most one condition of each type.
-        package var type: CoreV1.PersistentVolumeClaimConditionType {
+        public var type: CoreV1.PersistentVolumeClaimConditionType {
             get { CoreV1.PersistentVolumeClaimConditionType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// Whether the condition holds: True, False or Unknown.
-        package var status: MetaV1.ConditionStatus {
+        public var status: MetaV1.ConditionStatus {
             get { MetaV1.ConditionStatus(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// When the condition was last checked.
-        package var lastProbeTime: MetaV1.Time {
+        public var lastProbeTime: MetaV1.Time {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// When status last changed.
-        package var lastTransitionTime: MetaV1.Time {
+        public var lastTransitionTime: MetaV1.Time {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// One word in CamelCase, for programs, on why the condition has its status.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// A sentence, for people, on why the condition has its status.
-        package var message: String {
+        public var message: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
@@ -4083,8 +5983,8 @@ extension CoreV1 {
     /// A list of PersistentVolumeClaim objects.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimList
-    package struct PersistentVolumeClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 833) }
+    package struct PersistentVolumeClaimList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 266) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -4102,53 +6002,76 @@ extension CoreV1 {
     /// What storage a claim wants.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimSpec
-    package struct PersistentVolumeClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 834) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PersistentVolumeClaimSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 267) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            accessModes: [CoreV1.PersistentVolumeAccessMode] = [],
+            selector: MetaV1.LabelSelector? = nil,
+            resources: CoreV1.VolumeResourceRequirements = .init(),
+            volumeName: String = "",
+            storageClassName: String? = nil,
+            volumeMode: CoreV1.PersistentVolumeMode? = nil,
+            dataSource: CoreV1.TypedLocalObjectReference? = nil,
+            dataSourceRef: CoreV1.TypedObjectReference? = nil,
+            volumeAttributesClassName: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.accessModes = accessModes
+            self.selector = selector
+            self.resources = resources
+            self.volumeName = volumeName
+            self.storageClassName = storageClassName
+            self.volumeMode = volumeMode
+            self.dataSource = dataSource
+            self.dataSourceRef = dataSourceRef
+            self.volumeAttributesClassName = volumeAttributesClassName
+        }
         /// How the volume is mounted: ReadWriteOnce (by one node), ReadOnlyMany, ReadWriteMany or ReadWriteOncePod (by
         /// one pod).
-        package var accessModes: [CoreV1.PersistentVolumeAccessMode] {
+        public var accessModes: [CoreV1.PersistentVolumeAccessMode] {
             get { self.underlying[list: 1].map(CoreV1.PersistentVolumeAccessMode.init(rawValue:)) }
             set { self.underlying[list: 1] = newValue.map { $0.rawValue } }
         }
         /// How much storage, as requests.storage. It can be raised later where the class allows that.
-        package var resources: CoreV1.VolumeResourceRequirements {
+        public var resources: CoreV1.VolumeResourceRequirements {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The volume that is bound. Set by hand only to demand a certain one.
-        package var volumeName: String {
+        public var volumeName: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Which volumes may be bound, by their labels.
-        package var selector: MetaV1.LabelSelector? {
+        public var selector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// The class of the volume. The default class when not set; the empty text demands a volume without one.
-        package var storageClassName: String? {
+        public var storageClassName: String? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// Filesystem, the default, or Block for a bare device.
-        package var volumeMode: CoreV1.PersistentVolumeMode? {
+        public var volumeMode: CoreV1.PersistentVolumeMode? {
             get { self.underlying[optional: 6].map(CoreV1.PersistentVolumeMode.init(rawValue:)) }
             set { self.underlying[optional: 6] = newValue?.rawValue }
         }
         /// What the volume is filled from: a VolumeSnapshot or a claim of the same namespace.
-        package var dataSource: CoreV1.TypedLocalObjectReference? {
+        public var dataSource: CoreV1.TypedLocalObjectReference? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// What the volume is filled from: any kind that a populator knows. It goes before dataSource.
-        package var dataSourceRef: CoreV1.TypedObjectReference? {
+        public var dataSourceRef: CoreV1.TypedObjectReference? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
         /// The class of attributes, such as speed, that the driver shall give the volume. It can be changed.
-        package var volumeAttributesClassName: String? {
+        public var volumeAttributesClassName: String? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
@@ -4157,47 +6080,68 @@ extension CoreV1 {
     /// Which storage a claim has.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimStatus
-    package struct PersistentVolumeClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 835) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PersistentVolumeClaimStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 268) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            phase: CoreV1.PersistentVolumeClaimPhase = .unset,
+            accessModes: [CoreV1.PersistentVolumeAccessMode] = [],
+            capacity: [String: Resource.Quantity] = [:],
+            conditions: [CoreV1.PersistentVolumeClaimCondition] = [],
+            allocatedResources: [String: Resource.Quantity] = [:],
+            allocatedResourceStatuses: [String: String] = [:],
+            currentVolumeAttributesClassName: String? = nil,
+            modifyVolumeStatus: CoreV1.ModifyVolumeStatus? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.phase = phase
+            self.accessModes = accessModes
+            self.capacity = capacity
+            self.conditions = conditions
+            self.allocatedResources = allocatedResources
+            self.allocatedResourceStatuses = allocatedResourceStatuses
+            self.currentVolumeAttributesClassName = currentVolumeAttributesClassName
+            self.modifyVolumeStatus = modifyVolumeStatus
+        }
         /// Pending, Bound, or Lost when the volume is gone.
-        package var phase: CoreV1.PersistentVolumeClaimPhase {
+        public var phase: CoreV1.PersistentVolumeClaimPhase {
             get { CoreV1.PersistentVolumeClaimPhase(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// How the volume can be mounted.
-        package var accessModes: [CoreV1.PersistentVolumeAccessMode] {
+        public var accessModes: [CoreV1.PersistentVolumeAccessMode] {
             get { self.underlying[list: 2].map(CoreV1.PersistentVolumeAccessMode.init(rawValue:)) }
             set { self.underlying[list: 2] = newValue.map { $0.rawValue } }
         }
         /// How large the volume is.
-        package var capacity: [String: Resource.Quantity] {
+        public var capacity: [String: Resource.Quantity] {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
         /// The latest observations of the object's state, one of each type.
-        package var conditions: [CoreV1.PersistentVolumeClaimCondition] {
+        public var conditions: [CoreV1.PersistentVolumeClaimCondition] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// How much was asked for last, while the volume is enlarged.
-        package var allocatedResources: [String: Resource.Quantity] {
+        public var allocatedResources: [String: Resource.Quantity] {
             get { self.underlying[map: 5] }
             set { self.underlying[map: 5] = newValue }
         }
         /// How the enlarging goes, by resource.
-        package var allocatedResourceStatuses: [String: String] {
+        public var allocatedResourceStatuses: [String: String] {
             get { self.underlying[map: 7] }
             set { self.underlying[map: 7] = newValue }
         }
         /// The class of attributes that the volume has now.
-        package var currentVolumeAttributesClassName: String? {
+        public var currentVolumeAttributesClassName: String? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
         /// How a change of the attributes goes.
-        package var modifyVolumeStatus: CoreV1.ModifyVolumeStatus? {
+        public var modifyVolumeStatus: CoreV1.ModifyVolumeStatus? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
@@ -4206,17 +6150,26 @@ extension CoreV1 {
     /// What claims are made from.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimTemplate
-    package struct PersistentVolumeClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 836) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PersistentVolumeClaimTemplate: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 269) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CoreV1.PersistentVolumeClaimSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// Labels and annotations of the claims.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What storage the claims want.
-        package var spec: CoreV1.PersistentVolumeClaimSpec {
+        public var spec: CoreV1.PersistentVolumeClaimSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -4225,17 +6178,26 @@ extension CoreV1 {
     /// The volume of a claim.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimVolumeSource
-    package struct PersistentVolumeClaimVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 837) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PersistentVolumeClaimVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 270) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            claimName: String = "",
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.claimName = claimName
+            self.readOnly = readOnly
+        }
         /// The claim, in the pod's namespace.
-        package var claimName: String {
+        public var claimName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Mounts it read-only everywhere in the pod. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -4244,8 +6206,8 @@ extension CoreV1 {
     /// A list of PersistentVolume objects.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeList
-    package struct PersistentVolumeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 838) }
+    package struct PersistentVolumeList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 271) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -4263,117 +6225,166 @@ extension CoreV1 {
     /// Where a volume comes from. Just one member is set.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeSource
-    package struct PersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 839) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PersistentVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 272) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            gcePersistentDisk: CoreV1.GCEPersistentDiskVolumeSource? = nil,
+            awsElasticBlockStore: CoreV1.AWSElasticBlockStoreVolumeSource? = nil,
+            hostPath: CoreV1.HostPathVolumeSource? = nil,
+            glusterfs: CoreV1.GlusterfsPersistentVolumeSource? = nil,
+            nfs: CoreV1.NFSVolumeSource? = nil,
+            rbd: CoreV1.RBDPersistentVolumeSource? = nil,
+            iscsi: CoreV1.ISCSIPersistentVolumeSource? = nil,
+            cinder: CoreV1.CinderPersistentVolumeSource? = nil,
+            cephfs: CoreV1.CephFSPersistentVolumeSource? = nil,
+            fc: CoreV1.FCVolumeSource? = nil,
+            flocker: CoreV1.FlockerVolumeSource? = nil,
+            flexVolume: CoreV1.FlexPersistentVolumeSource? = nil,
+            azureFile: CoreV1.AzureFilePersistentVolumeSource? = nil,
+            vsphereVolume: CoreV1.VsphereVirtualDiskVolumeSource? = nil,
+            quobyte: CoreV1.QuobyteVolumeSource? = nil,
+            azureDisk: CoreV1.AzureDiskVolumeSource? = nil,
+            photonPersistentDisk: CoreV1.PhotonPersistentDiskVolumeSource? = nil,
+            portworxVolume: CoreV1.PortworxVolumeSource? = nil,
+            scaleIO: CoreV1.ScaleIOPersistentVolumeSource? = nil,
+            local: CoreV1.LocalVolumeSource? = nil,
+            storageos: CoreV1.StorageOSPersistentVolumeSource? = nil,
+            csi: CoreV1.CSIPersistentVolumeSource? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.gcePersistentDisk = gcePersistentDisk
+            self.awsElasticBlockStore = awsElasticBlockStore
+            self.hostPath = hostPath
+            self.glusterfs = glusterfs
+            self.nfs = nfs
+            self.rbd = rbd
+            self.iscsi = iscsi
+            self.cinder = cinder
+            self.cephfs = cephfs
+            self.fc = fc
+            self.flocker = flocker
+            self.flexVolume = flexVolume
+            self.azureFile = azureFile
+            self.vsphereVolume = vsphereVolume
+            self.quobyte = quobyte
+            self.azureDisk = azureDisk
+            self.photonPersistentDisk = photonPersistentDisk
+            self.portworxVolume = portworxVolume
+            self.scaleIO = scaleIO
+            self.local = local
+            self.storageos = storageos
+            self.csi = csi
+        }
         /// A disk of Google Compute Engine. Deprecated: use a CSI driver.
-        package var gcePersistentDisk: CoreV1.GCEPersistentDiskVolumeSource? {
+        public var gcePersistentDisk: CoreV1.GCEPersistentDiskVolumeSource? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// A disk of Amazon's Elastic Block Store. Deprecated: use a CSI driver.
-        package var awsElasticBlockStore: CoreV1.AWSElasticBlockStoreVolumeSource? {
+        public var awsElasticBlockStore: CoreV1.AWSElasticBlockStoreVolumeSource? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// A file or directory of the node.
-        package var hostPath: CoreV1.HostPathVolumeSource? {
+        public var hostPath: CoreV1.HostPathVolumeSource? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// A volume of GlusterFS. Deprecated.
-        package var glusterfs: CoreV1.GlusterfsPersistentVolumeSource? {
+        public var glusterfs: CoreV1.GlusterfsPersistentVolumeSource? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// A directory of an NFS server.
-        package var nfs: CoreV1.NFSVolumeSource? {
+        public var nfs: CoreV1.NFSVolumeSource? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// A block device of Ceph. Deprecated: use a CSI driver.
-        package var rbd: CoreV1.RBDPersistentVolumeSource? {
+        public var rbd: CoreV1.RBDPersistentVolumeSource? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// A disk on iSCSI.
-        package var iscsi: CoreV1.ISCSIPersistentVolumeSource? {
+        public var iscsi: CoreV1.ISCSIPersistentVolumeSource? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// A disk of OpenStack Cinder. Deprecated: use a CSI driver.
-        package var cinder: CoreV1.CinderPersistentVolumeSource? {
+        public var cinder: CoreV1.CinderPersistentVolumeSource? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
         /// A directory of a Ceph file system. Deprecated: use a CSI driver.
-        package var cephfs: CoreV1.CephFSPersistentVolumeSource? {
+        public var cephfs: CoreV1.CephFSPersistentVolumeSource? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
         /// A disk on Fibre Channel.
-        package var fc: CoreV1.FCVolumeSource? {
+        public var fc: CoreV1.FCVolumeSource? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
         }
         /// A volume of Flocker. Deprecated.
-        package var flocker: CoreV1.FlockerVolumeSource? {
+        public var flocker: CoreV1.FlockerVolumeSource? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
         /// A volume of a driver that is a program on the node. Deprecated: use a CSI driver.
-        package var flexVolume: CoreV1.FlexPersistentVolumeSource? {
+        public var flexVolume: CoreV1.FlexPersistentVolumeSource? {
             get { self.underlying[optional: 12] }
             set { self.underlying[optional: 12] = newValue }
         }
         /// A file share of Azure. Deprecated: use a CSI driver.
-        package var azureFile: CoreV1.AzureFilePersistentVolumeSource? {
+        public var azureFile: CoreV1.AzureFilePersistentVolumeSource? {
             get { self.underlying[optional: 13] }
             set { self.underlying[optional: 13] = newValue }
         }
         /// A disk of vSphere. Deprecated: use a CSI driver.
-        package var vsphereVolume: CoreV1.VsphereVirtualDiskVolumeSource? {
+        public var vsphereVolume: CoreV1.VsphereVirtualDiskVolumeSource? {
             get { self.underlying[optional: 14] }
             set { self.underlying[optional: 14] = newValue }
         }
         /// A volume of Quobyte. Deprecated.
-        package var quobyte: CoreV1.QuobyteVolumeSource? {
+        public var quobyte: CoreV1.QuobyteVolumeSource? {
             get { self.underlying[optional: 15] }
             set { self.underlying[optional: 15] = newValue }
         }
         /// A disk of Azure. Deprecated: use a CSI driver.
-        package var azureDisk: CoreV1.AzureDiskVolumeSource? {
+        public var azureDisk: CoreV1.AzureDiskVolumeSource? {
             get { self.underlying[optional: 16] }
             set { self.underlying[optional: 16] = newValue }
         }
         /// A disk of the Photon platform. Deprecated.
-        package var photonPersistentDisk: CoreV1.PhotonPersistentDiskVolumeSource? {
+        public var photonPersistentDisk: CoreV1.PhotonPersistentDiskVolumeSource? {
             get { self.underlying[optional: 17] }
             set { self.underlying[optional: 17] = newValue }
         }
         /// A volume of Portworx. Deprecated: use a CSI driver.
-        package var portworxVolume: CoreV1.PortworxVolumeSource? {
+        public var portworxVolume: CoreV1.PortworxVolumeSource? {
             get { self.underlying[optional: 18] }
             set { self.underlying[optional: 18] = newValue }
         }
         /// A volume of ScaleIO. Deprecated.
-        package var scaleIO: CoreV1.ScaleIOPersistentVolumeSource? {
+        public var scaleIO: CoreV1.ScaleIOPersistentVolumeSource? {
             get { self.underlying[optional: 19] }
             set { self.underlying[optional: 19] = newValue }
         }
         /// A disk, partition or directory of one node.
-        package var local: CoreV1.LocalVolumeSource? {
+        public var local: CoreV1.LocalVolumeSource? {
             get { self.underlying[optional: 20] }
             set { self.underlying[optional: 20] = newValue }
         }
         /// A volume of StorageOS. Deprecated.
-        package var storageos: CoreV1.StorageOSPersistentVolumeSource? {
+        public var storageos: CoreV1.StorageOSPersistentVolumeSource? {
             get { self.underlying[optional: 21] }
             set { self.underlying[optional: 21] = newValue }
         }
         /// A volume of a CSI driver.
-        package var csi: CoreV1.CSIPersistentVolumeSource? {
+        public var csi: CoreV1.CSIPersistentVolumeSource? {
             get { self.underlying[optional: 22] }
             set { self.underlying[optional: 22] = newValue }
         }
@@ -4382,87 +6393,277 @@ extension CoreV1 {
     /// What a volume is, and how it may be used.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeSpec
-    package struct PersistentVolumeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 840) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PersistentVolumeSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 273) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            capacity: [String: Resource.Quantity] = [:],
+            gcePersistentDisk: CoreV1.GCEPersistentDiskVolumeSource? = nil,
+            awsElasticBlockStore: CoreV1.AWSElasticBlockStoreVolumeSource? = nil,
+            hostPath: CoreV1.HostPathVolumeSource? = nil,
+            glusterfs: CoreV1.GlusterfsPersistentVolumeSource? = nil,
+            nfs: CoreV1.NFSVolumeSource? = nil,
+            rbd: CoreV1.RBDPersistentVolumeSource? = nil,
+            iscsi: CoreV1.ISCSIPersistentVolumeSource? = nil,
+            cinder: CoreV1.CinderPersistentVolumeSource? = nil,
+            cephfs: CoreV1.CephFSPersistentVolumeSource? = nil,
+            fc: CoreV1.FCVolumeSource? = nil,
+            flocker: CoreV1.FlockerVolumeSource? = nil,
+            flexVolume: CoreV1.FlexPersistentVolumeSource? = nil,
+            azureFile: CoreV1.AzureFilePersistentVolumeSource? = nil,
+            vsphereVolume: CoreV1.VsphereVirtualDiskVolumeSource? = nil,
+            quobyte: CoreV1.QuobyteVolumeSource? = nil,
+            azureDisk: CoreV1.AzureDiskVolumeSource? = nil,
+            photonPersistentDisk: CoreV1.PhotonPersistentDiskVolumeSource? = nil,
+            portworxVolume: CoreV1.PortworxVolumeSource? = nil,
+            scaleIO: CoreV1.ScaleIOPersistentVolumeSource? = nil,
+            local: CoreV1.LocalVolumeSource? = nil,
+            storageos: CoreV1.StorageOSPersistentVolumeSource? = nil,
+            csi: CoreV1.CSIPersistentVolumeSource? = nil,
+            accessModes: [CoreV1.PersistentVolumeAccessMode] = [],
+            claimRef: CoreV1.ObjectReference? = nil,
+            persistentVolumeReclaimPolicy: CoreV1.PersistentVolumeReclaimPolicy = .unset,
+            storageClassName: String = "",
+            mountOptions: [String] = [],
+            volumeMode: CoreV1.PersistentVolumeMode? = nil,
+            nodeAffinity: CoreV1.VolumeNodeAffinity? = nil,
+            volumeAttributesClassName: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.capacity = capacity
+            self.gcePersistentDisk = gcePersistentDisk
+            self.awsElasticBlockStore = awsElasticBlockStore
+            self.hostPath = hostPath
+            self.glusterfs = glusterfs
+            self.nfs = nfs
+            self.rbd = rbd
+            self.iscsi = iscsi
+            self.cinder = cinder
+            self.cephfs = cephfs
+            self.fc = fc
+            self.flocker = flocker
+            self.flexVolume = flexVolume
+            self.azureFile = azureFile
+            self.vsphereVolume = vsphereVolume
+            self.quobyte = quobyte
+            self.azureDisk = azureDisk
+            self.photonPersistentDisk = photonPersistentDisk
+            self.portworxVolume = portworxVolume
+            self.scaleIO = scaleIO
+            self.local = local
+            self.storageos = storageos
+            self.csi = csi
+            self.accessModes = accessModes
+            self.claimRef = claimRef
+            self.persistentVolumeReclaimPolicy = persistentVolumeReclaimPolicy
+            self.storageClassName = storageClassName
+            self.mountOptions = mountOptions
+            self.volumeMode = volumeMode
+            self.nodeAffinity = nodeAffinity
+            self.volumeAttributesClassName = volumeAttributesClassName
+        }
         /// How large the volume is.
-        package var capacity: [String: Resource.Quantity] {
+        public var capacity: [String: Resource.Quantity] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
         /// Where the volume comes from.
-        package var persistentVolumeSource: CoreV1.PersistentVolumeSource {
+        public var persistentVolumeSource: CoreV1.PersistentVolumeSource {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// How the volume can be mounted: ReadWriteOnce, ReadOnlyMany, ReadWriteMany or ReadWriteOncePod.
-        package var accessModes: [CoreV1.PersistentVolumeAccessMode] {
+        public var accessModes: [CoreV1.PersistentVolumeAccessMode] {
             get { self.underlying[list: 3].map(CoreV1.PersistentVolumeAccessMode.init(rawValue:)) }
             set { self.underlying[list: 3] = newValue.map { $0.rawValue } }
         }
         /// The claim that has the volume, or that alone may get it.
-        package var claimRef: CoreV1.ObjectReference? {
+        public var claimRef: CoreV1.ObjectReference? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// What happens when the claim is deleted: Retain keeps the volume, Delete deletes it. Recycle is deprecated.
         /// Retain by default; Delete for volumes made by a provisioner.
-        package var persistentVolumeReclaimPolicy: CoreV1.PersistentVolumeReclaimPolicy {
+        public var persistentVolumeReclaimPolicy: CoreV1.PersistentVolumeReclaimPolicy {
             get { CoreV1.PersistentVolumeReclaimPolicy(rawValue: self.underlying[5]) }
             set { self.underlying[5] = newValue.rawValue }
         }
         /// The class that the volume belongs to. Empty for none.
-        package var storageClassName: String {
+        public var storageClassName: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// Options for mount. They are not checked.
-        package var mountOptions: [String] {
+        public var mountOptions: [String] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// Filesystem, the default, or Block for a bare device.
-        package var volumeMode: CoreV1.PersistentVolumeMode? {
+        public var volumeMode: CoreV1.PersistentVolumeMode? {
             get { self.underlying[optional: 8].map(CoreV1.PersistentVolumeMode.init(rawValue:)) }
             set { self.underlying[optional: 8] = newValue?.rawValue }
         }
         /// The nodes that can reach the volume. Pods that use it are placed on them.
-        package var nodeAffinity: CoreV1.VolumeNodeAffinity? {
+        public var nodeAffinity: CoreV1.VolumeNodeAffinity? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
         /// The class of attributes that the driver has given the volume.
-        package var volumeAttributesClassName: String? {
+        public var volumeAttributesClassName: String? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
+        }
+        /// A disk of Google Compute Engine. Deprecated: use a CSI driver.
+        public var gcePersistentDisk: CoreV1.GCEPersistentDiskVolumeSource? {
+            get { self.persistentVolumeSource.gcePersistentDisk }
+            set { self.persistentVolumeSource.gcePersistentDisk = newValue }
+        }
+        /// A disk of Amazon's Elastic Block Store. Deprecated: use a CSI driver.
+        public var awsElasticBlockStore: CoreV1.AWSElasticBlockStoreVolumeSource? {
+            get { self.persistentVolumeSource.awsElasticBlockStore }
+            set { self.persistentVolumeSource.awsElasticBlockStore = newValue }
+        }
+        /// A file or directory of the node.
+        public var hostPath: CoreV1.HostPathVolumeSource? {
+            get { self.persistentVolumeSource.hostPath }
+            set { self.persistentVolumeSource.hostPath = newValue }
+        }
+        /// A volume of GlusterFS. Deprecated.
+        public var glusterfs: CoreV1.GlusterfsPersistentVolumeSource? {
+            get { self.persistentVolumeSource.glusterfs }
+            set { self.persistentVolumeSource.glusterfs = newValue }
+        }
+        /// A directory of an NFS server.
+        public var nfs: CoreV1.NFSVolumeSource? {
+            get { self.persistentVolumeSource.nfs }
+            set { self.persistentVolumeSource.nfs = newValue }
+        }
+        /// A block device of Ceph. Deprecated: use a CSI driver.
+        public var rbd: CoreV1.RBDPersistentVolumeSource? {
+            get { self.persistentVolumeSource.rbd }
+            set { self.persistentVolumeSource.rbd = newValue }
+        }
+        /// A disk on iSCSI.
+        public var iscsi: CoreV1.ISCSIPersistentVolumeSource? {
+            get { self.persistentVolumeSource.iscsi }
+            set { self.persistentVolumeSource.iscsi = newValue }
+        }
+        /// A disk of OpenStack Cinder. Deprecated: use a CSI driver.
+        public var cinder: CoreV1.CinderPersistentVolumeSource? {
+            get { self.persistentVolumeSource.cinder }
+            set { self.persistentVolumeSource.cinder = newValue }
+        }
+        /// A directory of a Ceph file system. Deprecated: use a CSI driver.
+        public var cephfs: CoreV1.CephFSPersistentVolumeSource? {
+            get { self.persistentVolumeSource.cephfs }
+            set { self.persistentVolumeSource.cephfs = newValue }
+        }
+        /// A disk on Fibre Channel.
+        public var fc: CoreV1.FCVolumeSource? {
+            get { self.persistentVolumeSource.fc }
+            set { self.persistentVolumeSource.fc = newValue }
+        }
+        /// A volume of Flocker. Deprecated.
+        public var flocker: CoreV1.FlockerVolumeSource? {
+            get { self.persistentVolumeSource.flocker }
+            set { self.persistentVolumeSource.flocker = newValue }
+        }
+        /// A volume of a driver that is a program on the node. Deprecated: use a CSI driver.
+        public var flexVolume: CoreV1.FlexPersistentVolumeSource? {
+            get { self.persistentVolumeSource.flexVolume }
+            set { self.persistentVolumeSource.flexVolume = newValue }
+        }
+        /// A file share of Azure. Deprecated: use a CSI driver.
+        public var azureFile: CoreV1.AzureFilePersistentVolumeSource? {
+            get { self.persistentVolumeSource.azureFile }
+            set { self.persistentVolumeSource.azureFile = newValue }
+        }
+        /// A disk of vSphere. Deprecated: use a CSI driver.
+        public var vsphereVolume: CoreV1.VsphereVirtualDiskVolumeSource? {
+            get { self.persistentVolumeSource.vsphereVolume }
+            set { self.persistentVolumeSource.vsphereVolume = newValue }
+        }
+        /// A volume of Quobyte. Deprecated.
+        public var quobyte: CoreV1.QuobyteVolumeSource? {
+            get { self.persistentVolumeSource.quobyte }
+            set { self.persistentVolumeSource.quobyte = newValue }
+        }
+        /// A disk of Azure. Deprecated: use a CSI driver.
+        public var azureDisk: CoreV1.AzureDiskVolumeSource? {
+            get { self.persistentVolumeSource.azureDisk }
+            set { self.persistentVolumeSource.azureDisk = newValue }
+        }
+        /// A disk of the Photon platform. Deprecated.
+        public var photonPersistentDisk: CoreV1.PhotonPersistentDiskVolumeSource? {
+            get { self.persistentVolumeSource.photonPersistentDisk }
+            set { self.persistentVolumeSource.photonPersistentDisk = newValue }
+        }
+        /// A volume of Portworx. Deprecated: use a CSI driver.
+        public var portworxVolume: CoreV1.PortworxVolumeSource? {
+            get { self.persistentVolumeSource.portworxVolume }
+            set { self.persistentVolumeSource.portworxVolume = newValue }
+        }
+        /// A volume of ScaleIO. Deprecated.
+        public var scaleIO: CoreV1.ScaleIOPersistentVolumeSource? {
+            get { self.persistentVolumeSource.scaleIO }
+            set { self.persistentVolumeSource.scaleIO = newValue }
+        }
+        /// A disk, partition or directory of one node.
+        public var local: CoreV1.LocalVolumeSource? {
+            get { self.persistentVolumeSource.local }
+            set { self.persistentVolumeSource.local = newValue }
+        }
+        /// A volume of StorageOS. Deprecated.
+        public var storageos: CoreV1.StorageOSPersistentVolumeSource? {
+            get { self.persistentVolumeSource.storageos }
+            set { self.persistentVolumeSource.storageos = newValue }
+        }
+        /// A volume of a CSI driver.
+        public var csi: CoreV1.CSIPersistentVolumeSource? {
+            get { self.persistentVolumeSource.csi }
+            set { self.persistentVolumeSource.csi = newValue }
         }
     }
 
     /// The state of a volume.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeStatus
-    package struct PersistentVolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 841) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PersistentVolumeStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 274) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            phase: CoreV1.PersistentVolumePhase = .unset,
+            message: String = "",
+            reason: String = "",
+            lastPhaseTransitionTime: MetaV1.Time? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.phase = phase
+            self.message = message
+            self.reason = reason
+            self.lastPhaseTransitionTime = lastPhaseTransitionTime
+        }
         /// Pending, Available, Bound, Released (its claim is gone) or Failed.
-        package var phase: CoreV1.PersistentVolumePhase {
+        public var phase: CoreV1.PersistentVolumePhase {
             get { CoreV1.PersistentVolumePhase(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// Why the volume is in this state, for people.
-        package var message: String {
+        public var message: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Why the volume is in this state, in one word.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// When phase last changed.
-        package var lastPhaseTransitionTime: MetaV1.Time? {
+        public var lastPhaseTransitionTime: MetaV1.Time? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -4471,18 +6672,27 @@ extension CoreV1 {
     /// A disk of the Photon platform.
     ///
     /// k8s.io.api.core.v1.PhotonPersistentDiskVolumeSource
-    package struct PhotonPersistentDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 842) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PhotonPersistentDiskVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 275) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            pdID: String = "",
+            fsType: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.pdID = pdID
+            self.fsType = fsType
+        }
         /// The identifier of the disk.
-        package var pdID: String {
+        public var pdID: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -4491,22 +6701,33 @@ extension CoreV1 {
     /// One or more containers that run together on a node, with one network address and common volumes.
     ///
     /// k8s.io.api.core.v1.Pod
-    package struct Pod: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 843) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Pod: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 276) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CoreV1.PodSpec = .init(),
+            status: CoreV1.PodStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The containers that are wanted, and what they need.
-        package var spec: CoreV1.PodSpec {
+        public var spec: CoreV1.PodSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// How the pod and its containers are.
-        package var status: CoreV1.PodStatus {
+        public var status: CoreV1.PodStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -4515,17 +6736,26 @@ extension CoreV1 {
     /// Wishes and demands to be near other pods.
     ///
     /// k8s.io.api.core.v1.PodAffinity
-    package struct PodAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 844) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodAffinity: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 277) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requiredDuringSchedulingIgnoredDuringExecution: [CoreV1.PodAffinityTerm] = [],
+            preferredDuringSchedulingIgnoredDuringExecution: [CoreV1.WeightedPodAffinityTerm] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requiredDuringSchedulingIgnoredDuringExecution = requiredDuringSchedulingIgnoredDuringExecution
+            self.preferredDuringSchedulingIgnoredDuringExecution = preferredDuringSchedulingIgnoredDuringExecution
+        }
         /// What must hold when the pod is placed. Later changes do not evict the pod.
-        package var requiredDuringSchedulingIgnoredDuringExecution: [CoreV1.PodAffinityTerm] {
+        public var requiredDuringSchedulingIgnoredDuringExecution: [CoreV1.PodAffinityTerm] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// What should hold. The node with the largest sum of weights is favoured.
-        package var preferredDuringSchedulingIgnoredDuringExecution: [CoreV1.WeightedPodAffinityTerm] {
+        public var preferredDuringSchedulingIgnoredDuringExecution: [CoreV1.WeightedPodAffinityTerm] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -4534,37 +6764,54 @@ extension CoreV1 {
     /// Other pods, and how near counts as near.
     ///
     /// k8s.io.api.core.v1.PodAffinityTerm
-    package struct PodAffinityTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 845) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodAffinityTerm: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 278) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            labelSelector: MetaV1.LabelSelector? = nil,
+            namespaces: [String] = [],
+            topologyKey: String = "",
+            namespaceSelector: MetaV1.LabelSelector? = nil,
+            matchLabelKeys: [String] = [],
+            mismatchLabelKeys: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.labelSelector = labelSelector
+            self.namespaces = namespaces
+            self.topologyKey = topologyKey
+            self.namespaceSelector = namespaceSelector
+            self.matchLabelKeys = matchLabelKeys
+            self.mismatchLabelKeys = mismatchLabelKeys
+        }
         /// The other pods, by their labels. None when not set.
-        package var labelSelector: MetaV1.LabelSelector? {
+        public var labelSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The namespaces to look in. The pod's own when this and namespaceSelector are not set.
-        package var namespaces: [String] {
+        public var namespaces: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The label of nodes that tells places apart: nodes with the same value are one place. Must not be empty.
-        package var topologyKey: String {
+        public var topologyKey: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Further namespaces to look in, by their labels. An empty selector means all.
-        package var namespaceSelector: MetaV1.LabelSelector? {
+        public var namespaceSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// Labels of which the other pods must have the same value as this one.
-        package var matchLabelKeys: [String] {
+        public var matchLabelKeys: [String] {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
         /// Labels of which the other pods must have another value than this one.
-        package var mismatchLabelKeys: [String] {
+        public var mismatchLabelKeys: [String] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
@@ -4573,17 +6820,26 @@ extension CoreV1 {
     /// Wishes and demands to be away from other pods.
     ///
     /// k8s.io.api.core.v1.PodAntiAffinity
-    package struct PodAntiAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 846) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodAntiAffinity: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 279) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requiredDuringSchedulingIgnoredDuringExecution: [CoreV1.PodAffinityTerm] = [],
+            preferredDuringSchedulingIgnoredDuringExecution: [CoreV1.WeightedPodAffinityTerm] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requiredDuringSchedulingIgnoredDuringExecution = requiredDuringSchedulingIgnoredDuringExecution
+            self.preferredDuringSchedulingIgnoredDuringExecution = preferredDuringSchedulingIgnoredDuringExecution
+        }
         /// What must not be near when the pod is placed. Later changes do not evict the pod.
-        package var requiredDuringSchedulingIgnoredDuringExecution: [CoreV1.PodAffinityTerm] {
+        public var requiredDuringSchedulingIgnoredDuringExecution: [CoreV1.PodAffinityTerm] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// What should not be near. The node with the smallest sum of weights is favoured.
-        package var preferredDuringSchedulingIgnoredDuringExecution: [CoreV1.WeightedPodAffinityTerm] {
+        public var preferredDuringSchedulingIgnoredDuringExecution: [CoreV1.WeightedPodAffinityTerm] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -4592,8 +6848,8 @@ extension CoreV1 {
     /// How a client is connected to a running container.
     ///
     /// k8s.io.api.core.v1.PodAttachOptions
-    package struct PodAttachOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 847) }
+    package struct PodAttachOptions: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 280) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether what the client sends goes to the container's standard input. The default is false.
@@ -4627,42 +6883,61 @@ extension CoreV1 {
     /// Files with a pod's private key and X.509 certificate.
     ///
     /// k8s.io.api.core.v1.PodCertificateProjection
-    package struct PodCertificateProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 848) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodCertificateProjection: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 281) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            signerName: String = "",
+            keyType: String = "",
+            maxExpirationSeconds: Int32? = nil,
+            credentialBundlePath: String = "",
+            keyPath: String = "",
+            certificateChainPath: String = "",
+            userAnnotations: [String: String] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.signerName = signerName
+            self.keyType = keyType
+            self.maxExpirationSeconds = maxExpirationSeconds
+            self.credentialBundlePath = credentialBundlePath
+            self.keyPath = keyPath
+            self.certificateChainPath = certificateChainPath
+            self.userAnnotations = userAnnotations
+        }
         /// The signer that is asked for the certificate.
-        package var signerName: String {
+        public var signerName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The algorithm and size of the key, such as ECDSAP256.
-        package var keyType: String {
+        public var keyType: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The longest validity that the certificate may have.
-        package var maxExpirationSeconds: Int32? {
+        public var maxExpirationSeconds: Int32? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The path of one PEM file with both the key and the certificate chain.
-        package var credentialBundlePath: String {
+        public var credentialBundlePath: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The path of a file with only the key.
-        package var keyPath: String {
+        public var keyPath: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The path of a file with only the certificate chain.
-        package var certificateChainPath: String {
+        public var certificateChainPath: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// Values that are passed to the signer unchecked.
-        package var userAnnotations: [String: String] {
+        public var userAnnotations: [String: String] {
             get { self.underlying[map: 7] }
             set { self.underlying[map: 7] = newValue }
         }
@@ -4671,42 +6946,61 @@ extension CoreV1 {
     /// One observation about the state of a Pod.
     ///
     /// k8s.io.api.core.v1.PodCondition
-    package struct PodCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 849) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodCondition: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 282) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            type: CoreV1.PodConditionType = .unset,
+            observedGeneration: Int64 = 0,
+            status: MetaV1.ConditionStatus = .unset,
+            lastProbeTime: MetaV1.Time = .init(),
+            lastTransitionTime: MetaV1.Time = .init(),
+            reason: String = "",
+            message: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.type = type
+            self.observedGeneration = observedGeneration
+            self.status = status
+            self.lastProbeTime = lastProbeTime
+            self.lastTransitionTime = lastTransitionTime
+            self.reason = reason
+            self.message = message
+        }
         /// What the condition is about. There is at most one condition of each type.
-        package var type: CoreV1.PodConditionType {
+        public var type: CoreV1.PodConditionType {
             get { CoreV1.PodConditionType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// Whether the condition holds: True, False or Unknown.
-        package var status: MetaV1.ConditionStatus {
+        public var status: MetaV1.ConditionStatus {
             get { MetaV1.ConditionStatus(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// When the condition was last checked.
-        package var lastProbeTime: MetaV1.Time {
+        public var lastProbeTime: MetaV1.Time {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// When status last changed.
-        package var lastTransitionTime: MetaV1.Time {
+        public var lastTransitionTime: MetaV1.Time {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// One word in CamelCase, for programs, on why the condition has its status.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// A sentence, for people, on why the condition has its status.
-        package var message: String {
+        public var message: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// The generation of the pod that this condition describes.
-        package var observedGeneration: Int64 {
+        public var observedGeneration: Int64 {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
@@ -4715,22 +7009,33 @@ extension CoreV1 {
     /// Changes to the pod's resolver.
     ///
     /// k8s.io.api.core.v1.PodDNSConfig
-    package struct PodDNSConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 850) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodDNSConfig: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 283) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            nameservers: [String] = [],
+            searches: [String] = [],
+            options: [CoreV1.PodDNSConfigOption] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.nameservers = nameservers
+            self.searches = searches
+            self.options = options
+        }
         /// Servers to ask, after those that dnsPolicy gives. At most 3 in all.
-        package var nameservers: [String] {
+        public var nameservers: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Domains to look names up in, after those that dnsPolicy gives.
-        package var searches: [String] {
+        public var searches: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// Options of the resolver. They replace those of the same name.
-        package var options: [CoreV1.PodDNSConfigOption] {
+        public var options: [CoreV1.PodDNSConfigOption] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
@@ -4739,17 +7044,26 @@ extension CoreV1 {
     /// An option of the resolver, as in resolv.conf.
     ///
     /// k8s.io.api.core.v1.PodDNSConfigOption
-    package struct PodDNSConfigOption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 851) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodDNSConfigOption: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 284) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            value: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.value = value
+        }
         /// The option's name, such as ndots.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The option's value, where it has one.
-        package var value: String? {
+        public var value: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -4758,8 +7072,8 @@ extension CoreV1 {
     /// How a command is run in a container.
     ///
     /// k8s.io.api.core.v1.PodExecOptions
-    package struct PodExecOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 852) }
+    package struct PodExecOptions: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 285) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether what the client sends goes to the command's standard input. The default is false.
@@ -4797,17 +7111,26 @@ extension CoreV1 {
     /// The ResourceClaim that provides a pod's extended resources.
     ///
     /// k8s.io.api.core.v1.PodExtendedResourceClaimStatus
-    package struct PodExtendedResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 853) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodExtendedResourceClaimStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 286) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requestMappings: [CoreV1.ContainerExtendedResourceRequest] = [],
+            resourceClaimName: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requestMappings = requestMappings
+            self.resourceClaimName = resourceClaimName
+        }
         /// The claim's request for each container and resource.
-        package var requestMappings: [CoreV1.ContainerExtendedResourceRequest] {
+        public var requestMappings: [CoreV1.ContainerExtendedResourceRequest] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The name of the claim, in the pod's namespace.
-        package var resourceClaimName: String {
+        public var resourceClaimName: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -4816,12 +7139,19 @@ extension CoreV1 {
     /// One address of a pod.
     ///
     /// k8s.io.api.core.v1.PodIP
-    package struct PodIP: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 854) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodIP: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 287) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ip: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ip = ip
+        }
         /// The address.
-        package var ip: String {
+        public var ip: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -4830,8 +7160,8 @@ extension CoreV1 {
     /// A list of Pod objects.
     ///
     /// k8s.io.api.core.v1.PodList
-    package struct PodList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 855) }
+    package struct PodList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 288) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -4847,8 +7177,8 @@ extension CoreV1 {
     }
 
     /// k8s.io.api.core.v1.PodLogOptions
-    package struct PodLogOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 856) }
+    package struct PodLogOptions: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 289) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var container: String {
@@ -4896,12 +7226,19 @@ extension CoreV1 {
     /// The operating system that a pod is written for.
     ///
     /// k8s.io.api.core.v1.PodOS
-    package struct PodOS: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 857) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodOS: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 290) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: CoreV1.OSName = .unset
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+        }
         /// linux or windows.
-        package var name: CoreV1.OSName {
+        public var name: CoreV1.OSName {
             get { CoreV1.OSName(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
@@ -4910,8 +7247,8 @@ extension CoreV1 {
     /// Which ports of a pod are forwarded.
     ///
     /// k8s.io.api.core.v1.PodPortForwardOptions
-    package struct PodPortForwardOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 858) }
+    package struct PodPortForwardOptions: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 291) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ports, needed where forwarding runs over WebSockets.
@@ -4924,8 +7261,8 @@ extension CoreV1 {
     /// What a request that is passed on to a pod is told.
     ///
     /// k8s.io.api.core.v1.PodProxyOptions
-    package struct PodProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 859) }
+    package struct PodProxyOptions: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 292) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path in the pod that is asked for.
@@ -4938,12 +7275,19 @@ extension CoreV1 {
     /// A further condition for a pod to be ready.
     ///
     /// k8s.io.api.core.v1.PodReadinessGate
-    package struct PodReadinessGate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 860) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodReadinessGate: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 293) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            conditionType: CoreV1.PodConditionType = .unset
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.conditionType = conditionType
+        }
         /// The type of the condition, which somebody outside the pod sets to True.
-        package var conditionType: CoreV1.PodConditionType {
+        public var conditionType: CoreV1.PodConditionType {
             get { CoreV1.PodConditionType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
@@ -4952,22 +7296,33 @@ extension CoreV1 {
     /// A claim to devices, for the pod's containers to use.
     ///
     /// k8s.io.api.core.v1.PodResourceClaim
-    package struct PodResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 861) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodResourceClaim: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 294) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            resourceClaimName: String? = nil,
+            resourceClaimTemplateName: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.resourceClaimName = resourceClaimName
+            self.resourceClaimTemplateName = resourceClaimTemplateName
+        }
         /// A name for it within the pod. A DNS label.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// A ResourceClaim in the pod's namespace.
-        package var resourceClaimName: String? {
+        public var resourceClaimName: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// A ResourceClaimTemplate from which the pod gets a claim of its own.
-        package var resourceClaimTemplateName: String? {
+        public var resourceClaimTemplateName: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -4976,17 +7331,26 @@ extension CoreV1 {
     /// The claim that was made for a pod.
     ///
     /// k8s.io.api.core.v1.PodResourceClaimStatus
-    package struct PodResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 862) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodResourceClaimStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 295) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            resourceClaimName: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.resourceClaimName = resourceClaimName
+        }
         /// Its name within the pod.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the ResourceClaim. Not set when none was needed.
-        package var resourceClaimName: String? {
+        public var resourceClaimName: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -4995,12 +7359,19 @@ extension CoreV1 {
     /// Something that holds a pod back from being placed.
     ///
     /// k8s.io.api.core.v1.PodSchedulingGate
-    package struct PodSchedulingGate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 863) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodSchedulingGate: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 296) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+        }
         /// Its name. Who set it takes it off.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -5009,12 +7380,19 @@ extension CoreV1 {
     /// A reference to a group of pods that are scheduled together.
     ///
     /// k8s.io.api.core.v1.PodSchedulingGroup
-    package struct PodSchedulingGroup: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 864) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodSchedulingGroup: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 297) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            podGroupName: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.podGroupName = podGroupName
+        }
         /// The name of a PodGroup in the pod's namespace.
-        package var podGroupName: String? {
+        public var podGroupName: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -5023,81 +7401,112 @@ extension CoreV1 {
     /// Rights and limits for all containers of a pod. A container's own go before them.
     ///
     /// k8s.io.api.core.v1.PodSecurityContext
-    package struct PodSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 865) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodSecurityContext: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 298) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            seLinuxOptions: CoreV1.SELinuxOptions? = nil,
+            windowsOptions: CoreV1.WindowsSecurityContextOptions? = nil,
+            runAsUser: Int64? = nil,
+            runAsGroup: Int64? = nil,
+            runAsNonRoot: Bool? = nil,
+            supplementalGroups: [Int64] = [],
+            supplementalGroupsPolicy: CoreV1.SupplementalGroupsPolicy? = nil,
+            fsGroup: Int64? = nil,
+            sysctls: [CoreV1.Sysctl] = [],
+            fsGroupChangePolicy: CoreV1.PodFSGroupChangePolicy? = nil,
+            seccompProfile: CoreV1.SeccompProfile? = nil,
+            appArmorProfile: CoreV1.AppArmorProfile? = nil,
+            seLinuxChangePolicy: CoreV1.PodSELinuxChangePolicy? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.seLinuxOptions = seLinuxOptions
+            self.windowsOptions = windowsOptions
+            self.runAsUser = runAsUser
+            self.runAsGroup = runAsGroup
+            self.runAsNonRoot = runAsNonRoot
+            self.supplementalGroups = supplementalGroups
+            self.supplementalGroupsPolicy = supplementalGroupsPolicy
+            self.fsGroup = fsGroup
+            self.sysctls = sysctls
+            self.fsGroupChangePolicy = fsGroupChangePolicy
+            self.seccompProfile = seccompProfile
+            self.appArmorProfile = appArmorProfile
+            self.seLinuxChangePolicy = seLinuxChangePolicy
+        }
         /// The SELinux label of all containers. The runtime chooses one when not set.
-        package var seLinuxOptions: CoreV1.SELinuxOptions? {
+        public var seLinuxOptions: CoreV1.SELinuxOptions? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The number of the user that containers run as. The image's user by default.
-        package var runAsUser: Int64? {
+        public var runAsUser: Int64? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Refuses to start a container that would run as user 0. false by default.
-        package var runAsNonRoot: Bool? {
+        public var runAsNonRoot: Bool? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// Numbers of further groups for the first process of each container.
-        package var supplementalGroups: [Int64] {
+        public var supplementalGroups: [Int64] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// The number of a group that owns the files of volumes that support it, and that all processes are members of.
-        package var fsGroup: Int64? {
+        public var fsGroup: Int64? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// The number of the first group that containers run with. The runtime's choice by default.
-        package var runAsGroup: Int64? {
+        public var runAsGroup: Int64? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// Settings of the kernel for the pod's namespaces.
-        package var sysctls: [CoreV1.Sysctl] {
+        public var sysctls: [CoreV1.Sysctl] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// Settings for Windows.
-        package var windowsOptions: CoreV1.WindowsSecurityContextOptions? {
+        public var windowsOptions: CoreV1.WindowsSecurityContextOptions? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
         /// Always, the default, sets the owner of every file at each mount. OnRootMismatch does so only when the
         /// volume's root differs.
-        package var fsGroupChangePolicy: CoreV1.PodFSGroupChangePolicy? {
+        public var fsGroupChangePolicy: CoreV1.PodFSGroupChangePolicy? {
             get { self.underlying[optional: 9].map(CoreV1.PodFSGroupChangePolicy.init(rawValue:)) }
             set { self.underlying[optional: 9] = newValue?.rawValue }
         }
         /// Which system calls containers may use.
-        package var seccompProfile: CoreV1.SeccompProfile? {
+        public var seccompProfile: CoreV1.SeccompProfile? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
         }
         /// The AppArmor profile of the containers.
-        package var appArmorProfile: CoreV1.AppArmorProfile? {
+        public var appArmorProfile: CoreV1.AppArmorProfile? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
         /// Merge, the default, adds the groups of the image's user. Strict does not.
-        package var supplementalGroupsPolicy: CoreV1.SupplementalGroupsPolicy? {
+        public var supplementalGroupsPolicy: CoreV1.SupplementalGroupsPolicy? {
             get { self.underlying[optional: 12].map(CoreV1.SupplementalGroupsPolicy.init(rawValue:)) }
             set { self.underlying[optional: 12] = newValue?.rawValue }
         }
         /// How volumes get the SELinux label: MountOption, or Recursive for file after file.
-        package var seLinuxChangePolicy: CoreV1.PodSELinuxChangePolicy? {
+        public var seLinuxChangePolicy: CoreV1.PodSELinuxChangePolicy? {
             get { self.underlying[optional: 13].map(CoreV1.PodSELinuxChangePolicy.init(rawValue:)) }
             set { self.underlying[optional: 13] = newValue?.rawValue }
         }
     }
 
     /// k8s.io.api.core.v1.PodSignature
-    package struct PodSignature: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 866) }
+    package struct PodSignature: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 299) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podController: MetaV1.OwnerReference? {
@@ -5109,222 +7518,311 @@ extension CoreV1 {
     /// The containers of a pod, and what they need. Most of it cannot be changed once the pod exists.
     ///
     /// k8s.io.api.core.v1.PodSpec
-    package struct PodSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 867) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 300) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            volumes: [CoreV1.Volume] = [],
+            initContainers: [CoreV1.Container] = [],
+            containers: [CoreV1.Container] = [],
+            ephemeralContainers: [CoreV1.EphemeralContainer] = [],
+            restartPolicy: CoreV1.RestartPolicy = .unset,
+            terminationGracePeriodSeconds: Int64? = nil,
+            activeDeadlineSeconds: Int64? = nil,
+            dnsPolicy: CoreV1.DNSPolicy = .unset,
+            nodeSelector: [String: String] = [:],
+            serviceAccountName: String = "",
+            serviceAccount: String = "",
+            automountServiceAccountToken: Bool? = nil,
+            nodeName: String = "",
+            hostNetwork: Bool = false,
+            hostPID: Bool = false,
+            hostIPC: Bool = false,
+            shareProcessNamespace: Bool? = nil,
+            securityContext: CoreV1.PodSecurityContext? = nil,
+            imagePullSecrets: [CoreV1.LocalObjectReference] = [],
+            hostname: String = "",
+            subdomain: String = "",
+            affinity: CoreV1.Affinity? = nil,
+            schedulerName: String = "",
+            tolerations: [CoreV1.Toleration] = [],
+            hostAliases: [CoreV1.HostAlias] = [],
+            priorityClassName: String = "",
+            priority: Int32? = nil,
+            dnsConfig: CoreV1.PodDNSConfig? = nil,
+            readinessGates: [CoreV1.PodReadinessGate] = [],
+            runtimeClassName: String? = nil,
+            enableServiceLinks: Bool? = nil,
+            preemptionPolicy: CoreV1.PreemptionPolicy? = nil,
+            overhead: [String: Resource.Quantity] = [:],
+            topologySpreadConstraints: [CoreV1.TopologySpreadConstraint] = [],
+            setHostnameAsFQDN: Bool? = nil,
+            os: CoreV1.PodOS? = nil,
+            hostUsers: Bool? = nil,
+            schedulingGates: [CoreV1.PodSchedulingGate] = [],
+            resourceClaims: [CoreV1.PodResourceClaim] = [],
+            resources: CoreV1.ResourceRequirements? = nil,
+            hostnameOverride: String? = nil,
+            schedulingGroup: CoreV1.PodSchedulingGroup? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.volumes = volumes
+            self.initContainers = initContainers
+            self.containers = containers
+            self.ephemeralContainers = ephemeralContainers
+            self.restartPolicy = restartPolicy
+            self.terminationGracePeriodSeconds = terminationGracePeriodSeconds
+            self.activeDeadlineSeconds = activeDeadlineSeconds
+            self.dnsPolicy = dnsPolicy
+            self.nodeSelector = nodeSelector
+            self.serviceAccountName = serviceAccountName
+            self.serviceAccount = serviceAccount
+            self.automountServiceAccountToken = automountServiceAccountToken
+            self.nodeName = nodeName
+            self.hostNetwork = hostNetwork
+            self.hostPID = hostPID
+            self.hostIPC = hostIPC
+            self.shareProcessNamespace = shareProcessNamespace
+            self.securityContext = securityContext
+            self.imagePullSecrets = imagePullSecrets
+            self.hostname = hostname
+            self.subdomain = subdomain
+            self.affinity = affinity
+            self.schedulerName = schedulerName
+            self.tolerations = tolerations
+            self.hostAliases = hostAliases
+            self.priorityClassName = priorityClassName
+            self.priority = priority
+            self.dnsConfig = dnsConfig
+            self.readinessGates = readinessGates
+            self.runtimeClassName = runtimeClassName
+            self.enableServiceLinks = enableServiceLinks
+            self.preemptionPolicy = preemptionPolicy
+            self.overhead = overhead
+            self.topologySpreadConstraints = topologySpreadConstraints
+            self.setHostnameAsFQDN = setHostnameAsFQDN
+            self.os = os
+            self.hostUsers = hostUsers
+            self.schedulingGates = schedulingGates
+            self.resourceClaims = resourceClaims
+            self.resources = resources
+            self.hostnameOverride = hostnameOverride
+            self.schedulingGroup = schedulingGroup
+        }
         /// The volumes that containers can mount.
-        package var volumes: [CoreV1.Volume] {
+        public var volumes: [CoreV1.Volume] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The containers that run side by side. At least one.
-        package var containers: [CoreV1.Container] {
+        public var containers: [CoreV1.Container] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// When containers that ended start again: Always, the default, OnFailure or Never.
-        package var restartPolicy: CoreV1.RestartPolicy {
+        public var restartPolicy: CoreV1.RestartPolicy {
             get { CoreV1.RestartPolicy(rawValue: self.underlying[3]) }
             set { self.underlying[3] = newValue.rawValue }
         }
         /// How many seconds containers have from the signal to end until they are killed. 30 by default; 0 kills at
         /// once.
-        package var terminationGracePeriodSeconds: Int64? {
+        public var terminationGracePeriodSeconds: Int64? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// How many seconds the pod may run in all. After that it has failed. No limit by default.
-        package var activeDeadlineSeconds: Int64? {
+        public var activeDeadlineSeconds: Int64? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// ClusterFirst, the default, asks the cluster's DNS; ClusterFirstWithHostNet does so with hostNetwork too;
         /// Default has the node's settings; None only those of dnsConfig.
-        package var dnsPolicy: CoreV1.DNSPolicy {
+        public var dnsPolicy: CoreV1.DNSPolicy {
             get { CoreV1.DNSPolicy(rawValue: self.underlying[6]) }
             set { self.underlying[6] = newValue.rawValue }
         }
         /// Labels that the node must have.
-        package var nodeSelector: [String: String] {
+        public var nodeSelector: [String: String] {
             get { self.underlying[map: 7] }
             set { self.underlying[map: 7] = newValue }
         }
         /// The ServiceAccount whose rights the pod has; default by default.
-        package var serviceAccountName: String {
+        public var serviceAccountName: String {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
         /// Superseded by serviceAccountName, which it equals.
-        package var serviceAccount: String {
+        public var serviceAccount: String {
             get { self.underlying[9] }
             set { self.underlying[9] = newValue }
         }
         /// The node that the pod is on. Set by the scheduler; setting it by hand passes the scheduler by.
-        package var nodeName: String {
+        public var nodeName: String {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
         /// Uses the node's network instead of one of its own. false by default.
-        package var hostNetwork: Bool {
+        public var hostNetwork: Bool {
             get { self.underlying[11] }
             set { self.underlying[11] = newValue }
         }
         /// Shows the pod the processes of the node. false by default.
-        package var hostPID: Bool {
+        public var hostPID: Bool {
             get { self.underlying[12] }
             set { self.underlying[12] = newValue }
         }
         /// Shares the node's System V IPC and POSIX queues. false by default.
-        package var hostIPC: Bool {
+        public var hostIPC: Bool {
             get { self.underlying[13] }
             set { self.underlying[13] = newValue }
         }
         /// Rights and limits for all containers.
-        package var securityContext: CoreV1.PodSecurityContext? {
+        public var securityContext: CoreV1.PodSecurityContext? {
             get { self.underlying[optional: 14] }
             set { self.underlying[optional: 14] = newValue }
         }
         /// Secrets with credentials for the images' registries, in the pod's namespace.
-        package var imagePullSecrets: [CoreV1.LocalObjectReference] {
+        public var imagePullSecrets: [CoreV1.LocalObjectReference] {
             get { self.underlying[list: 15] }
             set { self.underlying[list: 15] = newValue }
         }
         /// The name of the pod for itself. The pod's own name when not set.
-        package var hostname: String {
+        public var hostname: String {
             get { self.underlying[16] }
             set { self.underlying[16] = newValue }
         }
         /// Gives the pod the DNS name HOSTNAME.SUBDOMAIN.NAMESPACE.svc, when there is a headless Service of that name.
-        package var subdomain: String {
+        public var subdomain: String {
             get { self.underlying[17] }
             set { self.underlying[17] = newValue }
         }
         /// Wishes and demands on where the pod is placed.
-        package var affinity: CoreV1.Affinity? {
+        public var affinity: CoreV1.Affinity? {
             get { self.underlying[optional: 18] }
             set { self.underlying[optional: 18] = newValue }
         }
         /// The scheduler that places the pod; default-scheduler by default.
-        package var schedulerName: String {
+        public var schedulerName: String {
             get { self.underlying[19] }
             set { self.underlying[19] = newValue }
         }
         /// Containers that run before the others, one after the other. Each must succeed, except sidecars, which stay
         /// running.
-        package var initContainers: [CoreV1.Container] {
+        public var initContainers: [CoreV1.Container] {
             get { self.underlying[list: 20] }
             set { self.underlying[list: 20] = newValue }
         }
         /// Whether containers get the token of the ServiceAccount. What the ServiceAccount says when not set, which is
         /// true by default.
-        package var automountServiceAccountToken: Bool? {
+        public var automountServiceAccountToken: Bool? {
             get { self.underlying[optional: 21] }
             set { self.underlying[optional: 21] = newValue }
         }
         /// Taints of nodes that do not keep the pod off.
-        package var tolerations: [CoreV1.Toleration] {
+        public var tolerations: [CoreV1.Toleration] {
             get { self.underlying[list: 22] }
             set { self.underlying[list: 22] = newValue }
         }
         /// Lines for the /etc/hosts of the pod.
-        package var hostAliases: [CoreV1.HostAlias] {
+        public var hostAliases: [CoreV1.HostAlias] {
             get { self.underlying[list: 23] }
             set { self.underlying[list: 23] = newValue }
         }
         /// The PriorityClass of the pod. The default one, if any, when not set.
-        package var priorityClassName: String {
+        public var priorityClassName: String {
             get { self.underlying[24] }
             set { self.underlying[24] = newValue }
         }
         /// The pod's priority. Set from the class; the higher, the sooner.
-        package var priority: Int32? {
+        public var priority: Int32? {
             get { self.underlying[optional: 25] }
             set { self.underlying[optional: 25] = newValue }
         }
         /// Changes to the settings that dnsPolicy gives.
-        package var dnsConfig: CoreV1.PodDNSConfig? {
+        public var dnsConfig: CoreV1.PodDNSConfig? {
             get { self.underlying[optional: 26] }
             set { self.underlying[optional: 26] = newValue }
         }
         /// Lets the containers see each other's processes. Not along with hostPID. false by default.
-        package var shareProcessNamespace: Bool? {
+        public var shareProcessNamespace: Bool? {
             get { self.underlying[optional: 27] }
             set { self.underlying[optional: 27] = newValue }
         }
         /// Further conditions for the pod to be ready.
-        package var readinessGates: [CoreV1.PodReadinessGate] {
+        public var readinessGates: [CoreV1.PodReadinessGate] {
             get { self.underlying[list: 28] }
             set { self.underlying[list: 28] = newValue }
         }
         /// The RuntimeClass that the pod runs with. The node's default runtime when not set.
-        package var runtimeClassName: String? {
+        public var runtimeClassName: String? {
             get { self.underlying[optional: 29] }
             set { self.underlying[optional: 29] = newValue }
         }
         /// Whether containers get environment variables with the addresses of Services. true by default.
-        package var enableServiceLinks: Bool? {
+        public var enableServiceLinks: Bool? {
             get { self.underlying[optional: 30] }
             set { self.underlying[optional: 30] = newValue }
         }
         /// PreemptLowerPriority, the default, lets the pod displace pods of lower priority. Never does not.
-        package var preemptionPolicy: CoreV1.PreemptionPolicy? {
+        public var preemptionPolicy: CoreV1.PreemptionPolicy? {
             get { self.underlying[optional: 31].map(CoreV1.PreemptionPolicy.init(rawValue:)) }
             set { self.underlying[optional: 31] = newValue?.rawValue }
         }
         /// Resources that the pod itself needs beside its containers. Set from the RuntimeClass.
-        package var overhead: [String: Resource.Quantity] {
+        public var overhead: [String: Resource.Quantity] {
             get { self.underlying[map: 32] }
             set { self.underlying[map: 32] = newValue }
         }
         /// How the pod and its like are spread over nodes and zones.
-        package var topologySpreadConstraints: [CoreV1.TopologySpreadConstraint] {
+        public var topologySpreadConstraints: [CoreV1.TopologySpreadConstraint] {
             get { self.underlying[list: 33] }
             set { self.underlying[list: 33] = newValue }
         }
         /// Containers added to the running pod, to look into it. Only through the subresource ephemeralcontainers.
-        package var ephemeralContainers: [CoreV1.EphemeralContainer] {
+        public var ephemeralContainers: [CoreV1.EphemeralContainer] {
             get { self.underlying[list: 34] }
             set { self.underlying[list: 34] = newValue }
         }
         /// Makes the full DNS name the pod's hostname. false by default.
-        package var setHostnameAsFQDN: Bool? {
+        public var setHostnameAsFQDN: Bool? {
             get { self.underlying[optional: 35] }
             set { self.underlying[optional: 35] = newValue }
         }
         /// The operating system of the pod.
-        package var os: CoreV1.PodOS? {
+        public var os: CoreV1.PodOS? {
             get { self.underlying[optional: 36] }
             set { self.underlying[optional: 36] = newValue }
         }
         /// Whether the pod's users are those of the node. true by default; false gives it a user namespace of its own.
-        package var hostUsers: Bool? {
+        public var hostUsers: Bool? {
             get { self.underlying[optional: 37] }
             set { self.underlying[optional: 37] = newValue }
         }
         /// What holds the pod back from being placed. Gates can only be taken off.
-        package var schedulingGates: [CoreV1.PodSchedulingGate] {
+        public var schedulingGates: [CoreV1.PodSchedulingGate] {
             get { self.underlying[list: 38] }
             set { self.underlying[list: 38] = newValue }
         }
         /// Devices that containers can use.
-        package var resourceClaims: [CoreV1.PodResourceClaim] {
+        public var resourceClaims: [CoreV1.PodResourceClaim] {
             get { self.underlying[list: 39] }
             set { self.underlying[list: 39] = newValue }
         }
         /// Requests and limits of the pod as a whole. Needs the feature PodLevelResources.
-        package var resources: CoreV1.ResourceRequirements? {
+        public var resources: CoreV1.ResourceRequirements? {
             get { self.underlying[optional: 40] }
             set { self.underlying[optional: 40] = newValue }
         }
         /// The host name that the containers see, of at most 64 bytes. It does not change the pod's DNS records, and
         /// excludes `hostNetwork` and `setHostnameAsFQDN`.
-        package var hostnameOverride: String? {
+        public var hostnameOverride: String? {
             get { self.underlying[optional: 41] }
             set { self.underlying[optional: 41] = newValue }
         }
         /// The group of pods with which this one is scheduled.
-        package var schedulingGroup: CoreV1.PodSchedulingGroup? {
+        public var schedulingGroup: CoreV1.PodSchedulingGroup? {
             get { self.underlying[optional: 43] }
             set { self.underlying[optional: 43] = newValue }
         }
@@ -5333,121 +7831,168 @@ extension CoreV1 {
     /// How a pod and its containers are.
     ///
     /// k8s.io.api.core.v1.PodStatus
-    package struct PodStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 868) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 301) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            observedGeneration: Int64 = 0,
+            phase: CoreV1.PodPhase = .unset,
+            conditions: [CoreV1.PodCondition] = [],
+            message: String = "",
+            reason: String = "",
+            nominatedNodeName: String = "",
+            hostIP: String = "",
+            hostIPs: [CoreV1.HostIP] = [],
+            podIP: String = "",
+            podIPs: [CoreV1.PodIP] = [],
+            startTime: MetaV1.Time? = nil,
+            initContainerStatuses: [CoreV1.ContainerStatus] = [],
+            containerStatuses: [CoreV1.ContainerStatus] = [],
+            qosClass: CoreV1.PodQOSClass = .unset,
+            ephemeralContainerStatuses: [CoreV1.ContainerStatus] = [],
+            resize: CoreV1.PodResizeStatus = .unset,
+            resourceClaimStatuses: [CoreV1.PodResourceClaimStatus] = [],
+            extendedResourceClaimStatus: CoreV1.PodExtendedResourceClaimStatus? = nil,
+            allocatedResources: [String: Resource.Quantity] = [:],
+            resources: CoreV1.ResourceRequirements? = nil,
+            nodeAllocatableResourceClaimStatuses: [CoreV1.NodeAllocatableResourceClaimStatus] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.observedGeneration = observedGeneration
+            self.phase = phase
+            self.conditions = conditions
+            self.message = message
+            self.reason = reason
+            self.nominatedNodeName = nominatedNodeName
+            self.hostIP = hostIP
+            self.hostIPs = hostIPs
+            self.podIP = podIP
+            self.podIPs = podIPs
+            self.startTime = startTime
+            self.initContainerStatuses = initContainerStatuses
+            self.containerStatuses = containerStatuses
+            self.qosClass = qosClass
+            self.ephemeralContainerStatuses = ephemeralContainerStatuses
+            self.resize = resize
+            self.resourceClaimStatuses = resourceClaimStatuses
+            self.extendedResourceClaimStatus = extendedResourceClaimStatus
+            self.allocatedResources = allocatedResources
+            self.resources = resources
+            self.nodeAllocatableResourceClaimStatuses = nodeAllocatableResourceClaimStatuses
+        }
         /// Pending, Running, Succeeded (all containers ended well), Failed or Unknown.
-        package var phase: CoreV1.PodPhase {
+        public var phase: CoreV1.PodPhase {
             get { CoreV1.PodPhase(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The latest observations of the object's state, one of each type.
-        package var conditions: [CoreV1.PodCondition] {
+        public var conditions: [CoreV1.PodCondition] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// Why the pod is in this state, for people.
-        package var message: String {
+        public var message: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Why the pod is in this state, in one word, such as Evicted.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The address of the node. Not set before the pod is placed.
-        package var hostIP: String {
+        public var hostIP: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The address of the pod. Not set before it has one.
-        package var podIP: String {
+        public var podIP: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// When the node took the pod on.
-        package var startTime: MetaV1.Time? {
+        public var startTime: MetaV1.Time? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// How each container is.
-        package var containerStatuses: [CoreV1.ContainerStatus] {
+        public var containerStatuses: [CoreV1.ContainerStatus] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// Guaranteed, Burstable or BestEffort: who is evicted last when memory runs out. It follows from requests and
         /// limits.
-        package var qosClass: CoreV1.PodQOSClass {
+        public var qosClass: CoreV1.PodQOSClass {
             get { CoreV1.PodQOSClass(rawValue: self.underlying[9]) }
             set { self.underlying[9] = newValue.rawValue }
         }
         /// How each init container is.
-        package var initContainerStatuses: [CoreV1.ContainerStatus] {
+        public var initContainerStatuses: [CoreV1.ContainerStatus] {
             get { self.underlying[list: 10] }
             set { self.underlying[list: 10] = newValue }
         }
         /// The node on which room is being made for the pod. It may end up elsewhere.
-        package var nominatedNodeName: String {
+        public var nominatedNodeName: String {
             get { self.underlying[11] }
             set { self.underlying[11] = newValue }
         }
         /// The addresses of the pod, one of each IP family at most; the first equals podIP.
-        package var podIPs: [CoreV1.PodIP] {
+        public var podIPs: [CoreV1.PodIP] {
             get { self.underlying[list: 12] }
             set { self.underlying[list: 12] = newValue }
         }
         /// How each ephemeral container is.
-        package var ephemeralContainerStatuses: [CoreV1.ContainerStatus] {
+        public var ephemeralContainerStatuses: [CoreV1.ContainerStatus] {
             get { self.underlying[list: 13] }
             set { self.underlying[list: 13] = newValue }
         }
         /// How a change of resources goes: Proposed, InProgress, Deferred or Infeasible.
-        package var resize: CoreV1.PodResizeStatus {
+        public var resize: CoreV1.PodResizeStatus {
             get { CoreV1.PodResizeStatus(rawValue: self.underlying[14]) }
             set { self.underlying[14] = newValue.rawValue }
         }
         /// The claims that were made for the pod.
-        package var resourceClaimStatuses: [CoreV1.PodResourceClaimStatus] {
+        public var resourceClaimStatuses: [CoreV1.PodResourceClaimStatus] {
             get { self.underlying[list: 15] }
             set { self.underlying[list: 15] = newValue }
         }
         /// The addresses of the node, one of each IP family at most.
-        package var hostIPs: [CoreV1.HostIP] {
+        public var hostIPs: [CoreV1.HostIP] {
             get { self.underlying[list: 16] }
             set { self.underlying[list: 16] = newValue }
         }
         /// The generation of the pod that this status describes.
-        package var observedGeneration: Int64 {
+        public var observedGeneration: Int64 {
             get { self.underlying[17] }
             set { self.underlying[17] = newValue }
         }
         /// The ResourceClaim that the scheduler made for extended resources that DRA provides.
-        package var extendedResourceClaimStatus: CoreV1.PodExtendedResourceClaimStatus? {
+        public var extendedResourceClaimStatus: CoreV1.PodExtendedResourceClaimStatus? {
             get { self.underlying[optional: 18] }
             set { self.underlying[optional: 18] = newValue }
         }
         /// The requests that the node has set aside for the whole pod.
-        package var allocatedResources: [String: Resource.Quantity] {
+        public var allocatedResources: [String: Resource.Quantity] {
             get { self.underlying[map: 19] }
             set { self.underlying[map: 19] = newValue }
         }
         /// The requests and limits that are in force for the whole pod.
-        package var resources: CoreV1.ResourceRequirements? {
+        public var resources: CoreV1.ResourceRequirements? {
             get { self.underlying[optional: 20] }
             set { self.underlying[optional: 20] = newValue }
         }
         /// The node's own resources, such as CPU, that the pod got through ResourceClaims.
-        package var nodeAllocatableResourceClaimStatuses: [CoreV1.NodeAllocatableResourceClaimStatus] {
+        public var nodeAllocatableResourceClaimStatuses: [CoreV1.NodeAllocatableResourceClaimStatus] {
             get { self.underlying[list: 21] }
             set { self.underlying[list: 21] = newValue }
         }
     }
 
     /// k8s.io.api.core.v1.PodStatusResult
-    package struct PodStatusResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 869) }
+    package struct PodStatusResult: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 302) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -5465,17 +8010,26 @@ extension CoreV1 {
     /// A description of pods, stored for later use.
     ///
     /// k8s.io.api.core.v1.PodTemplate
-    package struct PodTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 870) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodTemplate: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 303) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            template: CoreV1.PodTemplateSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.template = template
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What pods are made from.
-        package var template: CoreV1.PodTemplateSpec {
+        public var template: CoreV1.PodTemplateSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -5484,8 +8038,8 @@ extension CoreV1 {
     /// A list of PodTemplate objects.
     ///
     /// k8s.io.api.core.v1.PodTemplateList
-    package struct PodTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 871) }
+    package struct PodTemplateList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 304) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -5503,17 +8057,26 @@ extension CoreV1 {
     /// What pods are made from.
     ///
     /// k8s.io.api.core.v1.PodTemplateSpec
-    package struct PodTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 872) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodTemplateSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 305) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CoreV1.PodSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// Labels and annotations of the pods.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The containers of the pods, and what they need.
-        package var spec: CoreV1.PodSpec {
+        public var spec: CoreV1.PodSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -5522,22 +8085,33 @@ extension CoreV1 {
     /// How one port of a load balancer is.
     ///
     /// k8s.io.api.core.v1.PortStatus
-    package struct PortStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 873) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PortStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 306) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            port: Int32 = 0,
+            `protocol`: CoreV1.PortProtocol = .unset,
+            error: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.port = port
+            self.`protocol` = `protocol`
+            self.error = error
+        }
         /// The number of the port.
-        package var port: Int32 {
+        public var port: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// TCP, UDP or SCTP.
-        package var `protocol`: CoreV1.PortProtocol {
+        public var `protocol`: CoreV1.PortProtocol {
             get { CoreV1.PortProtocol(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// One word in CamelCase, or DOMAIN/Word, when the port could not be opened.
-        package var error: String? {
+        public var error: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -5546,31 +8120,42 @@ extension CoreV1 {
     /// A volume of Portworx.
     ///
     /// k8s.io.api.core.v1.PortworxVolumeSource
-    package struct PortworxVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 874) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PortworxVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 307) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            volumeID: String = "",
+            fsType: String = "",
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.volumeID = volumeID
+            self.fsType = fsType
+            self.readOnly = readOnly
+        }
         /// The identifier of the volume.
-        package var volumeID: String {
+        public var volumeID: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
     }
 
     /// k8s.io.api.core.v1.Preconditions
-    package struct Preconditions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 875) }
+    package struct Preconditions: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 308) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String? {
@@ -5580,8 +8165,8 @@ extension CoreV1 {
     }
 
     /// k8s.io.api.core.v1.PreferAvoidPodsEntry
-    package struct PreferAvoidPodsEntry: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 876) }
+    package struct PreferAvoidPodsEntry: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 309) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSignature: CoreV1.PodSignature {
@@ -5605,17 +8190,26 @@ extension CoreV1 {
     /// A wish with its weight.
     ///
     /// k8s.io.api.core.v1.PreferredSchedulingTerm
-    package struct PreferredSchedulingTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 877) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PreferredSchedulingTerm: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 310) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            weight: Int32 = 0,
+            preference: CoreV1.NodeSelectorTerm = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.weight = weight
+            self.preference = preference
+        }
         /// How much the wish counts, 1 to 100.
-        package var weight: Int32 {
+        public var weight: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The nodes that are wished for.
-        package var preference: CoreV1.NodeSelectorTerm {
+        public var preference: CoreV1.NodeSelectorTerm {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -5624,71 +8218,129 @@ extension CoreV1 {
     /// A check that is repeated while a container runs.
     ///
     /// k8s.io.api.core.v1.Probe
-    package struct Probe: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 878) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Probe: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 311) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            exec: CoreV1.ExecAction? = nil,
+            httpGet: CoreV1.HTTPGetAction? = nil,
+            tcpSocket: CoreV1.TCPSocketAction? = nil,
+            grpc: CoreV1.GRPCAction? = nil,
+            initialDelaySeconds: Int32 = 0,
+            timeoutSeconds: Int32 = 0,
+            periodSeconds: Int32 = 0,
+            successThreshold: Int32 = 0,
+            failureThreshold: Int32 = 0,
+            terminationGracePeriodSeconds: Int64? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.exec = exec
+            self.httpGet = httpGet
+            self.tcpSocket = tcpSocket
+            self.grpc = grpc
+            self.initialDelaySeconds = initialDelaySeconds
+            self.timeoutSeconds = timeoutSeconds
+            self.periodSeconds = periodSeconds
+            self.successThreshold = successThreshold
+            self.failureThreshold = failureThreshold
+            self.terminationGracePeriodSeconds = terminationGracePeriodSeconds
+        }
         /// The check. Just one member is set.
-        package var handler: CoreV1.ProbeHandler {
+        public var handler: CoreV1.ProbeHandler {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Seconds from the container's start to the first check. 0 by default.
-        package var initialDelaySeconds: Int32 {
+        public var initialDelaySeconds: Int32 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Seconds after which a check counts as failed. 1 by default, and at least.
-        package var timeoutSeconds: Int32 {
+        public var timeoutSeconds: Int32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Seconds between checks. 10 by default; at least 1.
-        package var periodSeconds: Int32 {
+        public var periodSeconds: Int32 {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// How many checks in a row must succeed after a failure. 1 by default, and always for liveness and startup.
-        package var successThreshold: Int32 {
+        public var successThreshold: Int32 {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// How many checks in a row must fail before it counts. 3 by default; at least 1.
-        package var failureThreshold: Int32 {
+        public var failureThreshold: Int32 {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// Seconds that the container has to end when the check fails. The pod's own when not set. Not for readiness.
-        package var terminationGracePeriodSeconds: Int64? {
+        public var terminationGracePeriodSeconds: Int64? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
+        }
+        /// Run a command in the container. It succeeds with exit status 0.
+        public var exec: CoreV1.ExecAction? {
+            get { self.handler.exec }
+            set { self.handler.exec = newValue }
+        }
+        /// Send an HTTP request. It succeeds with a status from 200 to 399.
+        public var httpGet: CoreV1.HTTPGetAction? {
+            get { self.handler.httpGet }
+            set { self.handler.httpGet = newValue }
+        }
+        /// Open a connection. It succeeds when the port accepts it.
+        public var tcpSocket: CoreV1.TCPSocketAction? {
+            get { self.handler.tcpSocket }
+            set { self.handler.tcpSocket = newValue }
+        }
+        /// Ask the gRPC health service.
+        public var grpc: CoreV1.GRPCAction? {
+            get { self.handler.grpc }
+            set { self.handler.grpc = newValue }
         }
     }
 
     /// A check. Just one member is set.
     ///
     /// k8s.io.api.core.v1.ProbeHandler
-    package struct ProbeHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 879) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ProbeHandler: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 312) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            exec: CoreV1.ExecAction? = nil,
+            httpGet: CoreV1.HTTPGetAction? = nil,
+            tcpSocket: CoreV1.TCPSocketAction? = nil,
+            grpc: CoreV1.GRPCAction? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.exec = exec
+            self.httpGet = httpGet
+            self.tcpSocket = tcpSocket
+            self.grpc = grpc
+        }
         /// Run a command in the container. It succeeds with exit status 0.
-        package var exec: CoreV1.ExecAction? {
+        public var exec: CoreV1.ExecAction? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Send an HTTP request. It succeeds with a status from 200 to 399.
-        package var httpGet: CoreV1.HTTPGetAction? {
+        public var httpGet: CoreV1.HTTPGetAction? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Open a connection. It succeeds when the port accepts it.
-        package var tcpSocket: CoreV1.TCPSocketAction? {
+        public var tcpSocket: CoreV1.TCPSocketAction? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// Ask the gRPC health service.
-        package var grpc: CoreV1.GRPCAction? {
+        public var grpc: CoreV1.GRPCAction? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -5697,18 +8349,27 @@ extension CoreV1 {
     /// Files from several sources in one directory.
     ///
     /// k8s.io.api.core.v1.ProjectedVolumeSource
-    package struct ProjectedVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 880) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ProjectedVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 313) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            sources: [CoreV1.VolumeProjection] = [],
+            defaultMode: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.sources = sources
+            self.defaultMode = defaultMode
+        }
         /// The sources. No two may write to the same path.
-        package var sources: [CoreV1.VolumeProjection] {
+        public var sources: [CoreV1.VolumeProjection] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The permission bits of the files, 0 to 0777; 0644 by default. JSON has no octal numbers: there, write it in
         /// decimal.
-        package var defaultMode: Int32? {
+        public var defaultMode: Int32? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -5717,37 +8378,54 @@ extension CoreV1 {
     /// A volume of Quobyte.
     ///
     /// k8s.io.api.core.v1.QuobyteVolumeSource
-    package struct QuobyteVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 881) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct QuobyteVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 314) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            registry: String = "",
+            volume: String = "",
+            readOnly: Bool = false,
+            user: String = "",
+            group: String = "",
+            tenant: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.registry = registry
+            self.volume = volume
+            self.readOnly = readOnly
+            self.user = user
+            self.group = group
+            self.tenant = tenant
+        }
         /// The addresses of the registry, as HOST:PORT, parted by commas.
-        package var registry: String {
+        public var registry: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the volume.
-        package var volume: String {
+        public var volume: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The user to mount it as; the owner of the mount by default.
-        package var user: String {
+        public var user: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The group to mount it as; none by default.
-        package var group: String {
+        public var group: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The tenant that the volume belongs to.
-        package var tenant: String {
+        public var tenant: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
@@ -5756,48 +8434,69 @@ extension CoreV1 {
     /// A block device of Ceph.
     ///
     /// k8s.io.api.core.v1.RBDPersistentVolumeSource
-    package struct RBDPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 882) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct RBDPersistentVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 315) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            monitors: [String] = [],
+            image: String = "",
+            fsType: String = "",
+            pool: String = "",
+            user: String = "",
+            keyring: String = "",
+            secretRef: CoreV1.SecretReference? = nil,
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.monitors = monitors
+            self.image = image
+            self.fsType = fsType
+            self.pool = pool
+            self.user = user
+            self.keyring = keyring
+            self.secretRef = secretRef
+            self.readOnly = readOnly
+        }
         /// The addresses of Ceph's monitors.
-        package var monitors: [String] {
+        public var monitors: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The name of the device.
-        package var image: String {
+        public var image: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The pool that it is in; rbd by default.
-        package var pool: String {
+        public var pool: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The user's name; admin by default.
-        package var user: String {
+        public var user: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The path of the user's key ring on the node; /etc/ceph/keyring by default. secretRef goes before it.
-        package var keyring: String {
+        public var keyring: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.SecretReference? {
+        public var secretRef: CoreV1.SecretReference? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
@@ -5806,56 +8505,77 @@ extension CoreV1 {
     /// A block device of Ceph.
     ///
     /// k8s.io.api.core.v1.RBDVolumeSource
-    package struct RBDVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 883) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct RBDVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 316) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            monitors: [String] = [],
+            image: String = "",
+            fsType: String = "",
+            pool: String = "",
+            user: String = "",
+            keyring: String = "",
+            secretRef: CoreV1.LocalObjectReference? = nil,
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.monitors = monitors
+            self.image = image
+            self.fsType = fsType
+            self.pool = pool
+            self.user = user
+            self.keyring = keyring
+            self.secretRef = secretRef
+            self.readOnly = readOnly
+        }
         /// The addresses of Ceph's monitors.
-        package var monitors: [String] {
+        public var monitors: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The name of the device.
-        package var image: String {
+        public var image: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The pool that it is in; rbd by default.
-        package var pool: String {
+        public var pool: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The user's name; admin by default.
-        package var user: String {
+        public var user: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The path of the user's key ring on the node; /etc/ceph/keyring by default. secretRef goes before it.
-        package var keyring: String {
+        public var keyring: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.LocalObjectReference? {
+        public var secretRef: CoreV1.LocalObjectReference? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
     }
 
     /// k8s.io.api.core.v1.RangeAllocation
-    package struct RangeAllocation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 884) }
+    package struct RangeAllocation: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 317) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -5876,22 +8596,33 @@ extension CoreV1 {
     /// Keeps a number of pods of one template running. Superseded by ReplicaSet and Deployment.
     ///
     /// k8s.io.api.core.v1.ReplicationController
-    package struct ReplicationController: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 885) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ReplicationController: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 318) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CoreV1.ReplicationControllerSpec = .init(),
+            status: CoreV1.ReplicationControllerStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// How many pods of which template are wanted.
-        package var spec: CoreV1.ReplicationControllerSpec {
+        public var spec: CoreV1.ReplicationControllerSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// How many pods there are.
-        package var status: CoreV1.ReplicationControllerStatus {
+        public var status: CoreV1.ReplicationControllerStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -5900,32 +8631,47 @@ extension CoreV1 {
     /// One observation about the state of a ReplicationController.
     ///
     /// k8s.io.api.core.v1.ReplicationControllerCondition
-    package struct ReplicationControllerCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 886) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ReplicationControllerCondition: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 319) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            type: CoreV1.ReplicationControllerConditionType = .unset,
+            status: MetaV1.ConditionStatus = .unset,
+            lastTransitionTime: MetaV1.Time = .init(),
+            reason: String = "",
+            message: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.type = type
+            self.status = status
+            self.lastTransitionTime = lastTransitionTime
+            self.reason = reason
+            self.message = message
+        }
         /// What the condition is about. There is at most one condition of each type.
-        package var type: CoreV1.ReplicationControllerConditionType {
+        public var type: CoreV1.ReplicationControllerConditionType {
             get { CoreV1.ReplicationControllerConditionType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// Whether the condition holds: True, False or Unknown.
-        package var status: MetaV1.ConditionStatus {
+        public var status: MetaV1.ConditionStatus {
             get { MetaV1.ConditionStatus(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// When status last changed.
-        package var lastTransitionTime: MetaV1.Time {
+        public var lastTransitionTime: MetaV1.Time {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// One word in CamelCase, for programs, on why the condition has its status.
-        package var reason: String {
+        public var reason: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// A sentence, for people, on why the condition has its status.
-        package var message: String {
+        public var message: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
@@ -5934,8 +8680,8 @@ extension CoreV1 {
     /// A list of ReplicationController objects.
     ///
     /// k8s.io.api.core.v1.ReplicationControllerList
-    package struct ReplicationControllerList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 887) }
+    package struct ReplicationControllerList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 320) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -5953,28 +8699,41 @@ extension CoreV1 {
     /// The pods that a ReplicationController wants.
     ///
     /// k8s.io.api.core.v1.ReplicationControllerSpec
-    package struct ReplicationControllerSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 888) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ReplicationControllerSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 321) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            replicas: Int32? = nil,
+            minReadySeconds: Int32 = 0,
+            selector: [String: String] = [:],
+            template: CoreV1.PodTemplateSpec? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.replicas = replicas
+            self.minReadySeconds = minReadySeconds
+            self.selector = selector
+            self.template = template
+        }
         /// How many pods are wanted. 1 by default.
-        package var replicas: Int32? {
+        public var replicas: Int32? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Labels of the pods that belong to it. The template's labels when not set.
-        package var selector: [String: String] {
+        public var selector: [String: String] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
         /// What new pods are made from.
-        package var template: CoreV1.PodTemplateSpec? {
+        public var template: CoreV1.PodTemplateSpec? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// How many seconds a new pod must be ready, with no container crashing, before it counts as available. 0, the
         /// default, means as soon as it is ready.
-        package var minReadySeconds: Int32 {
+        public var minReadySeconds: Int32 {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
@@ -5983,37 +8742,54 @@ extension CoreV1 {
     /// How far a ReplicationController has got.
     ///
     /// k8s.io.api.core.v1.ReplicationControllerStatus
-    package struct ReplicationControllerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 889) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ReplicationControllerStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 322) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            replicas: Int32 = 0,
+            fullyLabeledReplicas: Int32 = 0,
+            readyReplicas: Int32 = 0,
+            availableReplicas: Int32 = 0,
+            observedGeneration: Int64 = 0,
+            conditions: [CoreV1.ReplicationControllerCondition] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.replicas = replicas
+            self.fullyLabeledReplicas = fullyLabeledReplicas
+            self.readyReplicas = readyReplicas
+            self.availableReplicas = availableReplicas
+            self.observedGeneration = observedGeneration
+            self.conditions = conditions
+        }
         /// Pods that the selector matches.
-        package var replicas: Int32 {
+        public var replicas: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Pods that have every label of the template.
-        package var fullyLabeledReplicas: Int32 {
+        public var fullyLabeledReplicas: Int32 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The latest metadata.generation that the controller has acted on.
-        package var observedGeneration: Int64 {
+        public var observedGeneration: Int64 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Pods that are ready.
-        package var readyReplicas: Int32 {
+        public var readyReplicas: Int32 {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Pods that have been ready for minReadySeconds.
-        package var availableReplicas: Int32 {
+        public var availableReplicas: Int32 {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The latest observations of the object's state, one of each type.
-        package var conditions: [CoreV1.ReplicationControllerCondition] {
+        public var conditions: [CoreV1.ReplicationControllerCondition] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
@@ -6022,17 +8798,26 @@ extension CoreV1 {
     /// A claim of the pod that a container uses.
     ///
     /// k8s.io.api.core.v1.ResourceClaim
-    package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 890) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaim: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 323) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            request: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.request = request
+        }
         /// The claim's name in the pod's resourceClaims.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The part of the claim that is meant. All of it when not set.
-        package var request: String {
+        public var request: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -6041,22 +8826,33 @@ extension CoreV1 {
     /// A request or limit of a container.
     ///
     /// k8s.io.api.core.v1.ResourceFieldSelector
-    package struct ResourceFieldSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 891) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceFieldSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 324) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            containerName: String = "",
+            resource: String = "",
+            divisor: Resource.Quantity = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.containerName = containerName
+            self.resource = resource
+            self.divisor = divisor
+        }
         /// The container. In a volume it must be set; for a variable it is the container itself by default.
-        package var containerName: String {
+        public var containerName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The value, such as limits.cpu or requests.memory.
-        package var resource: String {
+        public var resource: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The unit in which the value is given; 1 by default. The result is rounded up.
-        package var divisor: Resource.Quantity {
+        public var divisor: Resource.Quantity {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -6065,22 +8861,33 @@ extension CoreV1 {
     /// The health of one device.
     ///
     /// k8s.io.api.core.v1.ResourceHealth
-    package struct ResourceHealth: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 892) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceHealth: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 325) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            resourceID: String = "",
+            health: CoreV1.ResourceHealthStatus = .unset,
+            message: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.resourceID = resourceID
+            self.health = health
+            self.message = message
+        }
         /// The identifier of the device.
-        package var resourceID: String {
+        public var resourceID: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Healthy, Unhealthy or Unknown.
-        package var health: CoreV1.ResourceHealthStatus {
+        public var health: CoreV1.ResourceHealthStatus {
             get { CoreV1.ResourceHealthStatus(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// The driver's explanation of the health.
-        package var message: String? {
+        public var message: String? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
@@ -6089,22 +8896,33 @@ extension CoreV1 {
     /// A limit on what a namespace may use in all.
     ///
     /// k8s.io.api.core.v1.ResourceQuota
-    package struct ResourceQuota: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 893) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceQuota: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 326) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CoreV1.ResourceQuotaSpec = .init(),
+            status: CoreV1.ResourceQuotaStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The limits.
-        package var spec: CoreV1.ResourceQuotaSpec {
+        public var spec: CoreV1.ResourceQuotaSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The limits in force, and how much is used.
-        package var status: CoreV1.ResourceQuotaStatus {
+        public var status: CoreV1.ResourceQuotaStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -6113,8 +8931,8 @@ extension CoreV1 {
     /// A list of ResourceQuota objects.
     ///
     /// k8s.io.api.core.v1.ResourceQuotaList
-    package struct ResourceQuotaList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 894) }
+    package struct ResourceQuotaList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 327) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6132,23 +8950,34 @@ extension CoreV1 {
     /// The limits of a namespace.
     ///
     /// k8s.io.api.core.v1.ResourceQuotaSpec
-    package struct ResourceQuotaSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 895) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceQuotaSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 328) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            hard: [String: Resource.Quantity] = [:],
+            scopes: [CoreV1.ResourceQuotaScope] = [],
+            scopeSelector: CoreV1.ScopeSelector? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.hard = hard
+            self.scopes = scopes
+            self.scopeSelector = scopeSelector
+        }
         /// The limits, by resource or by number of objects, such as requests.cpu or count/deployments.apps.
-        package var hard: [String: Resource.Quantity] {
+        public var hard: [String: Resource.Quantity] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
         /// Counts only what each of these matches: Terminating, NotTerminating, BestEffort, NotBestEffort,
         /// PriorityClass or CrossNamespacePodAffinity.
-        package var scopes: [CoreV1.ResourceQuotaScope] {
+        public var scopes: [CoreV1.ResourceQuotaScope] {
             get { self.underlying[list: 2].map(CoreV1.ResourceQuotaScope.init(rawValue:)) }
             set { self.underlying[list: 2] = newValue.map { $0.rawValue } }
         }
         /// Counts only what this selects.
-        package var scopeSelector: CoreV1.ScopeSelector? {
+        public var scopeSelector: CoreV1.ScopeSelector? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -6157,17 +8986,26 @@ extension CoreV1 {
     /// What a namespace uses.
     ///
     /// k8s.io.api.core.v1.ResourceQuotaStatus
-    package struct ResourceQuotaStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 896) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceQuotaStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 329) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            hard: [String: Resource.Quantity] = [:],
+            used: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.hard = hard
+            self.used = used
+        }
         /// The limits in force.
-        package var hard: [String: Resource.Quantity] {
+        public var hard: [String: Resource.Quantity] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
         /// How much of each is used.
-        package var used: [String: Resource.Quantity] {
+        public var used: [String: Resource.Quantity] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
@@ -6176,23 +9014,34 @@ extension CoreV1 {
     /// Resources of a container.
     ///
     /// k8s.io.api.core.v1.ResourceRequirements
-    package struct ResourceRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 897) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceRequirements: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 330) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            limits: [String: Resource.Quantity] = [:],
+            requests: [String: Resource.Quantity] = [:],
+            claims: [CoreV1.ResourceClaim] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.limits = limits
+            self.requests = requests
+            self.claims = claims
+        }
         /// The most that the container may use, by resource. Beyond it, CPU is throttled, and for memory a process is
         /// killed.
-        package var limits: [String: Resource.Quantity] {
+        public var limits: [String: Resource.Quantity] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
         /// What is set aside for the container, by resource. The limit when not set, and 0 when there is none.
-        package var requests: [String: Resource.Quantity] {
+        public var requests: [String: Resource.Quantity] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
         /// Claims of the pod that the container uses. Needs the feature DynamicResourceAllocation.
-        package var claims: [CoreV1.ResourceClaim] {
+        public var claims: [CoreV1.ResourceClaim] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
@@ -6201,17 +9050,26 @@ extension CoreV1 {
     /// The health of devices that a container has.
     ///
     /// k8s.io.api.core.v1.ResourceStatus
-    package struct ResourceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 898) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 331) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: CoreV1.ResourceName = .unset,
+            resources: [CoreV1.ResourceHealth] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.resources = resources
+        }
         /// The resource or claim.
-        package var name: CoreV1.ResourceName {
+        public var name: CoreV1.ResourceName {
             get { CoreV1.ResourceName(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The devices.
-        package var resources: [CoreV1.ResourceHealth] {
+        public var resources: [CoreV1.ResourceHealth] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -6220,27 +9078,40 @@ extension CoreV1 {
     /// A label of SELinux.
     ///
     /// k8s.io.api.core.v1.SELinuxOptions
-    package struct SELinuxOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 899) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SELinuxOptions: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 332) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            user: String = "",
+            role: String = "",
+            type: String = "",
+            level: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.user = user
+            self.role = role
+            self.type = type
+            self.level = level
+        }
         /// This part of the label.
-        package var user: String {
+        public var user: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// This part of the label.
-        package var role: String {
+        public var role: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// This part of the label.
-        package var type: String {
+        public var type: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// This part of the label.
-        package var level: String {
+        public var level: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
@@ -6249,57 +9120,82 @@ extension CoreV1 {
     /// A volume of ScaleIO.
     ///
     /// k8s.io.api.core.v1.ScaleIOPersistentVolumeSource
-    package struct ScaleIOPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 900) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ScaleIOPersistentVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 333) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            gateway: String = "",
+            system: String = "",
+            secretRef: CoreV1.SecretReference? = nil,
+            sslEnabled: Bool = false,
+            protectionDomain: String = "",
+            storagePool: String = "",
+            storageMode: String = "",
+            volumeName: String = "",
+            fsType: String = "",
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.gateway = gateway
+            self.system = system
+            self.secretRef = secretRef
+            self.sslEnabled = sslEnabled
+            self.protectionDomain = protectionDomain
+            self.storagePool = storagePool
+            self.storageMode = storageMode
+            self.volumeName = volumeName
+            self.fsType = fsType
+            self.readOnly = readOnly
+        }
         /// The address of the gateway.
-        package var gateway: String {
+        public var gateway: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the storage system.
-        package var system: String {
+        public var system: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.SecretReference? {
+        public var secretRef: CoreV1.SecretReference? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// Whether the gateway is reached over TLS. false by default.
-        package var sslEnabled: Bool {
+        public var sslEnabled: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The name of the protection domain.
-        package var protectionDomain: String {
+        public var protectionDomain: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The pool in the domain.
-        package var storagePool: String {
+        public var storagePool: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// ThickProvisioned or ThinProvisioned, the default.
-        package var storageMode: String {
+        public var storageMode: String {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
         /// The name of the volume.
-        package var volumeName: String {
+        public var volumeName: String {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
         /// The file system of the volume; xfs by default.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[9] }
             set { self.underlying[9] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
@@ -6308,57 +9204,82 @@ extension CoreV1 {
     /// A volume of ScaleIO.
     ///
     /// k8s.io.api.core.v1.ScaleIOVolumeSource
-    package struct ScaleIOVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 901) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ScaleIOVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 334) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            gateway: String = "",
+            system: String = "",
+            secretRef: CoreV1.LocalObjectReference? = nil,
+            sslEnabled: Bool = false,
+            protectionDomain: String = "",
+            storagePool: String = "",
+            storageMode: String = "",
+            volumeName: String = "",
+            fsType: String = "",
+            readOnly: Bool = false
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.gateway = gateway
+            self.system = system
+            self.secretRef = secretRef
+            self.sslEnabled = sslEnabled
+            self.protectionDomain = protectionDomain
+            self.storagePool = storagePool
+            self.storageMode = storageMode
+            self.volumeName = volumeName
+            self.fsType = fsType
+            self.readOnly = readOnly
+        }
         /// The address of the gateway.
-        package var gateway: String {
+        public var gateway: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the storage system.
-        package var system: String {
+        public var system: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.LocalObjectReference? {
+        public var secretRef: CoreV1.LocalObjectReference? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// Whether the gateway is reached over TLS. false by default.
-        package var sslEnabled: Bool {
+        public var sslEnabled: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The name of the protection domain.
-        package var protectionDomain: String {
+        public var protectionDomain: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The pool in the domain.
-        package var storagePool: String {
+        public var storagePool: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// ThickProvisioned or ThinProvisioned, the default.
-        package var storageMode: String {
+        public var storageMode: String {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
         /// The name of the volume.
-        package var volumeName: String {
+        public var volumeName: String {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
         /// The file system of the volume; xfs by default.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[9] }
             set { self.underlying[9] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
@@ -6367,12 +9288,19 @@ extension CoreV1 {
     /// A question to what a quota counts. Every requirement must hold.
     ///
     /// k8s.io.api.core.v1.ScopeSelector
-    package struct ScopeSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 902) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ScopeSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 335) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            matchExpressions: [CoreV1.ScopedResourceSelectorRequirement] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.matchExpressions = matchExpressions
+        }
         /// The requirements.
-        package var matchExpressions: [CoreV1.ScopedResourceSelectorRequirement] {
+        public var matchExpressions: [CoreV1.ScopedResourceSelectorRequirement] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -6381,22 +9309,33 @@ extension CoreV1 {
     /// A requirement on a scope.
     ///
     /// k8s.io.api.core.v1.ScopedResourceSelectorRequirement
-    package struct ScopedResourceSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 903) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ScopedResourceSelectorRequirement: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 336) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            scopeName: CoreV1.ResourceQuotaScope = .unset,
+            `operator`: MetaV1.SelectorOperator = .unset,
+            values: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.scopeName = scopeName
+            self.`operator` = `operator`
+            self.values = values
+        }
         /// The scope.
-        package var scopeName: CoreV1.ResourceQuotaScope {
+        public var scopeName: CoreV1.ResourceQuotaScope {
             get { CoreV1.ResourceQuotaScope(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// In, NotIn, Exists or DoesNotExist. Only the scope PriorityClass has values.
-        package var `operator`: MetaV1.SelectorOperator {
+        public var `operator`: MetaV1.SelectorOperator {
             get { MetaV1.SelectorOperator(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// The values to compare with. Needed by In and NotIn; must be empty for Exists and DoesNotExist.
-        package var values: [String] {
+        public var values: [String] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
@@ -6405,18 +9344,27 @@ extension CoreV1 {
     /// Which system calls a container may use.
     ///
     /// k8s.io.api.core.v1.SeccompProfile
-    package struct SeccompProfile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 904) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SeccompProfile: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 337) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            type: CoreV1.ProfileType = .unset,
+            localhostProfile: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.type = type
+            self.localhostProfile = localhostProfile
+        }
         /// RuntimeDefault is the runtime's own profile, Localhost a file of the node, Unconfined no limit.
-        package var type: CoreV1.ProfileType {
+        public var type: CoreV1.ProfileType {
             get { CoreV1.ProfileType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The file, relative to the kubelet's directory for profiles. Needed with type Localhost, and forbidden
         /// otherwise.
-        package var localhostProfile: String? {
+        public var localhostProfile: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -6425,33 +9373,48 @@ extension CoreV1 {
     /// Confidential data for pods to read. At most 1 MiB in all.
     ///
     /// k8s.io.api.core.v1.Secret
-    package struct Secret: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 905) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Secret: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 338) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            immutable: Bool? = nil,
+            data: [String: [UInt8]] = [:],
+            stringData: [String: String] = [:],
+            type: CoreV1.SecretType = .unset
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.immutable = immutable
+            self.data = data
+            self.stringData = stringData
+            self.type = type
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The entries, in base64. Keys are made of letters, digits, -, _ and . only.
-        package var data: [String: [UInt8]] {
+        public var data: [String: [UInt8]] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
         /// What the Secret holds, such as kubernetes.io/tls, which demands certain keys. Opaque by default. It cannot
         /// be changed.
-        package var type: CoreV1.SecretType {
+        public var type: CoreV1.SecretType {
             get { CoreV1.SecretType(rawValue: self.underlying[3]) }
             set { self.underlying[3] = newValue.rawValue }
         }
         /// Entries as plain text, for writing only: the server puts them into data, in place of those of the same key.
-        package var stringData: [String: String] {
+        public var stringData: [String: String] {
             get { self.underlying[map: 4] }
             set { self.underlying[map: 4] = newValue }
         }
         /// true forbids any later change of the entries, and of this field. false by default.
-        package var immutable: Bool? {
+        public var immutable: Bool? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -6460,51 +9423,81 @@ extension CoreV1 {
     /// Takes every entry of a Secret as an environment variable.
     ///
     /// k8s.io.api.core.v1.SecretEnvSource
-    package struct SecretEnvSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 906) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SecretEnvSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 339) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            optional: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.optional = optional
+        }
         /// Which object of the pod's namespace is meant.
-        package var localObjectReference: CoreV1.LocalObjectReference {
+        public var localObjectReference: CoreV1.LocalObjectReference {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Lets the pod start although the named object or key does not exist. false by default.
-        package var optional: Bool? {
+        public var optional: Bool? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
+        }
+        /// The object's name.
+        public var name: String {
+            get { self.localObjectReference.name }
+            set { self.localObjectReference.name = newValue }
         }
     }
 
     /// One entry of a Secret in the pod's namespace.
     ///
     /// k8s.io.api.core.v1.SecretKeySelector
-    package struct SecretKeySelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 907) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SecretKeySelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 340) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            key: String = "",
+            optional: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.key = key
+            self.optional = optional
+        }
         /// Which object of the pod's namespace is meant.
-        package var localObjectReference: CoreV1.LocalObjectReference {
+        public var localObjectReference: CoreV1.LocalObjectReference {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The entry's key.
-        package var key: String {
+        public var key: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Lets the pod start although the named object or key does not exist. false by default.
-        package var optional: Bool? {
+        public var optional: Bool? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
+        }
+        /// The object's name.
+        public var name: String {
+            get { self.localObjectReference.name }
+            set { self.localObjectReference.name = newValue }
         }
     }
 
     /// A list of Secret objects.
     ///
     /// k8s.io.api.core.v1.SecretList
-    package struct SecretList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 908) }
+    package struct SecretList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 341) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6522,41 +9515,66 @@ extension CoreV1 {
     /// Puts entries of a Secret as files into a projected volume.
     ///
     /// k8s.io.api.core.v1.SecretProjection
-    package struct SecretProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 909) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SecretProjection: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 342) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            items: [CoreV1.KeyToPath] = [],
+            optional: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.items = items
+            self.optional = optional
+        }
         /// Which object of the pod's namespace is meant.
-        package var localObjectReference: CoreV1.LocalObjectReference {
+        public var localObjectReference: CoreV1.LocalObjectReference {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Which entries become files, and at which paths. All, under their keys, when not set.
-        package var items: [CoreV1.KeyToPath] {
+        public var items: [CoreV1.KeyToPath] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// Lets the pod start although the named object or key does not exist. false by default.
-        package var optional: Bool? {
+        public var optional: Bool? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
+        }
+        /// The object's name.
+        public var name: String {
+            get { self.localObjectReference.name }
+            set { self.localObjectReference.name = newValue }
         }
     }
 
     /// Names a Secret anywhere.
     ///
     /// k8s.io.api.core.v1.SecretReference
-    package struct SecretReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 910) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SecretReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 343) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            namespace: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.namespace = namespace
+        }
         /// The Secret's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The Secret's namespace.
-        package var namespace: String {
+        public var namespace: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -6565,28 +9583,41 @@ extension CoreV1 {
     /// Files made from the entries of a Secret. They are kept in memory.
     ///
     /// k8s.io.api.core.v1.SecretVolumeSource
-    package struct SecretVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 911) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SecretVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 344) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            secretName: String = "",
+            items: [CoreV1.KeyToPath] = [],
+            defaultMode: Int32? = nil,
+            optional: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.secretName = secretName
+            self.items = items
+            self.defaultMode = defaultMode
+            self.optional = optional
+        }
         /// The Secret, in the pod's namespace.
-        package var secretName: String {
+        public var secretName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Which entries become files, and at which paths. All, under their keys, when not set.
-        package var items: [CoreV1.KeyToPath] {
+        public var items: [CoreV1.KeyToPath] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The permission bits of the files, 0 to 0777; 0644 by default. JSON has no octal numbers: there, write it in
         /// decimal.
-        package var defaultMode: Int32? {
+        public var defaultMode: Int32? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// Lets the pod start although the named object or key does not exist. false by default.
-        package var optional: Bool? {
+        public var optional: Bool? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -6595,76 +9626,105 @@ extension CoreV1 {
     /// Rights and limits of a container. They go before the pod's own.
     ///
     /// k8s.io.api.core.v1.SecurityContext
-    package struct SecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 912) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SecurityContext: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 345) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            capabilities: CoreV1.Capabilities? = nil,
+            privileged: Bool? = nil,
+            seLinuxOptions: CoreV1.SELinuxOptions? = nil,
+            windowsOptions: CoreV1.WindowsSecurityContextOptions? = nil,
+            runAsUser: Int64? = nil,
+            runAsGroup: Int64? = nil,
+            runAsNonRoot: Bool? = nil,
+            readOnlyRootFilesystem: Bool? = nil,
+            allowPrivilegeEscalation: Bool? = nil,
+            procMount: CoreV1.ProcMountType? = nil,
+            seccompProfile: CoreV1.SeccompProfile? = nil,
+            appArmorProfile: CoreV1.AppArmorProfile? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.capabilities = capabilities
+            self.privileged = privileged
+            self.seLinuxOptions = seLinuxOptions
+            self.windowsOptions = windowsOptions
+            self.runAsUser = runAsUser
+            self.runAsGroup = runAsGroup
+            self.runAsNonRoot = runAsNonRoot
+            self.readOnlyRootFilesystem = readOnlyRootFilesystem
+            self.allowPrivilegeEscalation = allowPrivilegeEscalation
+            self.procMount = procMount
+            self.seccompProfile = seccompProfile
+            self.appArmorProfile = appArmorProfile
+        }
         /// Changes to the Linux capabilities that the runtime gives.
-        package var capabilities: CoreV1.Capabilities? {
+        public var capabilities: CoreV1.Capabilities? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Gives the container nearly all rights of root on the node. false by default.
-        package var privileged: Bool? {
+        public var privileged: Bool? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The SELinux label of the container.
-        package var seLinuxOptions: CoreV1.SELinuxOptions? {
+        public var seLinuxOptions: CoreV1.SELinuxOptions? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The number of the user to run as. The image's user by default.
-        package var runAsUser: Int64? {
+        public var runAsUser: Int64? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// Refuses to start the container if it would run as user 0.
-        package var runAsNonRoot: Bool? {
+        public var runAsNonRoot: Bool? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// Forbids writing to the container's root file system. false by default.
-        package var readOnlyRootFilesystem: Bool? {
+        public var readOnlyRootFilesystem: Bool? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// Whether a process can get more rights than its parent, as through setuid. Always so when privileged or with
         /// CAP_SYS_ADMIN.
-        package var allowPrivilegeEscalation: Bool? {
+        public var allowPrivilegeEscalation: Bool? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// The number of the first group. The runtime's choice by default.
-        package var runAsGroup: Int64? {
+        public var runAsGroup: Int64? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
         /// Default hides parts of /proc; Unmasked shows all and needs hostUsers: false.
-        package var procMount: CoreV1.ProcMountType? {
+        public var procMount: CoreV1.ProcMountType? {
             get { self.underlying[optional: 9].map(CoreV1.ProcMountType.init(rawValue:)) }
             set { self.underlying[optional: 9] = newValue?.rawValue }
         }
         /// Settings for Windows.
-        package var windowsOptions: CoreV1.WindowsSecurityContextOptions? {
+        public var windowsOptions: CoreV1.WindowsSecurityContextOptions? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
         }
         /// Which system calls the container may use.
-        package var seccompProfile: CoreV1.SeccompProfile? {
+        public var seccompProfile: CoreV1.SeccompProfile? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
         /// The AppArmor profile of the container.
-        package var appArmorProfile: CoreV1.AppArmorProfile? {
+        public var appArmorProfile: CoreV1.AppArmorProfile? {
             get { self.underlying[optional: 12] }
             set { self.underlying[optional: 12] = newValue }
         }
     }
 
     /// k8s.io.api.core.v1.SerializedReference
-    package struct SerializedReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 913) }
+    package struct SerializedReference: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 346) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var reference: CoreV1.ObjectReference {
@@ -6676,22 +9736,33 @@ extension CoreV1 {
     /// One lasting address and name for a changing set of pods.
     ///
     /// k8s.io.api.core.v1.Service
-    package struct Service: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 914) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Service: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 347) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CoreV1.ServiceSpec = .init(),
+            status: CoreV1.ServiceStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Which pods the Service leads to, and how it is reached.
-        package var spec: CoreV1.ServiceSpec {
+        public var spec: CoreV1.ServiceSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The state of the load balancer, where there is one.
-        package var status: CoreV1.ServiceStatus {
+        public var status: CoreV1.ServiceStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -6700,28 +9771,41 @@ extension CoreV1 {
     /// An identity for pods.
     ///
     /// k8s.io.api.core.v1.ServiceAccount
-    package struct ServiceAccount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 915) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ServiceAccount: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 348) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            secrets: [CoreV1.ObjectReference] = [],
+            imagePullSecrets: [CoreV1.LocalObjectReference] = [],
+            automountServiceAccountToken: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.secrets = secrets
+            self.imagePullSecrets = imagePullSecrets
+            self.automountServiceAccountToken = automountServiceAccountToken
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Secrets that pods of the account may use. Only kept for older clusters; tokens are asked for through the
         /// subresource token.
-        package var secrets: [CoreV1.ObjectReference] {
+        public var secrets: [CoreV1.ObjectReference] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// Secrets with credentials for registries. They are added to pods of the account that name none.
-        package var imagePullSecrets: [CoreV1.LocalObjectReference] {
+        public var imagePullSecrets: [CoreV1.LocalObjectReference] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// Whether pods of the account get its token. true by default; the pod can say otherwise.
-        package var automountServiceAccountToken: Bool? {
+        public var automountServiceAccountToken: Bool? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -6730,8 +9814,8 @@ extension CoreV1 {
     /// A list of ServiceAccount objects.
     ///
     /// k8s.io.api.core.v1.ServiceAccountList
-    package struct ServiceAccountList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 916) }
+    package struct ServiceAccountList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 349) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6749,22 +9833,33 @@ extension CoreV1 {
     /// Puts a token of the pod's ServiceAccount into a file.
     ///
     /// k8s.io.api.core.v1.ServiceAccountTokenProjection
-    package struct ServiceAccountTokenProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 917) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ServiceAccountTokenProjection: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 350) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            audience: String = "",
+            expirationSeconds: Int64? = nil,
+            path: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.audience = audience
+            self.expirationSeconds = expirationSeconds
+            self.path = path
+        }
         /// Who the token is for. The API server by default.
-        package var audience: String {
+        public var audience: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// How many seconds the token is valid. It is replaced in time. 3600 by default; at least 600.
-        package var expirationSeconds: Int64? {
+        public var expirationSeconds: Int64? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The file, relative to the volume.
-        package var path: String {
+        public var path: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -6773,8 +9868,8 @@ extension CoreV1 {
     /// A list of Service objects.
     ///
     /// k8s.io.api.core.v1.ServiceList
-    package struct ServiceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 918) }
+    package struct ServiceList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 351) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6792,38 +9887,55 @@ extension CoreV1 {
     /// One port of a Service.
     ///
     /// k8s.io.api.core.v1.ServicePort
-    package struct ServicePort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 919) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ServicePort: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 352) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            `protocol`: CoreV1.PortProtocol = .unset,
+            appProtocol: String? = nil,
+            port: Int32 = 0,
+            targetPort: IntStr.IntOrString = .init(),
+            nodePort: Int32 = 0
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.`protocol` = `protocol`
+            self.appProtocol = appProtocol
+            self.port = port
+            self.targetPort = targetPort
+            self.nodePort = nodePort
+        }
         /// The port's name, unique within the Service. It can be left out when there is just one.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// TCP, the default, UDP or SCTP.
-        package var `protocol`: CoreV1.PortProtocol {
+        public var `protocol`: CoreV1.PortProtocol {
             get { CoreV1.PortProtocol(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// The number of the port on the Service's address.
-        package var port: Int32 {
+        public var port: Int32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The port of the pods: a number, or the name of a port of the containers. The same as port by default.
-        package var targetPort: IntStr.IntOrString {
+        public var targetPort: IntStr.IntOrString {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The port of every node that leads here, with type NodePort or LoadBalancer. Chosen from 30000 to 32767 when
         /// not set.
-        package var nodePort: Int32 {
+        public var nodePort: Int32 {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The protocol spoken on the port, such as kubernetes.io/h2c.
-        package var appProtocol: String? {
+        public var appProtocol: String? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
@@ -6832,8 +9944,8 @@ extension CoreV1 {
     /// What a request that is passed on to a service is told.
     ///
     /// k8s.io.api.core.v1.ServiceProxyOptions
-    package struct ServiceProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 920) }
+    package struct ServiceProxyOptions: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 353) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path below the service that is asked for; one of its endpoints answers.
@@ -6846,111 +9958,156 @@ extension CoreV1 {
     /// Which pods a Service leads to, and how it is reached.
     ///
     /// k8s.io.api.core.v1.ServiceSpec
-    package struct ServiceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 921) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ServiceSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 354) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ports: [CoreV1.ServicePort] = [],
+            selector: [String: String] = [:],
+            clusterIP: String = "",
+            clusterIPs: [String] = [],
+            type: CoreV1.ServiceType = .unset,
+            externalIPs: [String] = [],
+            sessionAffinity: CoreV1.ServiceAffinity = .unset,
+            loadBalancerIP: String = "",
+            loadBalancerSourceRanges: [String] = [],
+            externalName: String = "",
+            externalTrafficPolicy: CoreV1.ServiceTrafficPolicy = .unset,
+            healthCheckNodePort: Int32 = 0,
+            publishNotReadyAddresses: Bool = false,
+            sessionAffinityConfig: CoreV1.SessionAffinityConfig? = nil,
+            ipFamilies: [CoreV1.IPFamily] = [],
+            ipFamilyPolicy: CoreV1.IPFamilyPolicy? = nil,
+            allocateLoadBalancerNodePorts: Bool? = nil,
+            loadBalancerClass: String? = nil,
+            internalTrafficPolicy: CoreV1.ServiceTrafficPolicy? = nil,
+            trafficDistribution: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ports = ports
+            self.selector = selector
+            self.clusterIP = clusterIP
+            self.clusterIPs = clusterIPs
+            self.type = type
+            self.externalIPs = externalIPs
+            self.sessionAffinity = sessionAffinity
+            self.loadBalancerIP = loadBalancerIP
+            self.loadBalancerSourceRanges = loadBalancerSourceRanges
+            self.externalName = externalName
+            self.externalTrafficPolicy = externalTrafficPolicy
+            self.healthCheckNodePort = healthCheckNodePort
+            self.publishNotReadyAddresses = publishNotReadyAddresses
+            self.sessionAffinityConfig = sessionAffinityConfig
+            self.ipFamilies = ipFamilies
+            self.ipFamilyPolicy = ipFamilyPolicy
+            self.allocateLoadBalancerNodePorts = allocateLoadBalancerNodePorts
+            self.loadBalancerClass = loadBalancerClass
+            self.internalTrafficPolicy = internalTrafficPolicy
+            self.trafficDistribution = trafficDistribution
+        }
         /// The ports of the Service.
-        package var ports: [CoreV1.ServicePort] {
+        public var ports: [CoreV1.ServicePort] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Labels of the pods. When not set, somebody else writes the endpoints.
-        package var selector: [String: String] {
+        public var selector: [String: String] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
         /// The address inside the cluster. Chosen when not set; None makes the Service headless: DNS then gives the
         /// pods' own addresses.
-        package var clusterIP: String {
+        public var clusterIP: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// ClusterIP, the default, has an address inside the cluster; NodePort a port on every node too; LoadBalancer
         /// also one from outside; ExternalName is just a DNS alias.
-        package var type: CoreV1.ServiceType {
+        public var type: CoreV1.ServiceType {
             get { CoreV1.ServiceType(rawValue: self.underlying[4]) }
             set { self.underlying[4] = newValue.rawValue }
         }
         /// Further addresses for which nodes accept traffic. Bringing it there is up to you.
-        package var externalIPs: [String] {
+        public var externalIPs: [String] {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
         /// ClientIP sends a client to the same pod each time; None, the default, does not.
-        package var sessionAffinity: CoreV1.ServiceAffinity {
+        public var sessionAffinity: CoreV1.ServiceAffinity {
             get { CoreV1.ServiceAffinity(rawValue: self.underlying[7]) }
             set { self.underlying[7] = newValue.rawValue }
         }
         /// The address wished from the load balancer. Deprecated.
-        package var loadBalancerIP: String {
+        public var loadBalancerIP: String {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
         /// Networks, in CIDR form, whose clients the load balancer lets in. All by default.
-        package var loadBalancerSourceRanges: [String] {
+        public var loadBalancerSourceRanges: [String] {
             get { self.underlying[list: 9] }
             set { self.underlying[list: 9] = newValue }
         }
         /// The DNS name that an ExternalName Service stands for.
-        package var externalName: String {
+        public var externalName: String {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
         /// Cluster, the default, spreads traffic from outside over all pods. Local keeps it on the node, and so keeps
         /// the client's address.
-        package var externalTrafficPolicy: CoreV1.ServiceTrafficPolicy {
+        public var externalTrafficPolicy: CoreV1.ServiceTrafficPolicy {
             get { CoreV1.ServiceTrafficPolicy(rawValue: self.underlying[11]) }
             set { self.underlying[11] = newValue.rawValue }
         }
         /// The port at which nodes say whether they have pods of the Service. Only for a LoadBalancer with
         /// externalTrafficPolicy Local.
-        package var healthCheckNodePort: Int32 {
+        public var healthCheckNodePort: Int32 {
             get { self.underlying[12] }
             set { self.underlying[12] = newValue }
         }
         /// Leads to pods that are not ready too. false by default.
-        package var publishNotReadyAddresses: Bool {
+        public var publishNotReadyAddresses: Bool {
             get { self.underlying[13] }
             set { self.underlying[13] = newValue }
         }
         /// How long a client stays with the same pod.
-        package var sessionAffinityConfig: CoreV1.SessionAffinityConfig? {
+        public var sessionAffinityConfig: CoreV1.SessionAffinityConfig? {
             get { self.underlying[optional: 14] }
             set { self.underlying[optional: 14] = newValue }
         }
         /// SingleStack, the default, PreferDualStack or RequireDualStack.
-        package var ipFamilyPolicy: CoreV1.IPFamilyPolicy? {
+        public var ipFamilyPolicy: CoreV1.IPFamilyPolicy? {
             get { self.underlying[optional: 17].map(CoreV1.IPFamilyPolicy.init(rawValue:)) }
             set { self.underlying[optional: 17] = newValue?.rawValue }
         }
         /// The addresses inside the cluster, one of each IP family at most; the first equals clusterIP.
-        package var clusterIPs: [String] {
+        public var clusterIPs: [String] {
             get { self.underlying[list: 18] }
             set { self.underlying[list: 18] = newValue }
         }
         /// The IP families of the Service, IPv4 and IPv6. The first is that of clusterIP. Chosen when not set.
-        package var ipFamilies: [CoreV1.IPFamily] {
+        public var ipFamilies: [CoreV1.IPFamily] {
             get { self.underlying[list: 19].map(CoreV1.IPFamily.init(rawValue:)) }
             set { self.underlying[list: 19] = newValue.map { $0.rawValue } }
         }
         /// Whether a LoadBalancer gets node ports. true by default.
-        package var allocateLoadBalancerNodePorts: Bool? {
+        public var allocateLoadBalancerNodePorts: Bool? {
             get { self.underlying[optional: 20] }
             set { self.underlying[optional: 20] = newValue }
         }
         /// Which implementation of load balancers is in charge. The default one when not set. It cannot be changed.
-        package var loadBalancerClass: String? {
+        public var loadBalancerClass: String? {
             get { self.underlying[optional: 21] }
             set { self.underlying[optional: 21] = newValue }
         }
         /// Cluster, the default, spreads traffic from inside over all pods. Local keeps it on the node.
-        package var internalTrafficPolicy: CoreV1.ServiceTrafficPolicy? {
+        public var internalTrafficPolicy: CoreV1.ServiceTrafficPolicy? {
             get { self.underlying[optional: 22].map(CoreV1.ServiceTrafficPolicy.init(rawValue:)) }
             set { self.underlying[optional: 22] = newValue?.rawValue }
         }
         /// A wish on which endpoints to take: PreferClose takes those in the same zone.
-        package var trafficDistribution: String? {
+        public var trafficDistribution: String? {
             get { self.underlying[optional: 23] }
             set { self.underlying[optional: 23] = newValue }
         }
@@ -6959,17 +10116,26 @@ extension CoreV1 {
     /// The state of a Service.
     ///
     /// k8s.io.api.core.v1.ServiceStatus
-    package struct ServiceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 922) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ServiceStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 355) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            loadBalancer: CoreV1.LoadBalancerStatus = .init(),
+            conditions: [MetaV1.Condition] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.loadBalancer = loadBalancer
+            self.conditions = conditions
+        }
         /// The state of the load balancer.
-        package var loadBalancer: CoreV1.LoadBalancerStatus {
+        public var loadBalancer: CoreV1.LoadBalancerStatus {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The latest observations of the object's state, one of each type.
-        package var conditions: [MetaV1.Condition] {
+        public var conditions: [MetaV1.Condition] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -6978,12 +10144,19 @@ extension CoreV1 {
     /// How a client stays with the same pod.
     ///
     /// k8s.io.api.core.v1.SessionAffinityConfig
-    package struct SessionAffinityConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 923) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SessionAffinityConfig: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 356) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            clientIP: CoreV1.ClientIPConfig? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.clientIP = clientIP
+        }
         /// For the affinity ClientIP.
-        package var clientIP: CoreV1.ClientIPConfig? {
+        public var clientIP: CoreV1.ClientIPConfig? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -6992,12 +10165,19 @@ extension CoreV1 {
     /// A wait.
     ///
     /// k8s.io.api.core.v1.SleepAction
-    package struct SleepAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 924) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct SleepAction: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 357) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            seconds: Int64 = 0
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.seconds = seconds
+        }
         /// How many seconds.
-        package var seconds: Int64 {
+        public var seconds: Int64 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -7006,33 +10186,48 @@ extension CoreV1 {
     /// A volume of StorageOS.
     ///
     /// k8s.io.api.core.v1.StorageOSPersistentVolumeSource
-    package struct StorageOSPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 925) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct StorageOSPersistentVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 358) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            volumeName: String = "",
+            volumeNamespace: String = "",
+            fsType: String = "",
+            readOnly: Bool = false,
+            secretRef: CoreV1.ObjectReference? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.volumeName = volumeName
+            self.volumeNamespace = volumeNamespace
+            self.fsType = fsType
+            self.readOnly = readOnly
+            self.secretRef = secretRef
+        }
         /// The name of the volume.
-        package var volumeName: String {
+        public var volumeName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The volume's namespace in StorageOS.
-        package var volumeNamespace: String {
+        public var volumeNamespace: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.ObjectReference? {
+        public var secretRef: CoreV1.ObjectReference? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -7041,33 +10236,48 @@ extension CoreV1 {
     /// A volume of StorageOS.
     ///
     /// k8s.io.api.core.v1.StorageOSVolumeSource
-    package struct StorageOSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 926) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct StorageOSVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 359) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            volumeName: String = "",
+            volumeNamespace: String = "",
+            fsType: String = "",
+            readOnly: Bool = false,
+            secretRef: CoreV1.LocalObjectReference? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.volumeName = volumeName
+            self.volumeNamespace = volumeNamespace
+            self.fsType = fsType
+            self.readOnly = readOnly
+            self.secretRef = secretRef
+        }
         /// The name of the volume.
-        package var volumeName: String {
+        public var volumeName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The volume's namespace in StorageOS.
-        package var volumeNamespace: String {
+        public var volumeNamespace: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The Secret that holds the credentials.
-        package var secretRef: CoreV1.LocalObjectReference? {
+        public var secretRef: CoreV1.LocalObjectReference? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -7076,17 +10286,26 @@ extension CoreV1 {
     /// A setting of the kernel.
     ///
     /// k8s.io.api.core.v1.Sysctl
-    package struct Sysctl: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 927) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Sysctl: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 360) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            value: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.value = value
+        }
         /// The setting's name, such as net.ipv4.ip_local_port_range.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The setting's value.
-        package var value: String {
+        public var value: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -7095,17 +10314,26 @@ extension CoreV1 {
     /// A connection to open.
     ///
     /// k8s.io.api.core.v1.TCPSocketAction
-    package struct TCPSocketAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 928) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TCPSocketAction: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 361) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            port: IntStr.IntOrString = .init(),
+            host: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.port = port
+            self.host = host
+        }
         /// The port: a number, or the name of a port of the container.
-        package var port: IntStr.IntOrString {
+        public var port: IntStr.IntOrString {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The host to connect to; the pod's own address by default.
-        package var host: String {
+        public var host: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -7114,27 +10342,40 @@ extension CoreV1 {
     /// Keeps pods off a node that do not tolerate it.
     ///
     /// k8s.io.api.core.v1.Taint
-    package struct Taint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 929) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Taint: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 362) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            value: String = "",
+            effect: CoreV1.TaintEffect = .unset,
+            timeAdded: MetaV1.Time? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.value = value
+            self.effect = effect
+            self.timeAdded = timeAdded
+        }
         /// The taint's key.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The taint's value.
-        package var value: String {
+        public var value: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// NoSchedule keeps new pods off, PreferNoSchedule tries to, NoExecute evicts running ones as well.
-        package var effect: CoreV1.TaintEffect {
+        public var effect: CoreV1.TaintEffect {
             get { CoreV1.TaintEffect(rawValue: self.underlying[3]) }
             set { self.underlying[3] = newValue.rawValue }
         }
         /// When a NoExecute taint was set.
-        package var timeAdded: MetaV1.Time? {
+        public var timeAdded: MetaV1.Time? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -7143,32 +10384,47 @@ extension CoreV1 {
     /// Lets a pod onto nodes with a taint.
     ///
     /// k8s.io.api.core.v1.Toleration
-    package struct Toleration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 930) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Toleration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 363) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            `operator`: CoreV1.TolerationOperator = .unset,
+            value: String = "",
+            effect: CoreV1.TaintEffect = .unset,
+            tolerationSeconds: Int64? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.`operator` = `operator`
+            self.value = value
+            self.effect = effect
+            self.tolerationSeconds = tolerationSeconds
+        }
         /// The taint's key. Empty, with operator Exists, tolerates every taint.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Equal, the default, compares the value; Exists does not.
-        package var `operator`: CoreV1.TolerationOperator {
+        public var `operator`: CoreV1.TolerationOperator {
             get { CoreV1.TolerationOperator(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// The taint's value. Must be empty with operator Exists.
-        package var value: String {
+        public var value: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The taint's effect. Any when empty.
-        package var effect: CoreV1.TaintEffect {
+        public var effect: CoreV1.TaintEffect {
             get { CoreV1.TaintEffect(rawValue: self.underlying[4]) }
             set { self.underlying[4] = newValue.rawValue }
         }
         /// How many seconds a NoExecute taint is tolerated. Forever when not set; 0 or less evicts at once.
-        package var tolerationSeconds: Int64? {
+        public var tolerationSeconds: Int64? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -7177,17 +10433,26 @@ extension CoreV1 {
     /// A condition that a label has to meet.
     ///
     /// k8s.io.api.core.v1.TopologySelectorLabelRequirement
-    package struct TopologySelectorLabelRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 931) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TopologySelectorLabelRequirement: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 364) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            values: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.values = values
+        }
         /// The label's key.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Values of which the label must have one.
-        package var values: [String] {
+        public var values: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -7196,12 +10461,19 @@ extension CoreV1 {
     /// Requirements that must all hold.
     ///
     /// k8s.io.api.core.v1.TopologySelectorTerm
-    package struct TopologySelectorTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 932) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TopologySelectorTerm: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 365) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            matchLabelExpressions: [CoreV1.TopologySelectorLabelRequirement] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.matchLabelExpressions = matchLabelExpressions
+        }
         /// The requirements.
-        package var matchLabelExpressions: [CoreV1.TopologySelectorLabelRequirement] {
+        public var matchLabelExpressions: [CoreV1.TopologySelectorLabelRequirement] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -7210,48 +10482,69 @@ extension CoreV1 {
     /// How pods are spread over places.
     ///
     /// k8s.io.api.core.v1.TopologySpreadConstraint
-    package struct TopologySpreadConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 933) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TopologySpreadConstraint: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 366) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            maxSkew: Int32 = 0,
+            topologyKey: String = "",
+            whenUnsatisfiable: CoreV1.UnsatisfiableConstraintAction = .unset,
+            labelSelector: MetaV1.LabelSelector? = nil,
+            minDomains: Int32? = nil,
+            nodeAffinityPolicy: CoreV1.NodeInclusionPolicy? = nil,
+            nodeTaintsPolicy: CoreV1.NodeInclusionPolicy? = nil,
+            matchLabelKeys: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.maxSkew = maxSkew
+            self.topologyKey = topologyKey
+            self.whenUnsatisfiable = whenUnsatisfiable
+            self.labelSelector = labelSelector
+            self.minDomains = minDomains
+            self.nodeAffinityPolicy = nodeAffinityPolicy
+            self.nodeTaintsPolicy = nodeTaintsPolicy
+            self.matchLabelKeys = matchLabelKeys
+        }
         /// By how many pods places may differ. At least 1.
-        package var maxSkew: Int32 {
+        public var maxSkew: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The label of nodes that tells places apart: nodes with the same value are one place.
-        package var topologyKey: String {
+        public var topologyKey: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// DoNotSchedule keeps the pod waiting; ScheduleAnyway only favours better places.
-        package var whenUnsatisfiable: CoreV1.UnsatisfiableConstraintAction {
+        public var whenUnsatisfiable: CoreV1.UnsatisfiableConstraintAction {
             get { CoreV1.UnsatisfiableConstraintAction(rawValue: self.underlying[3]) }
             set { self.underlying[3] = newValue.rawValue }
         }
         /// The pods to count.
-        package var labelSelector: MetaV1.LabelSelector? {
+        public var labelSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// How many places there must be at least, or else the fewest pods of a place count as 0. Only with
         /// DoNotSchedule. 1 by default.
-        package var minDomains: Int32? {
+        public var minDomains: Int32? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// Whether nodes that the pod's node affinity excludes are left out: Honor, the default, or Ignore.
-        package var nodeAffinityPolicy: CoreV1.NodeInclusionPolicy? {
+        public var nodeAffinityPolicy: CoreV1.NodeInclusionPolicy? {
             get { self.underlying[optional: 6].map(CoreV1.NodeInclusionPolicy.init(rawValue:)) }
             set { self.underlying[optional: 6] = newValue?.rawValue }
         }
         /// Whether nodes whose taints the pod does not tolerate are left out: Honor, or Ignore, the default.
-        package var nodeTaintsPolicy: CoreV1.NodeInclusionPolicy? {
+        public var nodeTaintsPolicy: CoreV1.NodeInclusionPolicy? {
             get { self.underlying[optional: 7].map(CoreV1.NodeInclusionPolicy.init(rawValue:)) }
             set { self.underlying[optional: 7] = newValue?.rawValue }
         }
         /// Labels of which counted pods must have the same value as this one, such as pod-template-hash.
-        package var matchLabelKeys: [String] {
+        public var matchLabelKeys: [String] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
@@ -7260,22 +10553,33 @@ extension CoreV1 {
     /// Names an object of any kind.
     ///
     /// k8s.io.api.core.v1.TypedLocalObjectReference
-    package struct TypedLocalObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 934) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TypedLocalObjectReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 367) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            apiGroup: String? = nil,
+            kind: String = "",
+            name: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.apiGroup = apiGroup
+            self.kind = kind
+            self.name = name
+        }
         /// The object's group. The core group when not set.
-        package var apiGroup: String? {
+        public var apiGroup: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The object's kind.
-        package var kind: String {
+        public var kind: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The object's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -7284,27 +10588,40 @@ extension CoreV1 {
     /// Names an object of any kind.
     ///
     /// k8s.io.api.core.v1.TypedObjectReference
-    package struct TypedObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 935) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TypedObjectReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 368) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            apiGroup: String? = nil,
+            kind: String = "",
+            name: String = "",
+            namespace: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.apiGroup = apiGroup
+            self.kind = kind
+            self.name = name
+            self.namespace = namespace
+        }
         /// The object's group. The core group when not set.
-        package var apiGroup: String? {
+        public var apiGroup: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The object's kind.
-        package var kind: String {
+        public var kind: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The object's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The object's namespace; the same one when not set.
-        package var namespace: String? {
+        public var namespace: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -7313,36 +10630,262 @@ extension CoreV1 {
     /// A volume of a pod.
     ///
     /// k8s.io.api.core.v1.Volume
-    package struct Volume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 936) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Volume: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 369) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            hostPath: CoreV1.HostPathVolumeSource? = nil,
+            emptyDir: CoreV1.EmptyDirVolumeSource? = nil,
+            gcePersistentDisk: CoreV1.GCEPersistentDiskVolumeSource? = nil,
+            awsElasticBlockStore: CoreV1.AWSElasticBlockStoreVolumeSource? = nil,
+            gitRepo: CoreV1.GitRepoVolumeSource? = nil,
+            secret: CoreV1.SecretVolumeSource? = nil,
+            nfs: CoreV1.NFSVolumeSource? = nil,
+            iscsi: CoreV1.ISCSIVolumeSource? = nil,
+            glusterfs: CoreV1.GlusterfsVolumeSource? = nil,
+            persistentVolumeClaim: CoreV1.PersistentVolumeClaimVolumeSource? = nil,
+            rbd: CoreV1.RBDVolumeSource? = nil,
+            flexVolume: CoreV1.FlexVolumeSource? = nil,
+            cinder: CoreV1.CinderVolumeSource? = nil,
+            cephfs: CoreV1.CephFSVolumeSource? = nil,
+            flocker: CoreV1.FlockerVolumeSource? = nil,
+            downwardAPI: CoreV1.DownwardAPIVolumeSource? = nil,
+            fc: CoreV1.FCVolumeSource? = nil,
+            azureFile: CoreV1.AzureFileVolumeSource? = nil,
+            configMap: CoreV1.ConfigMapVolumeSource? = nil,
+            vsphereVolume: CoreV1.VsphereVirtualDiskVolumeSource? = nil,
+            quobyte: CoreV1.QuobyteVolumeSource? = nil,
+            azureDisk: CoreV1.AzureDiskVolumeSource? = nil,
+            photonPersistentDisk: CoreV1.PhotonPersistentDiskVolumeSource? = nil,
+            projected: CoreV1.ProjectedVolumeSource? = nil,
+            portworxVolume: CoreV1.PortworxVolumeSource? = nil,
+            scaleIO: CoreV1.ScaleIOVolumeSource? = nil,
+            storageos: CoreV1.StorageOSVolumeSource? = nil,
+            csi: CoreV1.CSIVolumeSource? = nil,
+            ephemeral: CoreV1.EphemeralVolumeSource? = nil,
+            image: CoreV1.ImageVolumeSource? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.hostPath = hostPath
+            self.emptyDir = emptyDir
+            self.gcePersistentDisk = gcePersistentDisk
+            self.awsElasticBlockStore = awsElasticBlockStore
+            self.gitRepo = gitRepo
+            self.secret = secret
+            self.nfs = nfs
+            self.iscsi = iscsi
+            self.glusterfs = glusterfs
+            self.persistentVolumeClaim = persistentVolumeClaim
+            self.rbd = rbd
+            self.flexVolume = flexVolume
+            self.cinder = cinder
+            self.cephfs = cephfs
+            self.flocker = flocker
+            self.downwardAPI = downwardAPI
+            self.fc = fc
+            self.azureFile = azureFile
+            self.configMap = configMap
+            self.vsphereVolume = vsphereVolume
+            self.quobyte = quobyte
+            self.azureDisk = azureDisk
+            self.photonPersistentDisk = photonPersistentDisk
+            self.projected = projected
+            self.portworxVolume = portworxVolume
+            self.scaleIO = scaleIO
+            self.storageos = storageos
+            self.csi = csi
+            self.ephemeral = ephemeral
+            self.image = image
+        }
         /// The volume's name, unique within the pod. A DNS label.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Where the volume comes from. An empty directory when not set.
-        package var volumeSource: CoreV1.VolumeSource {
+        public var volumeSource: CoreV1.VolumeSource {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
+        }
+        /// A file or directory of the node.
+        public var hostPath: CoreV1.HostPathVolumeSource? {
+            get { self.volumeSource.hostPath }
+            set { self.volumeSource.hostPath = newValue }
+        }
+        /// A directory that is empty at first and goes with the pod.
+        public var emptyDir: CoreV1.EmptyDirVolumeSource? {
+            get { self.volumeSource.emptyDir }
+            set { self.volumeSource.emptyDir = newValue }
+        }
+        /// A disk of Google Compute Engine. Deprecated: use a CSI driver.
+        public var gcePersistentDisk: CoreV1.GCEPersistentDiskVolumeSource? {
+            get { self.volumeSource.gcePersistentDisk }
+            set { self.volumeSource.gcePersistentDisk = newValue }
+        }
+        /// A disk of Amazon's Elastic Block Store. Deprecated: use a CSI driver.
+        public var awsElasticBlockStore: CoreV1.AWSElasticBlockStoreVolumeSource? {
+            get { self.volumeSource.awsElasticBlockStore }
+            set { self.volumeSource.awsElasticBlockStore = newValue }
+        }
+        /// A clone of a git repository. Deprecated.
+        public var gitRepo: CoreV1.GitRepoVolumeSource? {
+            get { self.volumeSource.gitRepo }
+            set { self.volumeSource.gitRepo = newValue }
+        }
+        /// Files made from a Secret.
+        public var secret: CoreV1.SecretVolumeSource? {
+            get { self.volumeSource.secret }
+            set { self.volumeSource.secret = newValue }
+        }
+        /// A directory of an NFS server.
+        public var nfs: CoreV1.NFSVolumeSource? {
+            get { self.volumeSource.nfs }
+            set { self.volumeSource.nfs = newValue }
+        }
+        /// A disk on iSCSI.
+        public var iscsi: CoreV1.ISCSIVolumeSource? {
+            get { self.volumeSource.iscsi }
+            set { self.volumeSource.iscsi = newValue }
+        }
+        /// A volume of GlusterFS. Deprecated.
+        public var glusterfs: CoreV1.GlusterfsVolumeSource? {
+            get { self.volumeSource.glusterfs }
+            set { self.volumeSource.glusterfs = newValue }
+        }
+        /// The volume of a claim.
+        public var persistentVolumeClaim: CoreV1.PersistentVolumeClaimVolumeSource? {
+            get { self.volumeSource.persistentVolumeClaim }
+            set { self.volumeSource.persistentVolumeClaim = newValue }
+        }
+        /// A block device of Ceph. Deprecated: use a CSI driver.
+        public var rbd: CoreV1.RBDVolumeSource? {
+            get { self.volumeSource.rbd }
+            set { self.volumeSource.rbd = newValue }
+        }
+        /// A volume of a driver that is a program on the node. Deprecated: use a CSI driver.
+        public var flexVolume: CoreV1.FlexVolumeSource? {
+            get { self.volumeSource.flexVolume }
+            set { self.volumeSource.flexVolume = newValue }
+        }
+        /// A disk of OpenStack Cinder. Deprecated: use a CSI driver.
+        public var cinder: CoreV1.CinderVolumeSource? {
+            get { self.volumeSource.cinder }
+            set { self.volumeSource.cinder = newValue }
+        }
+        /// A directory of a Ceph file system. Deprecated: use a CSI driver.
+        public var cephfs: CoreV1.CephFSVolumeSource? {
+            get { self.volumeSource.cephfs }
+            set { self.volumeSource.cephfs = newValue }
+        }
+        /// A volume of Flocker. Deprecated.
+        public var flocker: CoreV1.FlockerVolumeSource? {
+            get { self.volumeSource.flocker }
+            set { self.volumeSource.flocker = newValue }
+        }
+        /// Files with facts about the pod.
+        public var downwardAPI: CoreV1.DownwardAPIVolumeSource? {
+            get { self.volumeSource.downwardAPI }
+            set { self.volumeSource.downwardAPI = newValue }
+        }
+        /// A disk on Fibre Channel.
+        public var fc: CoreV1.FCVolumeSource? {
+            get { self.volumeSource.fc }
+            set { self.volumeSource.fc = newValue }
+        }
+        /// A file share of Azure. Deprecated: use a CSI driver.
+        public var azureFile: CoreV1.AzureFileVolumeSource? {
+            get { self.volumeSource.azureFile }
+            set { self.volumeSource.azureFile = newValue }
+        }
+        /// Files made from a ConfigMap.
+        public var configMap: CoreV1.ConfigMapVolumeSource? {
+            get { self.volumeSource.configMap }
+            set { self.volumeSource.configMap = newValue }
+        }
+        /// A disk of vSphere. Deprecated: use a CSI driver.
+        public var vsphereVolume: CoreV1.VsphereVirtualDiskVolumeSource? {
+            get { self.volumeSource.vsphereVolume }
+            set { self.volumeSource.vsphereVolume = newValue }
+        }
+        /// A volume of Quobyte. Deprecated.
+        public var quobyte: CoreV1.QuobyteVolumeSource? {
+            get { self.volumeSource.quobyte }
+            set { self.volumeSource.quobyte = newValue }
+        }
+        /// A disk of Azure. Deprecated: use a CSI driver.
+        public var azureDisk: CoreV1.AzureDiskVolumeSource? {
+            get { self.volumeSource.azureDisk }
+            set { self.volumeSource.azureDisk = newValue }
+        }
+        /// A disk of the Photon platform. Deprecated.
+        public var photonPersistentDisk: CoreV1.PhotonPersistentDiskVolumeSource? {
+            get { self.volumeSource.photonPersistentDisk }
+            set { self.volumeSource.photonPersistentDisk = newValue }
+        }
+        /// Files from several sources in one directory.
+        public var projected: CoreV1.ProjectedVolumeSource? {
+            get { self.volumeSource.projected }
+            set { self.volumeSource.projected = newValue }
+        }
+        /// A volume of Portworx. Deprecated: use a CSI driver.
+        public var portworxVolume: CoreV1.PortworxVolumeSource? {
+            get { self.volumeSource.portworxVolume }
+            set { self.volumeSource.portworxVolume = newValue }
+        }
+        /// A volume of ScaleIO. Deprecated.
+        public var scaleIO: CoreV1.ScaleIOVolumeSource? {
+            get { self.volumeSource.scaleIO }
+            set { self.volumeSource.scaleIO = newValue }
+        }
+        /// A volume of StorageOS. Deprecated.
+        public var storageos: CoreV1.StorageOSVolumeSource? {
+            get { self.volumeSource.storageos }
+            set { self.volumeSource.storageos = newValue }
+        }
+        /// A volume of a CSI driver.
+        public var csi: CoreV1.CSIVolumeSource? {
+            get { self.volumeSource.csi }
+            set { self.volumeSource.csi = newValue }
+        }
+        /// A volume made from a claim that lives as long as the pod.
+        public var ephemeral: CoreV1.EphemeralVolumeSource? {
+            get { self.volumeSource.ephemeral }
+            set { self.volumeSource.ephemeral = newValue }
+        }
+        /// The files of an image, read-only. Needs the feature ImageVolume.
+        public var image: CoreV1.ImageVolumeSource? {
+            get { self.volumeSource.image }
+            set { self.volumeSource.image = newValue }
         }
     }
 
     /// A block volume as a device.
     ///
     /// k8s.io.api.core.v1.VolumeDevice
-    package struct VolumeDevice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 937) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeDevice: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 370) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            devicePath: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.devicePath = devicePath
+        }
         /// The claim's volume in the pod.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The path of the device in the container.
-        package var devicePath: String {
+        public var devicePath: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -7351,43 +10894,62 @@ extension CoreV1 {
     /// A volume in a container's file system.
     ///
     /// k8s.io.api.core.v1.VolumeMount
-    package struct VolumeMount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 938) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeMount: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 371) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            readOnly: Bool = false,
+            recursiveReadOnly: CoreV1.RecursiveReadOnlyMode? = nil,
+            mountPath: String = "",
+            subPath: String = "",
+            mountPropagation: CoreV1.MountPropagationMode? = nil,
+            subPathExpr: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.readOnly = readOnly
+            self.recursiveReadOnly = recursiveReadOnly
+            self.mountPath = mountPath
+            self.subPath = subPath
+            self.mountPropagation = mountPropagation
+            self.subPathExpr = subPathExpr
+        }
         /// The volume's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Forbids writing to the volume. false by default.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Where the volume stands. Must not contain a colon.
-        package var mountPath: String {
+        public var mountPath: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The path within the volume that stands there. Its root by default.
-        package var subPath: String {
+        public var subPath: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// How mounts made later are passed on: None, the default, HostToContainer or Bidirectional, which needs a
         /// privileged container.
-        package var mountPropagation: CoreV1.MountPropagationMode? {
+        public var mountPropagation: CoreV1.MountPropagationMode? {
             get { self.underlying[optional: 5].map(CoreV1.MountPropagationMode.init(rawValue:)) }
             set { self.underlying[optional: 5] = newValue?.rawValue }
         }
         /// The same as subPath, with $(NAME) replaced by the variable's value. Not along with subPath.
-        package var subPathExpr: String {
+        public var subPathExpr: String {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
         /// Makes mounts below read-only too: Disabled, the default, IfPossible or Enabled. Needs readOnly.
-        package var recursiveReadOnly: CoreV1.RecursiveReadOnlyMode? {
+        public var recursiveReadOnly: CoreV1.RecursiveReadOnlyMode? {
             get { self.underlying[optional: 7].map(CoreV1.RecursiveReadOnlyMode.init(rawValue:)) }
             set { self.underlying[optional: 7] = newValue?.rawValue }
         }
@@ -7396,32 +10958,47 @@ extension CoreV1 {
     /// A volume in a running container.
     ///
     /// k8s.io.api.core.v1.VolumeMountStatus
-    package struct VolumeMountStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 939) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeMountStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 372) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            mountPath: String = "",
+            readOnly: Bool = false,
+            recursiveReadOnly: CoreV1.RecursiveReadOnlyMode? = nil,
+            volumeStatus: CoreV1.VolumeStatus? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.mountPath = mountPath
+            self.readOnly = readOnly
+            self.recursiveReadOnly = recursiveReadOnly
+            self.volumeStatus = volumeStatus
+        }
         /// The volume's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Where the volume stands.
-        package var mountPath: String {
+        public var mountPath: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Whether writing is forbidden.
-        package var readOnly: Bool {
+        public var readOnly: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Whether mounts below are read-only too.
-        package var recursiveReadOnly: CoreV1.RecursiveReadOnlyMode? {
+        public var recursiveReadOnly: CoreV1.RecursiveReadOnlyMode? {
             get { self.underlying[optional: 4].map(CoreV1.RecursiveReadOnlyMode.init(rawValue:)) }
             set { self.underlying[optional: 4] = newValue?.rawValue }
         }
         /// Details that depend on the type of the volume.
-        package var volumeStatus: CoreV1.VolumeStatus? {
+        public var volumeStatus: CoreV1.VolumeStatus? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -7430,12 +11007,19 @@ extension CoreV1 {
     /// The nodes that can reach a volume.
     ///
     /// k8s.io.api.core.v1.VolumeNodeAffinity
-    package struct VolumeNodeAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 940) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeNodeAffinity: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 373) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            required: CoreV1.NodeSelector? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.required = required
+        }
         /// What the node's labels must be.
-        package var required: CoreV1.NodeSelector? {
+        public var required: CoreV1.NodeSelector? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -7444,37 +11028,54 @@ extension CoreV1 {
     /// One source of a projected volume. Just one member is set.
     ///
     /// k8s.io.api.core.v1.VolumeProjection
-    package struct VolumeProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 941) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeProjection: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 374) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            secret: CoreV1.SecretProjection? = nil,
+            downwardAPI: CoreV1.DownwardAPIProjection? = nil,
+            configMap: CoreV1.ConfigMapProjection? = nil,
+            serviceAccountToken: CoreV1.ServiceAccountTokenProjection? = nil,
+            clusterTrustBundle: CoreV1.ClusterTrustBundleProjection? = nil,
+            podCertificate: CoreV1.PodCertificateProjection? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.secret = secret
+            self.downwardAPI = downwardAPI
+            self.configMap = configMap
+            self.serviceAccountToken = serviceAccountToken
+            self.clusterTrustBundle = clusterTrustBundle
+            self.podCertificate = podCertificate
+        }
         /// Entries of a Secret.
-        package var secret: CoreV1.SecretProjection? {
+        public var secret: CoreV1.SecretProjection? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Facts about the pod.
-        package var downwardAPI: CoreV1.DownwardAPIProjection? {
+        public var downwardAPI: CoreV1.DownwardAPIProjection? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Entries of a ConfigMap.
-        package var configMap: CoreV1.ConfigMapProjection? {
+        public var configMap: CoreV1.ConfigMapProjection? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// A token of the pod's ServiceAccount.
-        package var serviceAccountToken: CoreV1.ServiceAccountTokenProjection? {
+        public var serviceAccountToken: CoreV1.ServiceAccountTokenProjection? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// Certificates of ClusterTrustBundle objects.
-        package var clusterTrustBundle: CoreV1.ClusterTrustBundleProjection? {
+        public var clusterTrustBundle: CoreV1.ClusterTrustBundleProjection? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// A private key and a certificate for the pod, which the kubelet renews.
-        package var podCertificate: CoreV1.PodCertificateProjection? {
+        public var podCertificate: CoreV1.PodCertificateProjection? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
@@ -7483,17 +11084,26 @@ extension CoreV1 {
     /// How much storage a claim wants.
     ///
     /// k8s.io.api.core.v1.VolumeResourceRequirements
-    package struct VolumeResourceRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 942) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeResourceRequirements: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 375) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            limits: [String: Resource.Quantity] = [:],
+            requests: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.limits = limits
+            self.requests = requests
+        }
         /// The most that the volume may hold, by resource.
-        package var limits: [String: Resource.Quantity] {
+        public var limits: [String: Resource.Quantity] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
         /// The least that the volume must hold, by resource.
-        package var requests: [String: Resource.Quantity] {
+        public var requests: [String: Resource.Quantity] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
@@ -7502,157 +11112,222 @@ extension CoreV1 {
     /// Where a volume comes from. Just one member is set.
     ///
     /// k8s.io.api.core.v1.VolumeSource
-    package struct VolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 943) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 376) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            hostPath: CoreV1.HostPathVolumeSource? = nil,
+            emptyDir: CoreV1.EmptyDirVolumeSource? = nil,
+            gcePersistentDisk: CoreV1.GCEPersistentDiskVolumeSource? = nil,
+            awsElasticBlockStore: CoreV1.AWSElasticBlockStoreVolumeSource? = nil,
+            gitRepo: CoreV1.GitRepoVolumeSource? = nil,
+            secret: CoreV1.SecretVolumeSource? = nil,
+            nfs: CoreV1.NFSVolumeSource? = nil,
+            iscsi: CoreV1.ISCSIVolumeSource? = nil,
+            glusterfs: CoreV1.GlusterfsVolumeSource? = nil,
+            persistentVolumeClaim: CoreV1.PersistentVolumeClaimVolumeSource? = nil,
+            rbd: CoreV1.RBDVolumeSource? = nil,
+            flexVolume: CoreV1.FlexVolumeSource? = nil,
+            cinder: CoreV1.CinderVolumeSource? = nil,
+            cephfs: CoreV1.CephFSVolumeSource? = nil,
+            flocker: CoreV1.FlockerVolumeSource? = nil,
+            downwardAPI: CoreV1.DownwardAPIVolumeSource? = nil,
+            fc: CoreV1.FCVolumeSource? = nil,
+            azureFile: CoreV1.AzureFileVolumeSource? = nil,
+            configMap: CoreV1.ConfigMapVolumeSource? = nil,
+            vsphereVolume: CoreV1.VsphereVirtualDiskVolumeSource? = nil,
+            quobyte: CoreV1.QuobyteVolumeSource? = nil,
+            azureDisk: CoreV1.AzureDiskVolumeSource? = nil,
+            photonPersistentDisk: CoreV1.PhotonPersistentDiskVolumeSource? = nil,
+            projected: CoreV1.ProjectedVolumeSource? = nil,
+            portworxVolume: CoreV1.PortworxVolumeSource? = nil,
+            scaleIO: CoreV1.ScaleIOVolumeSource? = nil,
+            storageos: CoreV1.StorageOSVolumeSource? = nil,
+            csi: CoreV1.CSIVolumeSource? = nil,
+            ephemeral: CoreV1.EphemeralVolumeSource? = nil,
+            image: CoreV1.ImageVolumeSource? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.hostPath = hostPath
+            self.emptyDir = emptyDir
+            self.gcePersistentDisk = gcePersistentDisk
+            self.awsElasticBlockStore = awsElasticBlockStore
+            self.gitRepo = gitRepo
+            self.secret = secret
+            self.nfs = nfs
+            self.iscsi = iscsi
+            self.glusterfs = glusterfs
+            self.persistentVolumeClaim = persistentVolumeClaim
+            self.rbd = rbd
+            self.flexVolume = flexVolume
+            self.cinder = cinder
+            self.cephfs = cephfs
+            self.flocker = flocker
+            self.downwardAPI = downwardAPI
+            self.fc = fc
+            self.azureFile = azureFile
+            self.configMap = configMap
+            self.vsphereVolume = vsphereVolume
+            self.quobyte = quobyte
+            self.azureDisk = azureDisk
+            self.photonPersistentDisk = photonPersistentDisk
+            self.projected = projected
+            self.portworxVolume = portworxVolume
+            self.scaleIO = scaleIO
+            self.storageos = storageos
+            self.csi = csi
+            self.ephemeral = ephemeral
+            self.image = image
+        }
         /// A file or directory of the node.
-        package var hostPath: CoreV1.HostPathVolumeSource? {
+        public var hostPath: CoreV1.HostPathVolumeSource? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// A directory that is empty at first and goes with the pod.
-        package var emptyDir: CoreV1.EmptyDirVolumeSource? {
+        public var emptyDir: CoreV1.EmptyDirVolumeSource? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// A disk of Google Compute Engine. Deprecated: use a CSI driver.
-        package var gcePersistentDisk: CoreV1.GCEPersistentDiskVolumeSource? {
+        public var gcePersistentDisk: CoreV1.GCEPersistentDiskVolumeSource? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// A disk of Amazon's Elastic Block Store. Deprecated: use a CSI driver.
-        package var awsElasticBlockStore: CoreV1.AWSElasticBlockStoreVolumeSource? {
+        public var awsElasticBlockStore: CoreV1.AWSElasticBlockStoreVolumeSource? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// A clone of a git repository. Deprecated.
-        package var gitRepo: CoreV1.GitRepoVolumeSource? {
+        public var gitRepo: CoreV1.GitRepoVolumeSource? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// Files made from a Secret.
-        package var secret: CoreV1.SecretVolumeSource? {
+        public var secret: CoreV1.SecretVolumeSource? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// A directory of an NFS server.
-        package var nfs: CoreV1.NFSVolumeSource? {
+        public var nfs: CoreV1.NFSVolumeSource? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// A disk on iSCSI.
-        package var iscsi: CoreV1.ISCSIVolumeSource? {
+        public var iscsi: CoreV1.ISCSIVolumeSource? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
         /// A volume of GlusterFS. Deprecated.
-        package var glusterfs: CoreV1.GlusterfsVolumeSource? {
+        public var glusterfs: CoreV1.GlusterfsVolumeSource? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
         /// The volume of a claim.
-        package var persistentVolumeClaim: CoreV1.PersistentVolumeClaimVolumeSource? {
+        public var persistentVolumeClaim: CoreV1.PersistentVolumeClaimVolumeSource? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
         }
         /// A block device of Ceph. Deprecated: use a CSI driver.
-        package var rbd: CoreV1.RBDVolumeSource? {
+        public var rbd: CoreV1.RBDVolumeSource? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
         /// A volume of a driver that is a program on the node. Deprecated: use a CSI driver.
-        package var flexVolume: CoreV1.FlexVolumeSource? {
+        public var flexVolume: CoreV1.FlexVolumeSource? {
             get { self.underlying[optional: 12] }
             set { self.underlying[optional: 12] = newValue }
         }
         /// A disk of OpenStack Cinder. Deprecated: use a CSI driver.
-        package var cinder: CoreV1.CinderVolumeSource? {
+        public var cinder: CoreV1.CinderVolumeSource? {
             get { self.underlying[optional: 13] }
             set { self.underlying[optional: 13] = newValue }
         }
         /// A directory of a Ceph file system. Deprecated: use a CSI driver.
-        package var cephfs: CoreV1.CephFSVolumeSource? {
+        public var cephfs: CoreV1.CephFSVolumeSource? {
             get { self.underlying[optional: 14] }
             set { self.underlying[optional: 14] = newValue }
         }
         /// A volume of Flocker. Deprecated.
-        package var flocker: CoreV1.FlockerVolumeSource? {
+        public var flocker: CoreV1.FlockerVolumeSource? {
             get { self.underlying[optional: 15] }
             set { self.underlying[optional: 15] = newValue }
         }
         /// Files with facts about the pod.
-        package var downwardAPI: CoreV1.DownwardAPIVolumeSource? {
+        public var downwardAPI: CoreV1.DownwardAPIVolumeSource? {
             get { self.underlying[optional: 16] }
             set { self.underlying[optional: 16] = newValue }
         }
         /// A disk on Fibre Channel.
-        package var fc: CoreV1.FCVolumeSource? {
+        public var fc: CoreV1.FCVolumeSource? {
             get { self.underlying[optional: 17] }
             set { self.underlying[optional: 17] = newValue }
         }
         /// A file share of Azure. Deprecated: use a CSI driver.
-        package var azureFile: CoreV1.AzureFileVolumeSource? {
+        public var azureFile: CoreV1.AzureFileVolumeSource? {
             get { self.underlying[optional: 18] }
             set { self.underlying[optional: 18] = newValue }
         }
         /// Files made from a ConfigMap.
-        package var configMap: CoreV1.ConfigMapVolumeSource? {
+        public var configMap: CoreV1.ConfigMapVolumeSource? {
             get { self.underlying[optional: 19] }
             set { self.underlying[optional: 19] = newValue }
         }
         /// A disk of vSphere. Deprecated: use a CSI driver.
-        package var vsphereVolume: CoreV1.VsphereVirtualDiskVolumeSource? {
+        public var vsphereVolume: CoreV1.VsphereVirtualDiskVolumeSource? {
             get { self.underlying[optional: 20] }
             set { self.underlying[optional: 20] = newValue }
         }
         /// A volume of Quobyte. Deprecated.
-        package var quobyte: CoreV1.QuobyteVolumeSource? {
+        public var quobyte: CoreV1.QuobyteVolumeSource? {
             get { self.underlying[optional: 21] }
             set { self.underlying[optional: 21] = newValue }
         }
         /// A disk of Azure. Deprecated: use a CSI driver.
-        package var azureDisk: CoreV1.AzureDiskVolumeSource? {
+        public var azureDisk: CoreV1.AzureDiskVolumeSource? {
             get { self.underlying[optional: 22] }
             set { self.underlying[optional: 22] = newValue }
         }
         /// A disk of the Photon platform. Deprecated.
-        package var photonPersistentDisk: CoreV1.PhotonPersistentDiskVolumeSource? {
+        public var photonPersistentDisk: CoreV1.PhotonPersistentDiskVolumeSource? {
             get { self.underlying[optional: 23] }
             set { self.underlying[optional: 23] = newValue }
         }
         /// A volume of Portworx. Deprecated: use a CSI driver.
-        package var portworxVolume: CoreV1.PortworxVolumeSource? {
+        public var portworxVolume: CoreV1.PortworxVolumeSource? {
             get { self.underlying[optional: 24] }
             set { self.underlying[optional: 24] = newValue }
         }
         /// A volume of ScaleIO. Deprecated.
-        package var scaleIO: CoreV1.ScaleIOVolumeSource? {
+        public var scaleIO: CoreV1.ScaleIOVolumeSource? {
             get { self.underlying[optional: 25] }
             set { self.underlying[optional: 25] = newValue }
         }
         /// Files from several sources in one directory.
-        package var projected: CoreV1.ProjectedVolumeSource? {
+        public var projected: CoreV1.ProjectedVolumeSource? {
             get { self.underlying[optional: 26] }
             set { self.underlying[optional: 26] = newValue }
         }
         /// A volume of StorageOS. Deprecated.
-        package var storageos: CoreV1.StorageOSVolumeSource? {
+        public var storageos: CoreV1.StorageOSVolumeSource? {
             get { self.underlying[optional: 27] }
             set { self.underlying[optional: 27] = newValue }
         }
         /// A volume of a CSI driver.
-        package var csi: CoreV1.CSIVolumeSource? {
+        public var csi: CoreV1.CSIVolumeSource? {
             get { self.underlying[optional: 28] }
             set { self.underlying[optional: 28] = newValue }
         }
         /// A volume made from a claim that lives as long as the pod.
-        package var ephemeral: CoreV1.EphemeralVolumeSource? {
+        public var ephemeral: CoreV1.EphemeralVolumeSource? {
             get { self.underlying[optional: 29] }
             set { self.underlying[optional: 29] = newValue }
         }
         /// The files of an image, read-only. Needs the feature ImageVolume.
-        package var image: CoreV1.ImageVolumeSource? {
+        public var image: CoreV1.ImageVolumeSource? {
             get { self.underlying[optional: 30] }
             set { self.underlying[optional: 30] = newValue }
         }
@@ -7661,12 +11336,19 @@ extension CoreV1 {
     /// The state of a mounted volume, by its type.
     ///
     /// k8s.io.api.core.v1.VolumeStatus
-    package struct VolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 944) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 377) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            image: CoreV1.ImageVolumeStatus? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.image = image
+        }
         /// Set for an image volume.
-        package var image: CoreV1.ImageVolumeStatus? {
+        public var image: CoreV1.ImageVolumeStatus? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -7675,28 +11357,41 @@ extension CoreV1 {
     /// A disk of vSphere.
     ///
     /// k8s.io.api.core.v1.VsphereVirtualDiskVolumeSource
-    package struct VsphereVirtualDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 945) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VsphereVirtualDiskVolumeSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 378) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            volumePath: String = "",
+            fsType: String = "",
+            storagePolicyName: String = "",
+            storagePolicyID: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.volumePath = volumePath
+            self.fsType = fsType
+            self.storagePolicyName = storagePolicyName
+            self.storagePolicyID = storagePolicyID
+        }
         /// The path of the disk.
-        package var volumePath: String {
+        public var volumePath: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The file system of the volume, such as ext4 or xfs. It must be one that the node's system knows; ext4 when
         /// not set.
-        package var fsType: String {
+        public var fsType: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The storage policy's name.
-        package var storagePolicyName: String {
+        public var storagePolicyName: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The storage policy's identifier.
-        package var storagePolicyID: String {
+        public var storagePolicyID: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
@@ -7705,17 +11400,26 @@ extension CoreV1 {
     /// A wish with its weight.
     ///
     /// k8s.io.api.core.v1.WeightedPodAffinityTerm
-    package struct WeightedPodAffinityTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 946) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct WeightedPodAffinityTerm: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 379) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            weight: Int32 = 0,
+            podAffinityTerm: CoreV1.PodAffinityTerm = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.weight = weight
+            self.podAffinityTerm = podAffinityTerm
+        }
         /// How much the wish counts, 1 to 100.
-        package var weight: Int32 {
+        public var weight: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The pods to be near to, or away from.
-        package var podAffinityTerm: CoreV1.PodAffinityTerm {
+        public var podAffinityTerm: CoreV1.PodAffinityTerm {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -7724,27 +11428,40 @@ extension CoreV1 {
     /// Settings for Windows.
     ///
     /// k8s.io.api.core.v1.WindowsSecurityContextOptions
-    package struct WindowsSecurityContextOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 947) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct WindowsSecurityContextOptions: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 380) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            gmsaCredentialSpecName: String? = nil,
+            gmsaCredentialSpec: String? = nil,
+            runAsUserName: String? = nil,
+            hostProcess: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.gmsaCredentialSpecName = gmsaCredentialSpecName
+            self.gmsaCredentialSpec = gmsaCredentialSpec
+            self.runAsUserName = runAsUserName
+            self.hostProcess = hostProcess
+        }
         /// The name of the credential specification to use.
-        package var gmsaCredentialSpecName: String? {
+        public var gmsaCredentialSpecName: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The credential specification itself.
-        package var gmsaCredentialSpec: String? {
+        public var gmsaCredentialSpec: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The user to run as. The image's user by default.
-        package var runAsUserName: String? {
+        public var runAsUserName: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// Runs the container on the host itself. All containers of the pod must agree, and hostNetwork must be set.
-        package var hostProcess: Bool? {
+        public var hostProcess: Bool? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }

@@ -1,61 +1,82 @@
 // Made by protoc-gen-martlet from kubernetes/discovery/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.discovery.v1.
-@usableFromInline package enum DiscoveryV1 {}
+/// The types of `k8s.io.api.discovery.v1`.
+public enum DiscoveryV1 {}
 
 extension DiscoveryV1 {
     /// The values of `EndpointSlice.addressType`.
-    @usableFromInline package struct AddressType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var fqdn: Self { Self(rawValue: "FQDN") }
+    public struct AddressType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `FQDN`.
+        @inlinable public static var fqdn: Self { Self(rawValue: "FQDN") }
     }
 
     /// One endpoint of a Service.
     ///
     /// k8s.io.api.discovery.v1.Endpoint
-    package struct Endpoint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1076) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Endpoint: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 509) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            addresses: [String] = [],
+            conditions: DiscoveryV1.EndpointConditions = .init(),
+            hostname: String? = nil,
+            targetRef: CoreV1.ObjectReference? = nil,
+            deprecatedTopology: [String: String] = [:],
+            nodeName: String? = nil,
+            zone: String? = nil,
+            hints: DiscoveryV1.EndpointHints? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.addresses = addresses
+            self.conditions = conditions
+            self.hostname = hostname
+            self.targetRef = targetRef
+            self.deprecatedTopology = deprecatedTopology
+            self.nodeName = nodeName
+            self.zone = zone
+            self.hints = hints
+        }
         /// The endpoint's addresses; they are taken for the same. Only the first is used.
-        package var addresses: [String] {
+        public var addresses: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// How the endpoint is.
-        package var conditions: DiscoveryV1.EndpointConditions {
+        public var conditions: DiscoveryV1.EndpointConditions {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The name of the endpoint in DNS.
-        package var hostname: String? {
+        public var hostname: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The object behind the endpoint, mostly a pod.
-        package var targetRef: CoreV1.ObjectReference? {
+        public var targetRef: CoreV1.ObjectReference? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// No longer used.
-        package var deprecatedTopology: [String: String] {
+        public var deprecatedTopology: [String: String] {
             get { self.underlying[map: 5] }
             set { self.underlying[map: 5] = newValue }
         }
         /// The node that the endpoint is on.
-        package var nodeName: String? {
+        public var nodeName: String? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// The zone that the endpoint is in.
-        package var zone: String? {
+        public var zone: String? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// From where the endpoint should be used.
-        package var hints: DiscoveryV1.EndpointHints? {
+        public var hints: DiscoveryV1.EndpointHints? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
@@ -64,23 +85,34 @@ extension DiscoveryV1 {
     /// How an endpoint is.
     ///
     /// k8s.io.api.discovery.v1.EndpointConditions
-    package struct EndpointConditions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1077) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EndpointConditions: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 510) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ready: Bool? = nil,
+            serving: Bool? = nil,
+            terminating: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ready = ready
+            self.serving = serving
+            self.terminating = terminating
+        }
         /// Whether it can take traffic. Not so while it ends, unless the Service publishes addresses that are not
         /// ready.
-        package var ready: Bool? {
+        public var ready: Bool? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Whether it can take traffic, even while it ends.
-        package var serving: Bool? {
+        public var serving: Bool? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Whether it is ending.
-        package var terminating: Bool? {
+        public var terminating: Bool? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -89,17 +121,26 @@ extension DiscoveryV1 {
     /// From where an endpoint should be used.
     ///
     /// k8s.io.api.discovery.v1.EndpointHints
-    package struct EndpointHints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1078) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EndpointHints: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 511) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            forZones: [DiscoveryV1.ForZone] = [],
+            forNodes: [DiscoveryV1.ForNode] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.forZones = forZones
+            self.forNodes = forNodes
+        }
         /// The zones.
-        package var forZones: [DiscoveryV1.ForZone] {
+        public var forZones: [DiscoveryV1.ForZone] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The nodes whose traffic should prefer this endpoint. At most 8.
-        package var forNodes: [DiscoveryV1.ForNode] {
+        public var forNodes: [DiscoveryV1.ForNode] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -108,27 +149,40 @@ extension DiscoveryV1 {
     /// A port of the endpoints.
     ///
     /// k8s.io.api.discovery.v1.EndpointPort
-    package struct EndpointPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1079) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EndpointPort: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 512) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String? = nil,
+            `protocol`: CoreV1.PortProtocol? = nil,
+            port: Int32? = nil,
+            appProtocol: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.`protocol` = `protocol`
+            self.port = port
+            self.appProtocol = appProtocol
+        }
         /// The port's name. It is that of the Service's port.
-        package var name: String? {
+        public var name: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// TCP, the default, UDP or SCTP.
-        package var `protocol`: CoreV1.PortProtocol? {
+        public var `protocol`: CoreV1.PortProtocol? {
             get { self.underlying[optional: 2].map(CoreV1.PortProtocol.init(rawValue:)) }
             set { self.underlying[optional: 2] = newValue?.rawValue }
         }
         /// The number of the port.
-        package var port: Int32? {
+        public var port: Int32? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The protocol spoken on the port, such as kubernetes.io/h2c.
-        package var appProtocol: String? {
+        public var appProtocol: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -137,27 +191,40 @@ extension DiscoveryV1 {
     /// A part of the endpoints of a Service.
     ///
     /// k8s.io.api.discovery.v1.EndpointSlice
-    package struct EndpointSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1080) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct EndpointSlice: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 513) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            addressType: DiscoveryV1.AddressType = .unset,
+            endpoints: [DiscoveryV1.Endpoint] = [],
+            ports: [DiscoveryV1.EndpointPort] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.addressType = addressType
+            self.endpoints = endpoints
+            self.ports = ports
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The endpoints. At most 1000.
-        package var endpoints: [DiscoveryV1.Endpoint] {
+        public var endpoints: [DiscoveryV1.Endpoint] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The ports, which each of the endpoints has.
-        package var ports: [DiscoveryV1.EndpointPort] {
+        public var ports: [DiscoveryV1.EndpointPort] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// IPv4, IPv6 or FQDN. It cannot be changed.
-        package var addressType: DiscoveryV1.AddressType {
+        public var addressType: DiscoveryV1.AddressType {
             get { DiscoveryV1.AddressType(rawValue: self.underlying[4]) }
             set { self.underlying[4] = newValue.rawValue }
         }
@@ -166,8 +233,8 @@ extension DiscoveryV1 {
     /// A list of EndpointSlice objects.
     ///
     /// k8s.io.api.discovery.v1.EndpointSliceList
-    package struct EndpointSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1081) }
+    package struct EndpointSliceList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 514) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -185,12 +252,19 @@ extension DiscoveryV1 {
     /// A node that should use an endpoint.
     ///
     /// k8s.io.api.discovery.v1.ForNode
-    package struct ForNode: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1082) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ForNode: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 515) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+        }
         /// The node's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -199,12 +273,19 @@ extension DiscoveryV1 {
     /// A zone.
     ///
     /// k8s.io.api.discovery.v1.ForZone
-    package struct ForZone: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1083) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ForZone: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 516) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+        }
         /// The zone's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }

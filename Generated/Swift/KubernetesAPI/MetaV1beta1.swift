@@ -1,15 +1,14 @@
 // Made by protoc-gen-martlet from kubernetes/meta/v1beta1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.apimachinery.pkg.apis.meta.v1beta1.
+/// The types of `k8s.io.apimachinery.pkg.apis.meta.v1beta1`.
 package enum MetaV1beta1 {}
 
 extension MetaV1beta1 {
     /// A list of PartialObjectMetadata objects.
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1beta1.PartialObjectMetadataList
-    package struct PartialObjectMetadataList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1110) }
+    package struct PartialObjectMetadataList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 543) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The objects of the list.

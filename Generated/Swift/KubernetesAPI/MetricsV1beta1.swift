@@ -1,24 +1,32 @@
 // Made by protoc-gen-martlet from kubernetes/metrics/v1beta1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.metrics.pkg.apis.metrics.v1beta1.
-package enum MetricsV1beta1 {}
+/// The types of `k8s.io.metrics.pkg.apis.metrics.v1beta1`.
+public enum MetricsV1beta1 {}
 
 extension MetricsV1beta1 {
     /// What a container uses.
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.ContainerMetrics
-    package struct ContainerMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1111) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ContainerMetrics: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 544) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            usage: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.usage = usage
+        }
         /// The container's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What it uses, by resource: cpu in cores, memory in bytes.
-        package var usage: [String: Resource.Quantity] {
+        public var usage: [String: Resource.Quantity] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
@@ -27,27 +35,40 @@ extension MetricsV1beta1 {
     /// What a node uses.
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetrics
-    package struct NodeMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1112) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeMetrics: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 545) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            timestamp: MetaV1.Time = .init(),
+            window: MetaV1.Duration = .init(),
+            usage: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.timestamp = timestamp
+            self.window = window
+            self.usage = usage
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The end of the time that was measured.
-        package var timestamp: MetaV1.Time {
+        public var timestamp: MetaV1.Time {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// How long was measured.
-        package var window: MetaV1.Duration {
+        public var window: MetaV1.Duration {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// What it uses, by resource: cpu in cores, memory in bytes.
-        package var usage: [String: Resource.Quantity] {
+        public var usage: [String: Resource.Quantity] {
             get { self.underlying[map: 4] }
             set { self.underlying[map: 4] = newValue }
         }
@@ -56,8 +77,8 @@ extension MetricsV1beta1 {
     /// A list of NodeMetrics objects.
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetricsList
-    package struct NodeMetricsList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1113) }
+    package struct NodeMetricsList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 546) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -75,27 +96,40 @@ extension MetricsV1beta1 {
     /// What a pod uses.
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetrics
-    package struct PodMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1114) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PodMetrics: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 547) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            timestamp: MetaV1.Time = .init(),
+            window: MetaV1.Duration = .init(),
+            containers: [MetricsV1beta1.ContainerMetrics] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.timestamp = timestamp
+            self.window = window
+            self.containers = containers
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The end of the time that was measured.
-        package var timestamp: MetaV1.Time {
+        public var timestamp: MetaV1.Time {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// How long was measured.
-        package var window: MetaV1.Duration {
+        public var window: MetaV1.Duration {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// What each container uses.
-        package var containers: [MetricsV1beta1.ContainerMetrics] {
+        public var containers: [MetricsV1beta1.ContainerMetrics] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
@@ -104,8 +138,8 @@ extension MetricsV1beta1 {
     /// A list of PodMetrics objects.
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetricsList
-    package struct PodMetricsList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1115) }
+    package struct PodMetricsList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 548) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.

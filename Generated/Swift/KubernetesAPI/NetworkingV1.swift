@@ -1,47 +1,62 @@
 // Made by protoc-gen-martlet from kubernetes/networking/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.networking.v1.
-@usableFromInline package enum NetworkingV1 {}
+/// The types of `k8s.io.api.networking.v1`.
+public enum NetworkingV1 {}
 
 extension NetworkingV1 {
     /// The values of `HTTPIngressPath.pathType`.
-    @usableFromInline package struct PathType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var exact: Self { Self(rawValue: "Exact") }
-        @inlinable package static var prefix: Self { Self(rawValue: "Prefix") }
-        @inlinable package static var implementationSpecific: Self { Self(rawValue: "ImplementationSpecific") }
+    public struct PathType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Exact`.
+        @inlinable public static var exact: Self { Self(rawValue: "Exact") }
+        /// The value `Prefix`.
+        @inlinable public static var prefix: Self { Self(rawValue: "Prefix") }
+        /// The value `ImplementationSpecific`.
+        @inlinable public static var implementationSpecific: Self { Self(rawValue: "ImplementationSpecific") }
     }
 
     /// The values of `NetworkPolicySpec.policyTypes`.
-    @usableFromInline package struct PolicyType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var ingress: Self { Self(rawValue: "Ingress") }
-        @inlinable package static var egress: Self { Self(rawValue: "Egress") }
+    public struct PolicyType: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Ingress`.
+        @inlinable public static var ingress: Self { Self(rawValue: "Ingress") }
+        /// The value `Egress`.
+        @inlinable public static var egress: Self { Self(rawValue: "Egress") }
     }
 
     /// Where requests for a path go.
     ///
     /// k8s.io.api.networking.v1.HTTPIngressPath
-    package struct HTTPIngressPath: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1116) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct HTTPIngressPath: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 549) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            path: String = "",
+            pathType: NetworkingV1.PathType? = nil,
+            backend: NetworkingV1.IngressBackend = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.path = path
+            self.pathType = pathType
+            self.backend = backend
+        }
         /// The path. It begins with a slash.
-        package var path: String {
+        public var path: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Where the requests go.
-        package var backend: NetworkingV1.IngressBackend {
+        public var backend: NetworkingV1.IngressBackend {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Exact takes this path alone, Prefix every path below it as well; with ImplementationSpecific the controller
         /// decides.
-        package var pathType: NetworkingV1.PathType? {
+        public var pathType: NetworkingV1.PathType? {
             get { self.underlying[optional: 3].map(NetworkingV1.PathType.init(rawValue:)) }
             set { self.underlying[optional: 3] = newValue?.rawValue }
         }
@@ -50,12 +65,19 @@ extension NetworkingV1 {
     /// Where HTTP requests go, by path.
     ///
     /// k8s.io.api.networking.v1.HTTPIngressRuleValue
-    package struct HTTPIngressRuleValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1117) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct HTTPIngressRuleValue: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 550) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            paths: [NetworkingV1.HTTPIngressPath] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.paths = paths
+        }
         /// The paths. The longest that fits counts.
-        package var paths: [NetworkingV1.HTTPIngressPath] {
+        public var paths: [NetworkingV1.HTTPIngressPath] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -64,17 +86,26 @@ extension NetworkingV1 {
     /// The record that an IP address is in use, as for a Service. Its name is the address in canonical form.
     ///
     /// k8s.io.api.networking.v1.IPAddress
-    package struct IPAddress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1118) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IPAddress: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 551) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: NetworkingV1.IPAddressSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The holder of the address.
-        package var spec: NetworkingV1.IPAddressSpec {
+        public var spec: NetworkingV1.IPAddressSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -83,8 +114,8 @@ extension NetworkingV1 {
     /// A list of IPAddress objects.
     ///
     /// k8s.io.api.networking.v1.IPAddressList
-    package struct IPAddressList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1119) }
+    package struct IPAddressList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 552) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -102,12 +133,19 @@ extension NetworkingV1 {
     /// The settings of an IPAddress.
     ///
     /// k8s.io.api.networking.v1.IPAddressSpec
-    package struct IPAddressSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1120) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IPAddressSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 553) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            parentRef: NetworkingV1.ParentReference? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.parentRef = parentRef
+        }
         /// The object that holds the address. It cannot be changed.
-        package var parentRef: NetworkingV1.ParentReference? {
+        public var parentRef: NetworkingV1.ParentReference? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -116,17 +154,26 @@ extension NetworkingV1 {
     /// A range of addresses.
     ///
     /// k8s.io.api.networking.v1.IPBlock
-    package struct IPBlock: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1121) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IPBlock: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 554) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            cidr: String = "",
+            except: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.cidr = cidr
+            self.except = except
+        }
         /// The range, in CIDR form.
-        package var cidr: String {
+        public var cidr: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Ranges within it that are left out.
-        package var except: [String] {
+        public var except: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -135,22 +182,33 @@ extension NetworkingV1 {
     /// Leads HTTP requests from outside to Services, by host and path.
     ///
     /// k8s.io.api.networking.v1.Ingress
-    package struct Ingress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1122) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Ingress: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 555) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: NetworkingV1.IngressSpec = .init(),
+            status: NetworkingV1.IngressStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Which requests go where.
-        package var spec: NetworkingV1.IngressSpec {
+        public var spec: NetworkingV1.IngressSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The ways from outside.
-        package var status: NetworkingV1.IngressStatus {
+        public var status: NetworkingV1.IngressStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -159,17 +217,26 @@ extension NetworkingV1 {
     /// Where requests go. Just one member is set.
     ///
     /// k8s.io.api.networking.v1.IngressBackend
-    package struct IngressBackend: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1123) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressBackend: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 556) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            service: NetworkingV1.IngressServiceBackend? = nil,
+            resource: CoreV1.TypedLocalObjectReference? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.service = service
+            self.resource = resource
+        }
         /// Any object of the same namespace that the controller knows.
-        package var resource: CoreV1.TypedLocalObjectReference? {
+        public var resource: CoreV1.TypedLocalObjectReference? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// A Service of the same namespace.
-        package var service: NetworkingV1.IngressServiceBackend? {
+        public var service: NetworkingV1.IngressServiceBackend? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -178,17 +245,26 @@ extension NetworkingV1 {
     /// A kind of Ingress, with the controller in charge.
     ///
     /// k8s.io.api.networking.v1.IngressClass
-    package struct IngressClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1124) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressClass: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 557) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: NetworkingV1.IngressClassSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The controller.
-        package var spec: NetworkingV1.IngressClassSpec {
+        public var spec: NetworkingV1.IngressClassSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -197,8 +273,8 @@ extension NetworkingV1 {
     /// A list of IngressClass objects.
     ///
     /// k8s.io.api.networking.v1.IngressClassList
-    package struct IngressClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1125) }
+    package struct IngressClassList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 558) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -216,32 +292,47 @@ extension NetworkingV1 {
     /// Names an object with further settings of a class.
     ///
     /// k8s.io.api.networking.v1.IngressClassParametersReference
-    package struct IngressClassParametersReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1126) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressClassParametersReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 559) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            apiGroup: String? = nil,
+            kind: String = "",
+            name: String = "",
+            scope: String? = nil,
+            namespace: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.apiGroup = apiGroup
+            self.kind = kind
+            self.name = name
+            self.scope = scope
+            self.namespace = namespace
+        }
         /// The object's group. The core group when not set.
-        package var apiGroup: String? {
+        public var apiGroup: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The object's kind.
-        package var kind: String {
+        public var kind: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The object's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Cluster, the default, or Namespace.
-        package var scope: String? {
+        public var scope: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// The object's namespace. Needed with scope Namespace, and forbidden otherwise.
-        package var namespace: String? {
+        public var namespace: String? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -250,17 +341,26 @@ extension NetworkingV1 {
     /// The controller of a class.
     ///
     /// k8s.io.api.networking.v1.IngressClassSpec
-    package struct IngressClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1127) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressClassSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 560) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            controller: String = "",
+            parameters: NetworkingV1.IngressClassParametersReference? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.controller = controller
+            self.parameters = parameters
+        }
         /// The name of the controller, such as example.com/ingress. It cannot be changed.
-        package var controller: String {
+        public var controller: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// An object with further settings.
-        package var parameters: NetworkingV1.IngressClassParametersReference? {
+        public var parameters: NetworkingV1.IngressClassParametersReference? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -269,8 +369,8 @@ extension NetworkingV1 {
     /// A list of Ingress objects.
     ///
     /// k8s.io.api.networking.v1.IngressList
-    package struct IngressList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1128) }
+    package struct IngressList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 561) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -288,22 +388,33 @@ extension NetworkingV1 {
     /// One way from outside.
     ///
     /// k8s.io.api.networking.v1.IngressLoadBalancerIngress
-    package struct IngressLoadBalancerIngress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1129) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressLoadBalancerIngress: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 562) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ip: String = "",
+            hostname: String = "",
+            ports: [NetworkingV1.IngressPortStatus] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ip = ip
+            self.hostname = hostname
+            self.ports = ports
+        }
         /// The address, where the load balancer has one.
-        package var ip: String {
+        public var ip: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name, where the load balancer has one.
-        package var hostname: String {
+        public var hostname: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The ports that are open.
-        package var ports: [NetworkingV1.IngressPortStatus] {
+        public var ports: [NetworkingV1.IngressPortStatus] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
@@ -312,12 +423,19 @@ extension NetworkingV1 {
     /// The state of a load balancer.
     ///
     /// k8s.io.api.networking.v1.IngressLoadBalancerStatus
-    package struct IngressLoadBalancerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1130) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressLoadBalancerStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 563) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ingress: [NetworkingV1.IngressLoadBalancerIngress] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ingress = ingress
+        }
         /// The ways to it.
-        package var ingress: [NetworkingV1.IngressLoadBalancerIngress] {
+        public var ingress: [NetworkingV1.IngressLoadBalancerIngress] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -326,22 +444,33 @@ extension NetworkingV1 {
     /// How one port of a load balancer is.
     ///
     /// k8s.io.api.networking.v1.IngressPortStatus
-    package struct IngressPortStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1131) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressPortStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 564) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            port: Int32 = 0,
+            `protocol`: CoreV1.PortProtocol = .unset,
+            error: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.port = port
+            self.`protocol` = `protocol`
+            self.error = error
+        }
         /// The number of the port.
-        package var port: Int32 {
+        public var port: Int32 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// TCP, UDP or SCTP.
-        package var `protocol`: CoreV1.PortProtocol {
+        public var `protocol`: CoreV1.PortProtocol {
             get { CoreV1.PortProtocol(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// One word in CamelCase, or DOMAIN/Word, when the port could not be opened.
-        package var error: String? {
+        public var error: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -350,31 +479,52 @@ extension NetworkingV1 {
     /// Where requests for a host go.
     ///
     /// k8s.io.api.networking.v1.IngressRule
-    package struct IngressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1132) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressRule: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 565) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            host: String = "",
+            http: NetworkingV1.HTTPIngressRuleValue? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.host = host
+            self.http = http
+        }
         /// The host's name; *. at its beginning stands for one label. All hosts when not set.
-        package var host: String {
+        public var host: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Where the requests go.
-        package var ingressRuleValue: NetworkingV1.IngressRuleValue {
+        public var ingressRuleValue: NetworkingV1.IngressRuleValue {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
+        }
+        /// By path.
+        public var http: NetworkingV1.HTTPIngressRuleValue? {
+            get { self.ingressRuleValue.http }
+            set { self.ingressRuleValue.http = newValue }
         }
     }
 
     /// Where requests go.
     ///
     /// k8s.io.api.networking.v1.IngressRuleValue
-    package struct IngressRuleValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1133) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressRuleValue: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 566) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            http: NetworkingV1.HTTPIngressRuleValue? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.http = http
+        }
         /// By path.
-        package var http: NetworkingV1.HTTPIngressRuleValue? {
+        public var http: NetworkingV1.HTTPIngressRuleValue? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -383,17 +533,26 @@ extension NetworkingV1 {
     /// A port of a Service.
     ///
     /// k8s.io.api.networking.v1.IngressServiceBackend
-    package struct IngressServiceBackend: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1134) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressServiceBackend: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 567) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            port: NetworkingV1.ServiceBackendPort = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.port = port
+        }
         /// The Service's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The port.
-        package var port: NetworkingV1.ServiceBackendPort {
+        public var port: NetworkingV1.ServiceBackendPort {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -402,27 +561,40 @@ extension NetworkingV1 {
     /// Which requests go where.
     ///
     /// k8s.io.api.networking.v1.IngressSpec
-    package struct IngressSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1135) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 568) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ingressClassName: String? = nil,
+            defaultBackend: NetworkingV1.IngressBackend? = nil,
+            tls: [NetworkingV1.IngressTLS] = [],
+            rules: [NetworkingV1.IngressRule] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ingressClassName = ingressClassName
+            self.defaultBackend = defaultBackend
+            self.tls = tls
+            self.rules = rules
+        }
         /// Where requests go that no rule fits.
-        package var defaultBackend: NetworkingV1.IngressBackend? {
+        public var defaultBackend: NetworkingV1.IngressBackend? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Certificates, by host.
-        package var tls: [NetworkingV1.IngressTLS] {
+        public var tls: [NetworkingV1.IngressTLS] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The rules, by host.
-        package var rules: [NetworkingV1.IngressRule] {
+        public var rules: [NetworkingV1.IngressRule] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// The class, and with it the controller in charge. The default class when not set.
-        package var ingressClassName: String? {
+        public var ingressClassName: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -431,12 +603,19 @@ extension NetworkingV1 {
     /// The state of an Ingress.
     ///
     /// k8s.io.api.networking.v1.IngressStatus
-    package struct IngressStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1136) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 569) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            loadBalancer: NetworkingV1.IngressLoadBalancerStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.loadBalancer = loadBalancer
+        }
         /// The ways from outside.
-        package var loadBalancer: NetworkingV1.IngressLoadBalancerStatus {
+        public var loadBalancer: NetworkingV1.IngressLoadBalancerStatus {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -445,17 +624,26 @@ extension NetworkingV1 {
     /// A certificate for hosts.
     ///
     /// k8s.io.api.networking.v1.IngressTLS
-    package struct IngressTLS: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1137) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct IngressTLS: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 570) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            hosts: [String] = [],
+            secretName: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.hosts = hosts
+            self.secretName = secretName
+        }
         /// The names that the certificate is for.
-        package var hosts: [String] {
+        public var hosts: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The Secret with the certificate and its key.
-        package var secretName: String {
+        public var secretName: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -464,17 +652,26 @@ extension NetworkingV1 {
     /// Limits which traffic pods may have. Pods that no policy selects may have all.
     ///
     /// k8s.io.api.networking.v1.NetworkPolicy
-    package struct NetworkPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1138) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NetworkPolicy: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 571) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: NetworkingV1.NetworkPolicySpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The pods, and the traffic they may have.
-        package var spec: NetworkingV1.NetworkPolicySpec {
+        public var spec: NetworkingV1.NetworkPolicySpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -483,17 +680,26 @@ extension NetworkingV1 {
     /// Traffic that pods may send.
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyEgressRule
-    package struct NetworkPolicyEgressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1139) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NetworkPolicyEgressRule: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 572) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ports: [NetworkingV1.NetworkPolicyPort] = [],
+            to: [NetworkingV1.NetworkPolicyPeer] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ports = ports
+            self.to = to
+        }
         /// The ports of the others. All when empty.
-        package var ports: [NetworkingV1.NetworkPolicyPort] {
+        public var ports: [NetworkingV1.NetworkPolicyPort] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The others. All when empty.
-        package var to: [NetworkingV1.NetworkPolicyPeer] {
+        public var to: [NetworkingV1.NetworkPolicyPeer] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -502,17 +708,26 @@ extension NetworkingV1 {
     /// Traffic that pods may receive.
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyIngressRule
-    package struct NetworkPolicyIngressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1140) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NetworkPolicyIngressRule: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 573) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            ports: [NetworkingV1.NetworkPolicyPort] = [],
+            from: [NetworkingV1.NetworkPolicyPeer] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.ports = ports
+            self.from = from
+        }
         /// The ports of the selected pods. All when empty.
-        package var ports: [NetworkingV1.NetworkPolicyPort] {
+        public var ports: [NetworkingV1.NetworkPolicyPort] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The others. All when empty.
-        package var from: [NetworkingV1.NetworkPolicyPeer] {
+        public var from: [NetworkingV1.NetworkPolicyPeer] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -521,8 +736,8 @@ extension NetworkingV1 {
     /// A list of NetworkPolicy objects.
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyList
-    package struct NetworkPolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1141) }
+    package struct NetworkPolicyList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 574) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -540,22 +755,33 @@ extension NetworkingV1 {
     /// The other side of traffic.
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyPeer
-    package struct NetworkPolicyPeer: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1142) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NetworkPolicyPeer: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 575) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            podSelector: MetaV1.LabelSelector? = nil,
+            namespaceSelector: MetaV1.LabelSelector? = nil,
+            ipBlock: NetworkingV1.IPBlock? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.podSelector = podSelector
+            self.namespaceSelector = namespaceSelector
+            self.ipBlock = ipBlock
+        }
         /// Pods, by their labels, in the same namespace or in those of namespaceSelector.
-        package var podSelector: MetaV1.LabelSelector? {
+        public var podSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Namespaces, by their labels. All of their pods when podSelector is not set.
-        package var namespaceSelector: MetaV1.LabelSelector? {
+        public var namespaceSelector: MetaV1.LabelSelector? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// A range of addresses. Not along with the others.
-        package var ipBlock: NetworkingV1.IPBlock? {
+        public var ipBlock: NetworkingV1.IPBlock? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -564,22 +790,33 @@ extension NetworkingV1 {
     /// A port, or several.
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyPort
-    package struct NetworkPolicyPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1143) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NetworkPolicyPort: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 576) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            `protocol`: CoreV1.PortProtocol? = nil,
+            port: IntStr.IntOrString? = nil,
+            endPort: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.`protocol` = `protocol`
+            self.port = port
+            self.endPort = endPort
+        }
         /// TCP, the default, UDP or SCTP.
-        package var `protocol`: CoreV1.PortProtocol? {
+        public var `protocol`: CoreV1.PortProtocol? {
             get { self.underlying[optional: 1].map(CoreV1.PortProtocol.init(rawValue:)) }
             set { self.underlying[optional: 1] = newValue?.rawValue }
         }
         /// A number, or the name of a port of the pods. All when not set.
-        package var port: IntStr.IntOrString? {
+        public var port: IntStr.IntOrString? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The last port of a range that begins with port.
-        package var endPort: Int32? {
+        public var endPort: Int32? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -588,27 +825,40 @@ extension NetworkingV1 {
     /// The pods of a policy, and the traffic they may have.
     ///
     /// k8s.io.api.networking.v1.NetworkPolicySpec
-    package struct NetworkPolicySpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1144) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NetworkPolicySpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 577) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            podSelector: MetaV1.LabelSelector = .init(),
+            ingress: [NetworkingV1.NetworkPolicyIngressRule] = [],
+            egress: [NetworkingV1.NetworkPolicyEgressRule] = [],
+            policyTypes: [NetworkingV1.PolicyType] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.podSelector = podSelector
+            self.ingress = ingress
+            self.egress = egress
+            self.policyTypes = policyTypes
+        }
         /// The pods, by their labels. An empty selector means all of the namespace.
-        package var podSelector: MetaV1.LabelSelector {
+        public var podSelector: MetaV1.LabelSelector {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What the pods may receive. What any policy allows is allowed. None is when empty.
-        package var ingress: [NetworkingV1.NetworkPolicyIngressRule] {
+        public var ingress: [NetworkingV1.NetworkPolicyIngressRule] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// What the pods may send. What any policy allows is allowed. None is when empty.
-        package var egress: [NetworkingV1.NetworkPolicyEgressRule] {
+        public var egress: [NetworkingV1.NetworkPolicyEgressRule] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// Which directions are limited: Ingress, Egress or both. By default Ingress, and Egress if egress has rules.
-        package var policyTypes: [NetworkingV1.PolicyType] {
+        public var policyTypes: [NetworkingV1.PolicyType] {
             get { self.underlying[list: 4].map(NetworkingV1.PolicyType.init(rawValue:)) }
             set { self.underlying[list: 4] = newValue.map { $0.rawValue } }
         }
@@ -617,27 +867,40 @@ extension NetworkingV1 {
     /// A reference to the holder of an IP address.
     ///
     /// k8s.io.api.networking.v1.ParentReference
-    package struct ParentReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1145) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ParentReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 578) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            group: String = "",
+            resource: String = "",
+            namespace: String = "",
+            name: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.group = group
+            self.resource = resource
+            self.namespace = namespace
+            self.name = name
+        }
         /// The holder's API group.
-        package var group: String {
+        public var group: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The holder's resource, such as `services`.
-        package var resource: String {
+        public var resource: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The holder's namespace.
-        package var namespace: String {
+        public var namespace: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The holder's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
@@ -646,17 +909,26 @@ extension NetworkingV1 {
     /// A port of a Service, by name or number.
     ///
     /// k8s.io.api.networking.v1.ServiceBackendPort
-    package struct ServiceBackendPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1146) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ServiceBackendPort: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 579) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            number: Int32 = 0
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.number = number
+        }
         /// The port's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The port's number.
-        package var number: Int32 {
+        public var number: Int32 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -665,22 +937,33 @@ extension NetworkingV1 {
     /// A range from which Services get their cluster IPs.
     ///
     /// k8s.io.api.networking.v1.ServiceCIDR
-    package struct ServiceCIDR: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1147) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ServiceCIDR: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 580) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: NetworkingV1.ServiceCIDRSpec = .init(),
+            status: NetworkingV1.ServiceCIDRStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The range.
-        package var spec: NetworkingV1.ServiceCIDRSpec {
+        public var spec: NetworkingV1.ServiceCIDRSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Whether the range can be used.
-        package var status: NetworkingV1.ServiceCIDRStatus {
+        public var status: NetworkingV1.ServiceCIDRStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -689,8 +972,8 @@ extension NetworkingV1 {
     /// A list of ServiceCIDR objects.
     ///
     /// k8s.io.api.networking.v1.ServiceCIDRList
-    package struct ServiceCIDRList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1148) }
+    package struct ServiceCIDRList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 581) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -708,12 +991,19 @@ extension NetworkingV1 {
     /// The settings of a ServiceCIDR.
     ///
     /// k8s.io.api.networking.v1.ServiceCIDRSpec
-    package struct ServiceCIDRSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1149) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ServiceCIDRSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 582) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            cidrs: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.cidrs = cidrs
+        }
         /// One CIDR, or one of each IP family. An entry cannot be changed.
-        package var cidrs: [String] {
+        public var cidrs: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -722,12 +1012,19 @@ extension NetworkingV1 {
     /// The state of a ServiceCIDR.
     ///
     /// k8s.io.api.networking.v1.ServiceCIDRStatus
-    package struct ServiceCIDRStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1150) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ServiceCIDRStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 583) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            conditions: [MetaV1.Condition] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.conditions = conditions
+        }
         /// The condition Ready is false while a deleted range waits for its addresses to be released.
-        package var conditions: [MetaV1.Condition] {
+        public var conditions: [MetaV1.Condition] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }

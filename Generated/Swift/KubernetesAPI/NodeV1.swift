@@ -1,19 +1,25 @@
 // Made by protoc-gen-martlet from kubernetes/node/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.node.v1.
-package enum NodeV1 {}
+/// The types of `k8s.io.api.node.v1`.
+public enum NodeV1 {}
 
 extension NodeV1 {
     /// Resources that a pod itself needs.
     ///
     /// k8s.io.api.node.v1.Overhead
-    package struct Overhead: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1151) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Overhead: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 584) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            podFixed: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.podFixed = podFixed
+        }
         /// The resources.
-        package var podFixed: [String: Resource.Quantity] {
+        public var podFixed: [String: Resource.Quantity] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
@@ -22,27 +28,40 @@ extension NodeV1 {
     /// A way of running pods that nodes offer.
     ///
     /// k8s.io.api.node.v1.RuntimeClass
-    package struct RuntimeClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1152) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct RuntimeClass: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 585) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            handler: String = "",
+            overhead: NodeV1.Overhead? = nil,
+            scheduling: NodeV1.Scheduling? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.handler = handler
+            self.overhead = overhead
+            self.scheduling = scheduling
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the handler in the nodes' container runtime. It cannot be changed.
-        package var handler: String {
+        public var handler: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Resources that a pod itself needs beside its containers.
-        package var overhead: NodeV1.Overhead? {
+        public var overhead: NodeV1.Overhead? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The nodes that offer it. All when not set.
-        package var scheduling: NodeV1.Scheduling? {
+        public var scheduling: NodeV1.Scheduling? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -51,8 +70,8 @@ extension NodeV1 {
     /// A list of RuntimeClass objects.
     ///
     /// k8s.io.api.node.v1.RuntimeClassList
-    package struct RuntimeClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1153) }
+    package struct RuntimeClassList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 586) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -70,17 +89,26 @@ extension NodeV1 {
     /// The nodes that offer a RuntimeClass.
     ///
     /// k8s.io.api.node.v1.Scheduling
-    package struct Scheduling: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1154) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Scheduling: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 587) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            nodeSelector: [String: String] = [:],
+            tolerations: [CoreV1.Toleration] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.nodeSelector = nodeSelector
+            self.tolerations = tolerations
+        }
         /// Labels of the nodes. They are added to those that the pod demands.
-        package var nodeSelector: [String: String] {
+        public var nodeSelector: [String: String] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
         /// Taints of the nodes. They are added to those that the pod tolerates.
-        package var tolerations: [CoreV1.Toleration] {
+        public var tolerations: [CoreV1.Toleration] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }

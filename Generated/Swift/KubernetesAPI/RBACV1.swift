@@ -1,19 +1,25 @@
 // Made by protoc-gen-martlet from kubernetes/rbac/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.rbac.v1.
-package enum RBACV1 {}
+/// The types of `k8s.io.api.rbac.v1`.
+public enum RBACV1 {}
 
 extension RBACV1 {
     /// Which other roles a ClusterRole is put together from.
     ///
     /// k8s.io.api.rbac.v1.AggregationRule
-    package struct AggregationRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1160) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AggregationRule: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 593) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            clusterRoleSelectors: [MetaV1.LabelSelector] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.clusterRoleSelectors = clusterRoleSelectors
+        }
         /// The other roles, by their labels. Those that any selector fits are taken.
-        package var clusterRoleSelectors: [MetaV1.LabelSelector] {
+        public var clusterRoleSelectors: [MetaV1.LabelSelector] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -22,22 +28,33 @@ extension RBACV1 {
     /// A set of rights, in all namespaces or, through a RoleBinding, in one.
     ///
     /// k8s.io.api.rbac.v1.ClusterRole
-    package struct ClusterRole: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1161) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ClusterRole: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 594) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            rules: [RBACV1.PolicyRule] = [],
+            aggregationRule: RBACV1.AggregationRule? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.rules = rules
+            self.aggregationRule = aggregationRule
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The rights.
-        package var rules: [RBACV1.PolicyRule] {
+        public var rules: [RBACV1.PolicyRule] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The roles that the rights are put together from. rules is then written by a controller.
-        package var aggregationRule: RBACV1.AggregationRule? {
+        public var aggregationRule: RBACV1.AggregationRule? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -46,22 +63,33 @@ extension RBACV1 {
     /// Gives the rights of a ClusterRole everywhere.
     ///
     /// k8s.io.api.rbac.v1.ClusterRoleBinding
-    package struct ClusterRoleBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1162) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ClusterRoleBinding: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 595) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            subjects: [RBACV1.Subject] = [],
+            roleRef: RBACV1.RoleRef = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.subjects = subjects
+            self.roleRef = roleRef
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Who gets the rights.
-        package var subjects: [RBACV1.Subject] {
+        public var subjects: [RBACV1.Subject] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The role. It cannot be changed.
-        package var roleRef: RBACV1.RoleRef {
+        public var roleRef: RBACV1.RoleRef {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -70,8 +98,8 @@ extension RBACV1 {
     /// A list of ClusterRoleBinding objects.
     ///
     /// k8s.io.api.rbac.v1.ClusterRoleBindingList
-    package struct ClusterRoleBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1163) }
+    package struct ClusterRoleBindingList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 596) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -89,8 +117,8 @@ extension RBACV1 {
     /// A list of ClusterRole objects.
     ///
     /// k8s.io.api.rbac.v1.ClusterRoleList
-    package struct ClusterRoleList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1164) }
+    package struct ClusterRoleList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 597) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -108,32 +136,47 @@ extension RBACV1 {
     /// Rights to do something with something. There is no way to take rights away.
     ///
     /// k8s.io.api.rbac.v1.PolicyRule
-    package struct PolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1165) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct PolicyRule: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 598) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            verbs: [String] = [],
+            apiGroups: [String] = [],
+            resources: [String] = [],
+            resourceNames: [String] = [],
+            nonResourceURLs: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.verbs = verbs
+            self.apiGroups = apiGroups
+            self.resources = resources
+            self.resourceNames = resourceNames
+            self.nonResourceURLs = nonResourceURLs
+        }
         /// What may be done, such as get or delete. * means everything.
-        package var verbs: [String] {
+        public var verbs: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The groups of the resources. The empty text is the core group, * every group.
-        package var apiGroups: [String] {
+        public var apiGroups: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The resources, such as pods or pods/log. * means all.
-        package var resources: [String] {
+        public var resources: [String] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// The names of the objects. All when empty.
-        package var resourceNames: [String] {
+        public var resourceNames: [String] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// Paths that are no resources, such as /healthz. * at the end stands for the rest. Only in a ClusterRole.
-        package var nonResourceURLs: [String] {
+        public var nonResourceURLs: [String] {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
@@ -142,17 +185,26 @@ extension RBACV1 {
     /// A set of rights in one namespace.
     ///
     /// k8s.io.api.rbac.v1.Role
-    package struct Role: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1166) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Role: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 599) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            rules: [RBACV1.PolicyRule] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.rules = rules
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The rights.
-        package var rules: [RBACV1.PolicyRule] {
+        public var rules: [RBACV1.PolicyRule] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -161,22 +213,33 @@ extension RBACV1 {
     /// Gives the rights of a role in one namespace.
     ///
     /// k8s.io.api.rbac.v1.RoleBinding
-    package struct RoleBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1167) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct RoleBinding: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 600) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            subjects: [RBACV1.Subject] = [],
+            roleRef: RBACV1.RoleRef = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.subjects = subjects
+            self.roleRef = roleRef
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Who gets the rights.
-        package var subjects: [RBACV1.Subject] {
+        public var subjects: [RBACV1.Subject] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The Role of the namespace, or the ClusterRole. It cannot be changed.
-        package var roleRef: RBACV1.RoleRef {
+        public var roleRef: RBACV1.RoleRef {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -185,8 +248,8 @@ extension RBACV1 {
     /// A list of RoleBinding objects.
     ///
     /// k8s.io.api.rbac.v1.RoleBindingList
-    package struct RoleBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1168) }
+    package struct RoleBindingList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 601) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -204,8 +267,8 @@ extension RBACV1 {
     /// A list of Role objects.
     ///
     /// k8s.io.api.rbac.v1.RoleList
-    package struct RoleList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1169) }
+    package struct RoleList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 602) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -223,22 +286,33 @@ extension RBACV1 {
     /// Names a role.
     ///
     /// k8s.io.api.rbac.v1.RoleRef
-    package struct RoleRef: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1170) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct RoleRef: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 603) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            apiGroup: String = "",
+            kind: String = "",
+            name: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.apiGroup = apiGroup
+            self.kind = kind
+            self.name = name
+        }
         /// The role's group, rbac.authorization.k8s.io.
-        package var apiGroup: String {
+        public var apiGroup: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Role or ClusterRole.
-        package var kind: String {
+        public var kind: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The role's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -247,27 +321,40 @@ extension RBACV1 {
     /// Who gets rights.
     ///
     /// k8s.io.api.rbac.v1.Subject
-    package struct Subject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1171) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Subject: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 604) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            kind: String = "",
+            apiGroup: String = "",
+            name: String = "",
+            namespace: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.kind = kind
+            self.apiGroup = apiGroup
+            self.name = name
+            self.namespace = namespace
+        }
         /// User, Group or ServiceAccount.
-        package var kind: String {
+        public var kind: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The subject's group: empty for a ServiceAccount, else rbac.authorization.k8s.io. Chosen when not set.
-        package var apiGroup: String {
+        public var apiGroup: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The namespace of a ServiceAccount.
-        package var namespace: String {
+        public var namespace: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }

@@ -1,82 +1,109 @@
 // Made by protoc-gen-martlet from kubernetes/resource/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.resource.v1.
-@usableFromInline package enum ResourceV1 {}
+/// The types of `k8s.io.api.resource.v1`.
+public enum ResourceV1 {}
 
 extension ResourceV1 {
     /// The values of `DeviceAllocationConfiguration.source`.
-    @usableFromInline package struct AllocationConfigSource: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var fromClass: Self { Self(rawValue: "FromClass") }
-        @inlinable package static var fromClaim: Self { Self(rawValue: "FromClaim") }
+    public struct AllocationConfigSource: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `FromClass`.
+        @inlinable public static var fromClass: Self { Self(rawValue: "FromClass") }
+        /// The value `FromClaim`.
+        @inlinable public static var fromClaim: Self { Self(rawValue: "FromClaim") }
     }
 
     /// The values of `DeviceSubRequest.allocationMode`, `ExactDeviceRequest.allocationMode`.
-    @usableFromInline package struct DeviceAllocationMode: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var exactCount: Self { Self(rawValue: "ExactCount") }
-        @inlinable package static var all: Self { Self(rawValue: "All") }
+    public struct DeviceAllocationMode: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `ExactCount`.
+        @inlinable public static var exactCount: Self { Self(rawValue: "ExactCount") }
+        /// The value `All`.
+        @inlinable public static var all: Self { Self(rawValue: "All") }
     }
 
     /// The values of `DeviceTaint.effect`, `DeviceToleration.effect`.
-    @usableFromInline package struct DeviceTaintEffect: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var noneValue: Self { Self(rawValue: "None") }
-        @inlinable package static var noSchedule: Self { Self(rawValue: "NoSchedule") }
-        @inlinable package static var noExecute: Self { Self(rawValue: "NoExecute") }
+    public struct DeviceTaintEffect: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `None`.
+        @inlinable public static var noneValue: Self { Self(rawValue: "None") }
+        /// The value `NoSchedule`.
+        @inlinable public static var noSchedule: Self { Self(rawValue: "NoSchedule") }
+        /// The value `NoExecute`.
+        @inlinable public static var noExecute: Self { Self(rawValue: "NoExecute") }
     }
 
     /// The values of `DeviceToleration.operator`.
-    @usableFromInline package struct DeviceTolerationOperator: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var exists: Self { Self(rawValue: "Exists") }
-        @inlinable package static var equal: Self { Self(rawValue: "Equal") }
+    public struct DeviceTolerationOperator: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Exists`.
+        @inlinable public static var exists: Self { Self(rawValue: "Exists") }
+        /// The value `Equal`.
+        @inlinable public static var equal: Self { Self(rawValue: "Equal") }
     }
 
     /// The state of an allocated device, as its driver reports it.
     ///
     /// k8s.io.api.resource.v1.AllocatedDeviceStatus
-    package struct AllocatedDeviceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1172) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AllocatedDeviceStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 605) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            pool: String = "",
+            device: String = "",
+            shareID: String? = nil,
+            conditions: [MetaV1.Condition] = [],
+            data: APIRuntime.RawExtension? = nil,
+            networkData: ResourceV1.NetworkDeviceData? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.pool = pool
+            self.device = device
+            self.shareID = shareID
+            self.conditions = conditions
+            self.data = data
+            self.networkData = networkData
+        }
         /// The name of the device's driver.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the device's pool.
-        package var pool: String {
+        public var pool: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The name of the device in its pool.
-        package var device: String {
+        public var device: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Observations of the device.
-        package var conditions: [MetaV1.Condition] {
+        public var conditions: [MetaV1.Condition] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// Data in the driver's own form.
-        package var data: APIRuntime.RawExtension? {
+        public var data: APIRuntime.RawExtension? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// The addresses of a network device.
-        package var networkData: ResourceV1.NetworkDeviceData? {
+        public var networkData: ResourceV1.NetworkDeviceData? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// The share that is meant, if several allocations share the device.
-        package var shareID: String? {
+        public var shareID: String? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
@@ -85,22 +112,33 @@ extension ResourceV1 {
     /// The devices that a claim has been given.
     ///
     /// k8s.io.api.resource.v1.AllocationResult
-    package struct AllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1173) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AllocationResult: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 606) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            devices: ResourceV1.DeviceAllocationResult = .init(),
+            nodeSelector: CoreV1.NodeSelector? = nil,
+            allocationTimestamp: MetaV1.Time? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.devices = devices
+            self.nodeSelector = nodeSelector
+            self.allocationTimestamp = allocationTimestamp
+        }
         /// The devices and their configuration.
-        package var devices: ResourceV1.DeviceAllocationResult {
+        public var devices: ResourceV1.DeviceAllocationResult {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The nodes that reach the devices. All when not set.
-        package var nodeSelector: CoreV1.NodeSelector? {
+        public var nodeSelector: CoreV1.NodeSelector? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The time of the allocation, from which the wait for binding conditions is counted.
-        package var allocationTimestamp: MetaV1.Time? {
+        public var allocationTimestamp: MetaV1.Time? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -109,12 +147,19 @@ extension ResourceV1 {
     /// A CEL expression that selects devices.
     ///
     /// k8s.io.api.resource.v1.CELDeviceSelector
-    package struct CELDeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1174) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CELDeviceSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 607) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            expression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.expression = expression
+        }
         /// True of a fitting `device`, which has a `driver`, and `attributes` and `capacity` by domain and name.
-        package var expression: String {
+        public var expression: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -123,22 +168,33 @@ extension ResourceV1 {
     /// The amounts in which a shared device's capacity is handed out.
     ///
     /// k8s.io.api.resource.v1.CapacityRequestPolicy
-    package struct CapacityRequestPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1175) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CapacityRequestPolicy: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 608) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            `default`: Resource.Quantity? = nil,
+            validValues: [Resource.Quantity] = [],
+            validRange: ResourceV1.CapacityRequestPolicyRange? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.`default` = `default`
+            self.validValues = validValues
+            self.validRange = validRange
+        }
         /// The amount for a request that names none.
-        package var `default`: Resource.Quantity? {
+        public var `default`: Resource.Quantity? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Up to 10 amounts in ascending order. A request is rounded up to the next one.
-        package var validValues: [Resource.Quantity] {
+        public var validValues: [Resource.Quantity] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// A range of amounts, instead of `validValues`.
-        package var validRange: ResourceV1.CapacityRequestPolicyRange? {
+        public var validRange: ResourceV1.CapacityRequestPolicyRange? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -147,22 +203,33 @@ extension ResourceV1 {
     /// The range of amounts that one allocation may take.
     ///
     /// k8s.io.api.resource.v1.CapacityRequestPolicyRange
-    package struct CapacityRequestPolicyRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1176) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CapacityRequestPolicyRange: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 609) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            min: Resource.Quantity? = nil,
+            max: Resource.Quantity? = nil,
+            step: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.min = min
+            self.max = max
+            self.step = step
+        }
         /// The smallest amount. Smaller requests are raised to it.
-        package var min: Resource.Quantity? {
+        public var min: Resource.Quantity? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The largest amount. Larger requests do not fit the device.
-        package var max: Resource.Quantity? {
+        public var max: Resource.Quantity? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Requests are rounded up to `min` plus a multiple of this.
-        package var step: Resource.Quantity? {
+        public var step: Resource.Quantity? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -171,13 +238,20 @@ extension ResourceV1 {
     /// The capacity that a request needs of each device.
     ///
     /// k8s.io.api.resource.v1.CapacityRequirements
-    package struct CapacityRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1177) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CapacityRequirements: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 610) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+        }
         /// The amounts, by the capacity's name. They are taken from a shared device; any other device must have at
         /// least as much.
-        package var requests: [String: Resource.Quantity] {
+        public var requests: [String: Resource.Quantity] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
@@ -186,12 +260,19 @@ extension ResourceV1 {
     /// An amount that the partitions of a device share.
     ///
     /// k8s.io.api.resource.v1.Counter
-    package struct Counter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1178) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Counter: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 611) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            value: Resource.Quantity = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.value = value
+        }
         /// The amount.
-        package var value: Resource.Quantity {
+        public var value: Resource.Quantity {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -200,17 +281,26 @@ extension ResourceV1 {
     /// Amounts that several devices of a pool draw on, such as the memory of a GPU that can be partitioned.
     ///
     /// k8s.io.api.resource.v1.CounterSet
-    package struct CounterSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1179) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CounterSet: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 612) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            counters: [String: ResourceV1.Counter] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.counters = counters
+        }
         /// A DNS label that is unique in the pool.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The available amounts, by name.
-        package var counters: [String: ResourceV1.Counter] {
+        public var counters: [String: ResourceV1.Counter] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
@@ -219,72 +309,103 @@ extension ResourceV1 {
     /// A piece of hardware that can be allocated.
     ///
     /// k8s.io.api.resource.v1.Device
-    package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1180) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Device: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 613) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            attributes: [String: ResourceV1.DeviceAttribute] = [:],
+            capacity: [String: ResourceV1.DeviceCapacity] = [:],
+            consumesCounters: [ResourceV1.DeviceCounterConsumption] = [],
+            nodeName: String? = nil,
+            nodeSelector: CoreV1.NodeSelector? = nil,
+            allNodes: Bool? = nil,
+            taints: [ResourceV1.DeviceTaint] = [],
+            bindsToNode: Bool? = nil,
+            bindingConditions: [String] = [],
+            bindingFailureConditions: [String] = [],
+            allowMultipleAllocations: Bool? = nil,
+            nodeAllocatableResourceMappings: [String: ResourceV1.NodeAllocatableResourceMapping] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.attributes = attributes
+            self.capacity = capacity
+            self.consumesCounters = consumesCounters
+            self.nodeName = nodeName
+            self.nodeSelector = nodeSelector
+            self.allNodes = allNodes
+            self.taints = taints
+            self.bindsToNode = bindsToNode
+            self.bindingConditions = bindingConditions
+            self.bindingFailureConditions = bindingFailureConditions
+            self.allowMultipleAllocations = allowMultipleAllocations
+            self.nodeAllocatableResourceMappings = nodeAllocatableResourceMappings
+        }
         /// A DNS label that is unique in the pool.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The attributes, by name. At most 32, with the capacities.
-        package var attributes: [String: ResourceV1.DeviceAttribute] {
+        public var attributes: [String: ResourceV1.DeviceAttribute] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
         /// The capacities, by name.
-        package var capacity: [String: ResourceV1.DeviceCapacity] {
+        public var capacity: [String: ResourceV1.DeviceCapacity] {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
         /// What the device takes from the pool's counter sets while it is allocated.
-        package var consumesCounters: [ResourceV1.DeviceCounterConsumption] {
+        public var consumesCounters: [ResourceV1.DeviceCounterConsumption] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// The only node that reaches the device. It needs `perDeviceNodeSelection`.
-        package var nodeName: String? {
+        public var nodeName: String? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// The nodes that reach the device, as one term. It needs `perDeviceNodeSelection`.
-        package var nodeSelector: CoreV1.NodeSelector? {
+        public var nodeSelector: CoreV1.NodeSelector? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// True if every node reaches the device. It needs `perDeviceNodeSelection`.
-        package var allNodes: Bool? {
+        public var allNodes: Bool? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// The driver's taints, which keep away the claims that do not tolerate them.
-        package var taints: [ResourceV1.DeviceTaint] {
+        public var taints: [ResourceV1.DeviceTaint] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// True if an allocation of the device holds only for the node that it was made for.
-        package var bindsToNode: Bool? {
+        public var bindsToNode: Bool? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
         /// Up to 4 conditions of the device's status, all of which must be true before a pod is bound.
-        package var bindingConditions: [String] {
+        public var bindingConditions: [String] {
             get { self.underlying[list: 10] }
             set { self.underlying[list: 10] = newValue }
         }
         /// Up to 4 conditions of the device's status, any of which makes the scheduler give up the allocation.
-        package var bindingFailureConditions: [String] {
+        public var bindingFailureConditions: [String] {
             get { self.underlying[list: 11] }
             set { self.underlying[list: 11] = newValue }
         }
         /// True if several requests can share the device, each with a part of its capacity.
-        package var allowMultipleAllocations: Bool? {
+        public var allowMultipleAllocations: Bool? {
             get { self.underlying[optional: 12] }
             set { self.underlying[optional: 12] = newValue }
         }
         /// The node's own resources, such as CPU, that an allocation of the device takes.
-        package var nodeAllocatableResourceMappings: [String: ResourceV1.NodeAllocatableResourceMapping] {
+        public var nodeAllocatableResourceMappings: [String: ResourceV1.NodeAllocatableResourceMapping] {
             get { self.underlying[map: 13] }
             set { self.underlying[map: 13] = newValue }
         }
@@ -293,41 +414,66 @@ extension ResourceV1 {
     /// Configuration that is handed to a driver with an allocation.
     ///
     /// k8s.io.api.resource.v1.DeviceAllocationConfiguration
-    package struct DeviceAllocationConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1181) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceAllocationConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 614) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            source: ResourceV1.AllocationConfigSource = .unset,
+            requests: [String] = [],
+            opaque: ResourceV1.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.source = source
+            self.requests = requests
+            self.opaque = opaque
+        }
         /// FromClass or FromClaim.
-        package var source: ResourceV1.AllocationConfigSource {
+        public var source: ResourceV1.AllocationConfigSource {
             get { ResourceV1.AllocationConfigSource(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The names of the requests that it applies to. All when empty.
-        package var requests: [String] {
+        public var requests: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The configuration itself.
-        package var deviceConfiguration: ResourceV1.DeviceConfiguration {
+        public var deviceConfiguration: ResourceV1.DeviceConfiguration {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
+        }
+        /// Parameters in the driver's own form.
+        public var opaque: ResourceV1.OpaqueDeviceConfiguration? {
+            get { self.deviceConfiguration.opaque }
+            set { self.deviceConfiguration.opaque = newValue }
         }
     }
 
     /// The allocated devices and their configuration.
     ///
     /// k8s.io.api.resource.v1.DeviceAllocationResult
-    package struct DeviceAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1182) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceAllocationResult: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 615) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            results: [ResourceV1.DeviceRequestAllocationResult] = [],
+            config: [ResourceV1.DeviceAllocationConfiguration] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.results = results
+            self.config = config
+        }
         /// One entry for each device.
-        package var results: [ResourceV1.DeviceRequestAllocationResult] {
+        public var results: [ResourceV1.DeviceRequestAllocationResult] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The classes' configuration, then the claim's.
-        package var config: [ResourceV1.DeviceAllocationConfiguration] {
+        public var config: [ResourceV1.DeviceAllocationConfiguration] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -336,47 +482,68 @@ extension ResourceV1 {
     /// A value of exactly one type.
     ///
     /// k8s.io.api.resource.v1.DeviceAttribute
-    package struct DeviceAttribute: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1183) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceAttribute: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 616) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            int: Int64? = nil,
+            bool: Bool? = nil,
+            string: String? = nil,
+            version: String? = nil,
+            ints: [Int64] = [],
+            bools: [Bool] = [],
+            strings: [String] = [],
+            versions: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.int = int
+            self.bool = bool
+            self.string = string
+            self.version = version
+            self.ints = ints
+            self.bools = bools
+            self.strings = strings
+            self.versions = versions
+        }
         /// A number.
-        package var int: Int64? {
+        public var int: Int64? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// True or false.
-        package var bool: Bool? {
+        public var bool: Bool? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// A text of at most 64 bytes.
-        package var string: String? {
+        public var string: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// A semantic version of at most 64 bytes.
-        package var version: String? {
+        public var version: String? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// A list of numbers.
-        package var ints: [Int64] {
+        public var ints: [Int64] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// A list of truth values.
-        package var bools: [Bool] {
+        public var bools: [Bool] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// A list of texts.
-        package var strings: [String] {
+        public var strings: [String] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// A list of semantic versions.
-        package var versions: [String] {
+        public var versions: [String] {
             get { self.underlying[list: 9] }
             set { self.underlying[list: 9] = newValue }
         }
@@ -385,17 +552,26 @@ extension ResourceV1 {
     /// An amount that a device has.
     ///
     /// k8s.io.api.resource.v1.DeviceCapacity
-    package struct DeviceCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1184) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceCapacity: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 617) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            value: Resource.Quantity = .init(),
+            requestPolicy: ResourceV1.CapacityRequestPolicy? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.value = value
+            self.requestPolicy = requestPolicy
+        }
         /// The amount.
-        package var value: Resource.Quantity {
+        public var value: Resource.Quantity {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The amounts in which the capacity is handed out. It needs `allowMultipleAllocations`.
-        package var requestPolicy: ResourceV1.CapacityRequestPolicy? {
+        public var requestPolicy: ResourceV1.CapacityRequestPolicy? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -404,22 +580,33 @@ extension ResourceV1 {
     /// The devices that a claim asks for.
     ///
     /// k8s.io.api.resource.v1.DeviceClaim
-    package struct DeviceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1185) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClaim: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 618) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [ResourceV1.DeviceRequest] = [],
+            constraints: [ResourceV1.DeviceConstraint] = [],
+            config: [ResourceV1.DeviceClaimConfiguration] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+            self.constraints = constraints
+            self.config = config
+        }
         /// The requests, all of which must be met.
-        package var requests: [ResourceV1.DeviceRequest] {
+        public var requests: [ResourceV1.DeviceRequest] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Conditions on the devices taken together.
-        package var constraints: [ResourceV1.DeviceConstraint] {
+        public var constraints: [ResourceV1.DeviceConstraint] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// Configuration for drivers. It has no part in the choice of devices.
-        package var config: [ResourceV1.DeviceClaimConfiguration] {
+        public var config: [ResourceV1.DeviceClaimConfiguration] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
@@ -428,36 +615,59 @@ extension ResourceV1 {
     /// Configuration in a claim.
     ///
     /// k8s.io.api.resource.v1.DeviceClaimConfiguration
-    package struct DeviceClaimConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1186) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClaimConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 619) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [String] = [],
+            opaque: ResourceV1.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+            self.opaque = opaque
+        }
         /// The names of the requests that it applies to. All when empty.
-        package var requests: [String] {
+        public var requests: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The configuration itself.
-        package var deviceConfiguration: ResourceV1.DeviceConfiguration {
+        public var deviceConfiguration: ResourceV1.DeviceConfiguration {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
+        }
+        /// Parameters in the driver's own form.
+        public var opaque: ResourceV1.OpaqueDeviceConfiguration? {
+            get { self.deviceConfiguration.opaque }
+            set { self.deviceConfiguration.opaque = newValue }
         }
     }
 
     /// A sort of devices that claims can ask for by name.
     ///
     /// k8s.io.api.resource.v1.DeviceClass
-    package struct DeviceClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1187) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClass: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 620) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1.DeviceClassSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The devices of the class and their configuration.
-        package var spec: ResourceV1.DeviceClassSpec {
+        public var spec: ResourceV1.DeviceClassSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -466,22 +676,34 @@ extension ResourceV1 {
     /// Configuration in a class.
     ///
     /// k8s.io.api.resource.v1.DeviceClassConfiguration
-    package struct DeviceClassConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1188) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClassConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 621) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            opaque: ResourceV1.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.opaque = opaque
+        }
         /// The configuration itself.
-        package var deviceConfiguration: ResourceV1.DeviceConfiguration {
+        public var deviceConfiguration: ResourceV1.DeviceConfiguration {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
+        }
+        /// Parameters in the driver's own form.
+        public var opaque: ResourceV1.OpaqueDeviceConfiguration? {
+            get { self.deviceConfiguration.opaque }
+            set { self.deviceConfiguration.opaque = newValue }
         }
     }
 
     /// A list of DeviceClass objects.
     ///
     /// k8s.io.api.resource.v1.DeviceClassList
-    package struct DeviceClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1189) }
+    package struct DeviceClassList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 622) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -499,23 +721,34 @@ extension ResourceV1 {
     /// The devices of a class and their configuration.
     ///
     /// k8s.io.api.resource.v1.DeviceClassSpec
-    package struct DeviceClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1190) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClassSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 623) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            selectors: [ResourceV1.DeviceSelector] = [],
+            config: [ResourceV1.DeviceClassConfiguration] = [],
+            extendedResourceName: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.selectors = selectors
+            self.config = config
+            self.extendedResourceName = extendedResourceName
+        }
         /// Selectors that a device must all meet.
-        package var selectors: [ResourceV1.DeviceSelector] {
+        public var selectors: [ResourceV1.DeviceSelector] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Configuration for every device that is claimed through the class.
-        package var config: [ResourceV1.DeviceClassConfiguration] {
+        public var config: [ResourceV1.DeviceClassConfiguration] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// An extended resource, such as `example.com/gpu`, by which containers can ask for these devices without a
         /// claim.
-        package var extendedResourceName: String? {
+        public var extendedResourceName: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -524,12 +757,19 @@ extension ResourceV1 {
     /// Configuration for a driver.
     ///
     /// k8s.io.api.resource.v1.DeviceConfiguration
-    package struct DeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1191) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 624) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            opaque: ResourceV1.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.opaque = opaque
+        }
         /// Parameters in the driver's own form.
-        package var opaque: ResourceV1.OpaqueDeviceConfiguration? {
+        public var opaque: ResourceV1.OpaqueDeviceConfiguration? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -538,22 +778,33 @@ extension ResourceV1 {
     /// A condition on several devices of a claim.
     ///
     /// k8s.io.api.resource.v1.DeviceConstraint
-    package struct DeviceConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1192) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceConstraint: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 625) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [String] = [],
+            matchAttribute: String? = nil,
+            distinctAttribute: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+            self.matchAttribute = matchAttribute
+            self.distinctAttribute = distinctAttribute
+        }
         /// The names of the requests that it applies to. All when empty.
-        package var requests: [String] {
+        public var requests: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// An attribute, with its domain, that all the devices must have with the same type and value.
-        package var matchAttribute: String? {
+        public var matchAttribute: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// An attribute, with its domain, whose value must differ between all the devices.
-        package var distinctAttribute: String? {
+        public var distinctAttribute: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -562,17 +813,26 @@ extension ResourceV1 {
     /// What a device takes from one counter set.
     ///
     /// k8s.io.api.resource.v1.DeviceCounterConsumption
-    package struct DeviceCounterConsumption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1193) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceCounterConsumption: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 626) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            counterSet: String = "",
+            counters: [String: ResourceV1.Counter] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.counterSet = counterSet
+            self.counters = counters
+        }
         /// The name of the set.
-        package var counterSet: String {
+        public var counterSet: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The amounts, by the counter's name.
-        package var counters: [String: ResourceV1.Counter] {
+        public var counters: [String: ResourceV1.Counter] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
@@ -581,22 +841,33 @@ extension ResourceV1 {
     /// A request for devices of one class.
     ///
     /// k8s.io.api.resource.v1.DeviceRequest
-    package struct DeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1194) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceRequest: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 627) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            exactly: ResourceV1.ExactDeviceRequest? = nil,
+            firstAvailable: [ResourceV1.DeviceSubRequest] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.exactly = exactly
+            self.firstAvailable = firstAvailable
+        }
         /// A DNS label by which containers, constraints and configuration refer to the request.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The devices that are needed, if there are no alternatives.
-        package var exactly: ResourceV1.ExactDeviceRequest? {
+        public var exactly: ResourceV1.ExactDeviceRequest? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Up to 8 alternatives in the order of preference. The first that can be filled is used.
-        package var firstAvailable: [ResourceV1.DeviceSubRequest] {
+        public var firstAvailable: [ResourceV1.DeviceSubRequest] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
@@ -605,57 +876,82 @@ extension ResourceV1 {
     /// A device that was allocated for a request.
     ///
     /// k8s.io.api.resource.v1.DeviceRequestAllocationResult
-    package struct DeviceRequestAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1195) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceRequestAllocationResult: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 628) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            request: String = "",
+            driver: String = "",
+            pool: String = "",
+            device: String = "",
+            adminAccess: Bool? = nil,
+            tolerations: [ResourceV1.DeviceToleration] = [],
+            bindingConditions: [String] = [],
+            bindingFailureConditions: [String] = [],
+            shareID: String? = nil,
+            consumedCapacity: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.request = request
+            self.driver = driver
+            self.pool = pool
+            self.device = device
+            self.adminAccess = adminAccess
+            self.tolerations = tolerations
+            self.bindingConditions = bindingConditions
+            self.bindingFailureConditions = bindingFailureConditions
+            self.shareID = shareID
+            self.consumedCapacity = consumedCapacity
+        }
         /// The name of the request.
-        package var request: String {
+        public var request: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the device's driver.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The name of the device's pool.
-        package var pool: String {
+        public var pool: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The name of the device in its pool.
-        package var device: String {
+        public var device: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The device stays free for other claims. Needs the feature DRAAdminAccess.
-        package var adminAccess: Bool? {
+        public var adminAccess: Bool? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// The request's tolerations at the time of the allocation.
-        package var tolerations: [ResourceV1.DeviceToleration] {
+        public var tolerations: [ResourceV1.DeviceToleration] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// The device's binding conditions at the time of the allocation.
-        package var bindingConditions: [String] {
+        public var bindingConditions: [String] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// The device's binding failure conditions at the time of the allocation.
-        package var bindingFailureConditions: [String] {
+        public var bindingFailureConditions: [String] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// A UUID that tells this allocation from the others of a shared device.
-        package var shareID: String? {
+        public var shareID: String? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
         /// The amounts that this allocation takes from a shared device, after rounding.
-        package var consumedCapacity: [String: Resource.Quantity] {
+        public var consumedCapacity: [String: Resource.Quantity] {
             get { self.underlying[map: 10] }
             set { self.underlying[map: 10] = newValue }
         }
@@ -664,12 +960,19 @@ extension ResourceV1 {
     /// A condition on a device.
     ///
     /// k8s.io.api.resource.v1.DeviceSelector
-    package struct DeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1196) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 629) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            cel: ResourceV1.CELDeviceSelector? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.cel = cel
+        }
         /// The condition in CEL.
-        package var cel: ResourceV1.CELDeviceSelector? {
+        public var cel: ResourceV1.CELDeviceSelector? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -678,42 +981,61 @@ extension ResourceV1 {
     /// One alternative of a request.
     ///
     /// k8s.io.api.resource.v1.DeviceSubRequest
-    package struct DeviceSubRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1197) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceSubRequest: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 630) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            deviceClassName: String = "",
+            selectors: [ResourceV1.DeviceSelector] = [],
+            allocationMode: ResourceV1.DeviceAllocationMode = .unset,
+            count: Int64 = 0,
+            tolerations: [ResourceV1.DeviceToleration] = [],
+            capacity: ResourceV1.CapacityRequirements? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.deviceClassName = deviceClassName
+            self.selectors = selectors
+            self.allocationMode = allocationMode
+            self.count = count
+            self.tolerations = tolerations
+            self.capacity = capacity
+        }
         /// A DNS label. Constraints and configuration refer to the alternative as `REQUEST/NAME`.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The DeviceClass.
-        package var deviceClassName: String {
+        public var deviceClassName: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Selectors that a device must meet beside the class's.
-        package var selectors: [ResourceV1.DeviceSelector] {
+        public var selectors: [ResourceV1.DeviceSelector] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// ExactCount (the default), or All for every fitting device that the node reaches.
-        package var allocationMode: ResourceV1.DeviceAllocationMode {
+        public var allocationMode: ResourceV1.DeviceAllocationMode {
             get { ResourceV1.DeviceAllocationMode(rawValue: self.underlying[4]) }
             set { self.underlying[4] = newValue.rawValue }
         }
         /// The number of devices for ExactCount. The default is 1.
-        package var count: Int64 {
+        public var count: Int64 {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The taints that the devices may have. At most 16.
-        package var tolerations: [ResourceV1.DeviceToleration] {
+        public var tolerations: [ResourceV1.DeviceToleration] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// The capacity that is needed of each device.
-        package var capacity: ResourceV1.CapacityRequirements? {
+        public var capacity: ResourceV1.CapacityRequirements? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
@@ -722,27 +1044,40 @@ extension ResourceV1 {
     /// A mark on a device that affects the claims that do not tolerate it.
     ///
     /// k8s.io.api.resource.v1.DeviceTaint
-    package struct DeviceTaint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1198) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceTaint: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 631) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            value: String = "",
+            effect: ResourceV1.DeviceTaintEffect = .unset,
+            timeAdded: MetaV1.Time? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.value = value
+            self.effect = effect
+            self.timeAdded = timeAdded
+        }
         /// The key, in the form of a label's.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The value, in the form of a label's.
-        package var value: String {
+        public var value: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// NoSchedule prevents new use, NoExecute also evicts the pods that use the device, and None only informs.
-        package var effect: ResourceV1.DeviceTaintEffect {
+        public var effect: ResourceV1.DeviceTaintEffect {
             get { ResourceV1.DeviceTaintEffect(rawValue: self.underlying[3]) }
             set { self.underlying[3] = newValue.rawValue }
         }
         /// The time from which `tolerationSeconds` is counted. The server fills it in.
-        package var timeAdded: MetaV1.Time? {
+        public var timeAdded: MetaV1.Time? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -751,32 +1086,47 @@ extension ResourceV1 {
     /// Permission to use devices with a matching taint.
     ///
     /// k8s.io.api.resource.v1.DeviceToleration
-    package struct DeviceToleration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1199) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceToleration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 632) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            `operator`: ResourceV1.DeviceTolerationOperator = .unset,
+            value: String = "",
+            effect: ResourceV1.DeviceTaintEffect = .unset,
+            tolerationSeconds: Int64? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.`operator` = `operator`
+            self.value = value
+            self.effect = effect
+            self.tolerationSeconds = tolerationSeconds
+        }
         /// The taint's key. An empty key with the operator Exists matches all.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Equal, the default, compares the value. Exists matches any value.
-        package var `operator`: ResourceV1.DeviceTolerationOperator {
+        public var `operator`: ResourceV1.DeviceTolerationOperator {
             get { ResourceV1.DeviceTolerationOperator(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// The taint's value, for the operator Equal.
-        package var value: String {
+        public var value: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The taint's effect. All effects match when it is empty.
-        package var effect: ResourceV1.DeviceTaintEffect {
+        public var effect: ResourceV1.DeviceTaintEffect {
             get { ResourceV1.DeviceTaintEffect(rawValue: self.underlying[4]) }
             set { self.underlying[4] = newValue.rawValue }
         }
         /// How long a NoExecute taint is tolerated. Forever when not set.
-        package var tolerationSeconds: Int64? {
+        public var tolerationSeconds: Int64? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -785,42 +1135,61 @@ extension ResourceV1 {
     /// A request for devices of one class.
     ///
     /// k8s.io.api.resource.v1.ExactDeviceRequest
-    package struct ExactDeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1200) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ExactDeviceRequest: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 633) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            deviceClassName: String = "",
+            selectors: [ResourceV1.DeviceSelector] = [],
+            allocationMode: ResourceV1.DeviceAllocationMode = .unset,
+            count: Int64 = 0,
+            adminAccess: Bool? = nil,
+            tolerations: [ResourceV1.DeviceToleration] = [],
+            capacity: ResourceV1.CapacityRequirements? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.deviceClassName = deviceClassName
+            self.selectors = selectors
+            self.allocationMode = allocationMode
+            self.count = count
+            self.adminAccess = adminAccess
+            self.tolerations = tolerations
+            self.capacity = capacity
+        }
         /// The DeviceClass.
-        package var deviceClassName: String {
+        public var deviceClassName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Selectors that a device must meet beside the class's.
-        package var selectors: [ResourceV1.DeviceSelector] {
+        public var selectors: [ResourceV1.DeviceSelector] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// ExactCount (the default), or All for every fitting device that the node reaches.
-        package var allocationMode: ResourceV1.DeviceAllocationMode {
+        public var allocationMode: ResourceV1.DeviceAllocationMode {
             get { ResourceV1.DeviceAllocationMode(rawValue: self.underlying[3]) }
             set { self.underlying[3] = newValue.rawValue }
         }
         /// The number of devices for ExactCount. The default is 1.
-        package var count: Int64 {
+        public var count: Int64 {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Access to devices whatever other claims hold them. Needs the feature DRAAdminAccess.
-        package var adminAccess: Bool? {
+        public var adminAccess: Bool? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// The taints that the devices may have. At most 16.
-        package var tolerations: [ResourceV1.DeviceToleration] {
+        public var tolerations: [ResourceV1.DeviceToleration] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// The capacity that is needed of each device.
-        package var capacity: ResourceV1.CapacityRequirements? {
+        public var capacity: ResourceV1.CapacityRequirements? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
@@ -829,22 +1198,33 @@ extension ResourceV1 {
     /// The addresses of a network device.
     ///
     /// k8s.io.api.resource.v1.NetworkDeviceData
-    package struct NetworkDeviceData: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1201) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NetworkDeviceData: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 634) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            interfaceName: String = "",
+            ips: [String] = [],
+            hardwareAddress: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.interfaceName = interfaceName
+            self.ips = ips
+            self.hardwareAddress = hardwareAddress
+        }
         /// The name of the interface.
-        package var interfaceName: String {
+        public var interfaceName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// IP addresses with their prefix lengths.
-        package var ips: [String] {
+        public var ips: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The MAC address or its like.
-        package var hardwareAddress: String {
+        public var hardwareAddress: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -853,17 +1233,26 @@ extension ResourceV1 {
     /// How an allocated device counts as a resource of its node.
     ///
     /// k8s.io.api.resource.v1.NodeAllocatableResourceMapping
-    package struct NodeAllocatableResourceMapping: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1202) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeAllocatableResourceMapping: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 635) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            capacityKey: String? = nil,
+            allocationMultiplier: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.capacityKey = capacityKey
+            self.allocationMultiplier = allocationMultiplier
+        }
         /// The capacity whose consumed amount is counted. Devices are counted when it is not set.
-        package var capacityKey: String? {
+        public var capacityKey: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The factor for that count. It is 1 when not set.
-        package var allocationMultiplier: Resource.Quantity? {
+        public var allocationMultiplier: Resource.Quantity? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -872,17 +1261,26 @@ extension ResourceV1 {
     /// Parameters in a driver's own form.
     ///
     /// k8s.io.api.resource.v1.OpaqueDeviceConfiguration
-    package struct OpaqueDeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1203) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct OpaqueDeviceConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 636) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            parameters: APIRuntime.RawExtension = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.parameters = parameters
+        }
         /// The driver that they are for.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// A JSON object of at most 10 KiB.
-        package var parameters: APIRuntime.RawExtension {
+        public var parameters: APIRuntime.RawExtension {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -891,22 +1289,33 @@ extension ResourceV1 {
     /// A request for devices, which pods refer to.
     ///
     /// k8s.io.api.resource.v1.ResourceClaim
-    package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1204) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaim: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 637) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1.ResourceClaimSpec = .init(),
+            status: ResourceV1.ResourceClaimStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The request. It cannot be changed.
-        package var spec: ResourceV1.ResourceClaimSpec {
+        public var spec: ResourceV1.ResourceClaimSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The allocation and its users.
-        package var status: ResourceV1.ResourceClaimStatus {
+        public var status: ResourceV1.ResourceClaimStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -915,27 +1324,40 @@ extension ResourceV1 {
     /// A user of a claim, in the claim's namespace.
     ///
     /// k8s.io.api.resource.v1.ResourceClaimConsumerReference
-    package struct ResourceClaimConsumerReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1205) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimConsumerReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 638) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            apiGroup: String = "",
+            resource: String = "",
+            name: String = "",
+            uid: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.apiGroup = apiGroup
+            self.resource = resource
+            self.name = name
+            self.uid = uid
+        }
         /// Its API group; empty for the core group.
-        package var apiGroup: String {
+        public var apiGroup: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Its resource: pods.
-        package var resource: String {
+        public var resource: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Its name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Its UID.
-        package var uid: String {
+        public var uid: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
@@ -944,8 +1366,8 @@ extension ResourceV1 {
     /// A list of ResourceClaim objects.
     ///
     /// k8s.io.api.resource.v1.ResourceClaimList
-    package struct ResourceClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1206) }
+    package struct ResourceClaimList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 639) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -963,12 +1385,19 @@ extension ResourceV1 {
     /// The request of a claim.
     ///
     /// k8s.io.api.resource.v1.ResourceClaimSpec
-    package struct ResourceClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1207) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 640) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            devices: ResourceV1.DeviceClaim = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.devices = devices
+        }
         /// The devices.
-        package var devices: ResourceV1.DeviceClaim {
+        public var devices: ResourceV1.DeviceClaim {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -977,22 +1406,33 @@ extension ResourceV1 {
     /// The allocation of a claim and its users.
     ///
     /// k8s.io.api.resource.v1.ResourceClaimStatus
-    package struct ResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1208) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 641) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            allocation: ResourceV1.AllocationResult? = nil,
+            reservedFor: [ResourceV1.ResourceClaimConsumerReference] = [],
+            devices: [ResourceV1.AllocatedDeviceStatus] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.allocation = allocation
+            self.reservedFor = reservedFor
+            self.devices = devices
+        }
         /// Set once devices have been allocated.
-        package var allocation: ResourceV1.AllocationResult? {
+        public var allocation: ResourceV1.AllocationResult? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The users, at most 256. A pod that is not among them does not start.
-        package var reservedFor: [ResourceV1.ResourceClaimConsumerReference] {
+        public var reservedFor: [ResourceV1.ResourceClaimConsumerReference] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The drivers' reports. Needs the feature DRAResourceClaimDeviceStatus.
-        package var devices: [ResourceV1.AllocatedDeviceStatus] {
+        public var devices: [ResourceV1.AllocatedDeviceStatus] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
@@ -1001,17 +1441,26 @@ extension ResourceV1 {
     /// A template from which each pod gets a ResourceClaim of its own.
     ///
     /// k8s.io.api.resource.v1.ResourceClaimTemplate
-    package struct ResourceClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1209) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimTemplate: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 642) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1.ResourceClaimTemplateSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The claims to make. It cannot be changed.
-        package var spec: ResourceV1.ResourceClaimTemplateSpec {
+        public var spec: ResourceV1.ResourceClaimTemplateSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -1020,8 +1469,8 @@ extension ResourceV1 {
     /// A list of ResourceClaimTemplate objects.
     ///
     /// k8s.io.api.resource.v1.ResourceClaimTemplateList
-    package struct ResourceClaimTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1210) }
+    package struct ResourceClaimTemplateList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 643) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1039,17 +1488,26 @@ extension ResourceV1 {
     /// The claims that a template makes.
     ///
     /// k8s.io.api.resource.v1.ResourceClaimTemplateSpec
-    package struct ResourceClaimTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1211) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimTemplateSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 644) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1.ResourceClaimSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// Their labels and annotations.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Their request.
-        package var spec: ResourceV1.ResourceClaimSpec {
+        public var spec: ResourceV1.ResourceClaimSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -1058,22 +1516,33 @@ extension ResourceV1 {
     /// A set of devices of one driver, published in one or more slices.
     ///
     /// k8s.io.api.resource.v1.ResourcePool
-    package struct ResourcePool: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1212) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourcePool: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 645) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            generation: Int64 = 0,
+            resourceSliceCount: Int64 = 0
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.generation = generation
+            self.resourceSliceCount = resourceSliceCount
+        }
         /// DNS names parted by slashes; often the name of a node. It cannot be changed.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Only the slices of the highest generation count.
-        package var generation: Int64 {
+        public var generation: Int64 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The number of slices in this generation.
-        package var resourceSliceCount: Int64 {
+        public var resourceSliceCount: Int64 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -1082,17 +1551,26 @@ extension ResourceV1 {
     /// Devices of a pool, as their driver publishes them.
     ///
     /// k8s.io.api.resource.v1.ResourceSlice
-    package struct ResourceSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1213) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceSlice: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 646) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1.ResourceSliceSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The devices and the nodes that reach them.
-        package var spec: ResourceV1.ResourceSliceSpec {
+        public var spec: ResourceV1.ResourceSliceSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -1101,8 +1579,8 @@ extension ResourceV1 {
     /// A list of ResourceSlice objects.
     ///
     /// k8s.io.api.resource.v1.ResourceSliceList
-    package struct ResourceSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1214) }
+    package struct ResourceSliceList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 647) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1120,47 +1598,68 @@ extension ResourceV1 {
     /// Devices and the nodes that reach them: exactly one of nodeName, nodeSelector and allNodes is set.
     ///
     /// k8s.io.api.resource.v1.ResourceSliceSpec
-    package struct ResourceSliceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1215) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceSliceSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 648) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            pool: ResourceV1.ResourcePool = .init(),
+            nodeName: String? = nil,
+            nodeSelector: CoreV1.NodeSelector? = nil,
+            allNodes: Bool? = nil,
+            devices: [ResourceV1.Device] = [],
+            perDeviceNodeSelection: Bool? = nil,
+            sharedCounters: [ResourceV1.CounterSet] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.pool = pool
+            self.nodeName = nodeName
+            self.nodeSelector = nodeSelector
+            self.allNodes = allNodes
+            self.devices = devices
+            self.perDeviceNodeSelection = perDeviceNodeSelection
+            self.sharedCounters = sharedCounters
+        }
         /// The name of the driver. It cannot be changed.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The pool that the slice is part of.
-        package var pool: ResourceV1.ResourcePool {
+        public var pool: ResourceV1.ResourcePool {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The node that has the devices. It cannot be changed.
-        package var nodeName: String? {
+        public var nodeName: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The nodes that reach the devices, in exactly one term.
-        package var nodeSelector: CoreV1.NodeSelector? {
+        public var nodeSelector: CoreV1.NodeSelector? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// Every node reaches the devices.
-        package var allNodes: Bool? {
+        public var allNodes: Bool? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// At most 128 devices.
-        package var devices: [ResourceV1.Device] {
+        public var devices: [ResourceV1.Device] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// True if each device says by itself which nodes reach it.
-        package var perDeviceNodeSelection: Bool? {
+        public var perDeviceNodeSelection: Bool? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// Counter sets for the devices of the pool. A slice has either these or devices.
-        package var sharedCounters: [ResourceV1.CounterSet] {
+        public var sharedCounters: [ResourceV1.CounterSet] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }

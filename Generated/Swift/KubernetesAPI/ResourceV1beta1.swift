@@ -1,49 +1,67 @@
 // Made by protoc-gen-martlet from kubernetes/resource/v1beta1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.resource.v1beta1.
-package enum ResourceV1beta1 {}
+/// The types of `k8s.io.api.resource.v1beta1`.
+public enum ResourceV1beta1 {}
 
 extension ResourceV1beta1 {
     /// The state of an allocated device, as its driver reports it.
     ///
     /// k8s.io.api.resource.v1beta1.AllocatedDeviceStatus
-    package struct AllocatedDeviceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1216) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AllocatedDeviceStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 649) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            pool: String = "",
+            device: String = "",
+            shareID: String? = nil,
+            conditions: [MetaV1.Condition] = [],
+            data: APIRuntime.RawExtension? = nil,
+            networkData: ResourceV1beta1.NetworkDeviceData? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.pool = pool
+            self.device = device
+            self.shareID = shareID
+            self.conditions = conditions
+            self.data = data
+            self.networkData = networkData
+        }
         /// The name of the device's driver.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the device's pool.
-        package var pool: String {
+        public var pool: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The name of the device in its pool.
-        package var device: String {
+        public var device: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Observations of the device.
-        package var conditions: [MetaV1.Condition] {
+        public var conditions: [MetaV1.Condition] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// Data in the driver's own form.
-        package var data: APIRuntime.RawExtension? {
+        public var data: APIRuntime.RawExtension? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// The addresses of a network device.
-        package var networkData: ResourceV1beta1.NetworkDeviceData? {
+        public var networkData: ResourceV1beta1.NetworkDeviceData? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// The share that is meant, if several allocations share the device.
-        package var shareID: String? {
+        public var shareID: String? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
@@ -52,22 +70,33 @@ extension ResourceV1beta1 {
     /// The devices that a claim has been given.
     ///
     /// k8s.io.api.resource.v1beta1.AllocationResult
-    package struct AllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1217) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AllocationResult: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 650) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            devices: ResourceV1beta1.DeviceAllocationResult = .init(),
+            nodeSelector: CoreV1.NodeSelector? = nil,
+            allocationTimestamp: MetaV1.Time? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.devices = devices
+            self.nodeSelector = nodeSelector
+            self.allocationTimestamp = allocationTimestamp
+        }
         /// The devices and their configuration.
-        package var devices: ResourceV1beta1.DeviceAllocationResult {
+        public var devices: ResourceV1beta1.DeviceAllocationResult {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The nodes that reach the devices. All when not set.
-        package var nodeSelector: CoreV1.NodeSelector? {
+        public var nodeSelector: CoreV1.NodeSelector? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The time of the allocation, from which the wait for binding conditions is counted.
-        package var allocationTimestamp: MetaV1.Time? {
+        public var allocationTimestamp: MetaV1.Time? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -76,67 +105,96 @@ extension ResourceV1beta1 {
     /// The properties of a device. A name without a domain is in the domain of the driver.
     ///
     /// k8s.io.api.resource.v1beta1.BasicDevice
-    package struct BasicDevice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1218) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct BasicDevice: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 651) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            attributes: [String: ResourceV1beta1.DeviceAttribute] = [:],
+            capacity: [String: ResourceV1beta1.DeviceCapacity] = [:],
+            consumesCounters: [ResourceV1beta1.DeviceCounterConsumption] = [],
+            nodeName: String? = nil,
+            nodeSelector: CoreV1.NodeSelector? = nil,
+            allNodes: Bool? = nil,
+            taints: [ResourceV1beta1.DeviceTaint] = [],
+            bindsToNode: Bool? = nil,
+            bindingConditions: [String] = [],
+            bindingFailureConditions: [String] = [],
+            allowMultipleAllocations: Bool? = nil,
+            nodeAllocatableResourceMappings: [String: ResourceV1beta1.NodeAllocatableResourceMapping] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.attributes = attributes
+            self.capacity = capacity
+            self.consumesCounters = consumesCounters
+            self.nodeName = nodeName
+            self.nodeSelector = nodeSelector
+            self.allNodes = allNodes
+            self.taints = taints
+            self.bindsToNode = bindsToNode
+            self.bindingConditions = bindingConditions
+            self.bindingFailureConditions = bindingFailureConditions
+            self.allowMultipleAllocations = allowMultipleAllocations
+            self.nodeAllocatableResourceMappings = nodeAllocatableResourceMappings
+        }
         /// The attributes, by name. At most 32, with the capacities.
-        package var attributes: [String: ResourceV1beta1.DeviceAttribute] {
+        public var attributes: [String: ResourceV1beta1.DeviceAttribute] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
         /// The capacities, by name.
-        package var capacity: [String: ResourceV1beta1.DeviceCapacity] {
+        public var capacity: [String: ResourceV1beta1.DeviceCapacity] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
         /// What the device takes from the pool's counter sets while it is allocated.
-        package var consumesCounters: [ResourceV1beta1.DeviceCounterConsumption] {
+        public var consumesCounters: [ResourceV1beta1.DeviceCounterConsumption] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// The only node that reaches the device. It needs `perDeviceNodeSelection`.
-        package var nodeName: String? {
+        public var nodeName: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// The nodes that reach the device, as one term. It needs `perDeviceNodeSelection`.
-        package var nodeSelector: CoreV1.NodeSelector? {
+        public var nodeSelector: CoreV1.NodeSelector? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// True if every node reaches the device. It needs `perDeviceNodeSelection`.
-        package var allNodes: Bool? {
+        public var allNodes: Bool? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// The driver's taints, which keep away the claims that do not tolerate them.
-        package var taints: [ResourceV1beta1.DeviceTaint] {
+        public var taints: [ResourceV1beta1.DeviceTaint] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// True if an allocation of the device holds only for the node that it was made for.
-        package var bindsToNode: Bool? {
+        public var bindsToNode: Bool? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
         /// Up to 4 conditions of the device's status, all of which must be true before a pod is bound.
-        package var bindingConditions: [String] {
+        public var bindingConditions: [String] {
             get { self.underlying[list: 9] }
             set { self.underlying[list: 9] = newValue }
         }
         /// Up to 4 conditions of the device's status, any of which makes the scheduler give up the allocation.
-        package var bindingFailureConditions: [String] {
+        public var bindingFailureConditions: [String] {
             get { self.underlying[list: 10] }
             set { self.underlying[list: 10] = newValue }
         }
         /// True if several requests can share the device, each with a part of its capacity.
-        package var allowMultipleAllocations: Bool? {
+        public var allowMultipleAllocations: Bool? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
         /// The node's own resources, such as CPU, that an allocation of the device takes.
-        package var nodeAllocatableResourceMappings: [String: ResourceV1beta1.NodeAllocatableResourceMapping] {
+        public var nodeAllocatableResourceMappings: [String: ResourceV1beta1.NodeAllocatableResourceMapping] {
             get { self.underlying[map: 12] }
             set { self.underlying[map: 12] = newValue }
         }
@@ -145,12 +203,19 @@ extension ResourceV1beta1 {
     /// A CEL expression that selects devices.
     ///
     /// k8s.io.api.resource.v1beta1.CELDeviceSelector
-    package struct CELDeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1219) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CELDeviceSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 652) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            expression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.expression = expression
+        }
         /// True of a fitting `device`, which has a `driver`, and `attributes` and `capacity` by domain and name.
-        package var expression: String {
+        public var expression: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -159,22 +224,33 @@ extension ResourceV1beta1 {
     /// The amounts in which a shared device's capacity is handed out.
     ///
     /// k8s.io.api.resource.v1beta1.CapacityRequestPolicy
-    package struct CapacityRequestPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1220) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CapacityRequestPolicy: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 653) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            `default`: Resource.Quantity? = nil,
+            validValues: [Resource.Quantity] = [],
+            validRange: ResourceV1beta1.CapacityRequestPolicyRange? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.`default` = `default`
+            self.validValues = validValues
+            self.validRange = validRange
+        }
         /// The amount for a request that names none.
-        package var `default`: Resource.Quantity? {
+        public var `default`: Resource.Quantity? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Up to 10 amounts in ascending order. A request is rounded up to the next one.
-        package var validValues: [Resource.Quantity] {
+        public var validValues: [Resource.Quantity] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// A range of amounts, instead of `validValues`.
-        package var validRange: ResourceV1beta1.CapacityRequestPolicyRange? {
+        public var validRange: ResourceV1beta1.CapacityRequestPolicyRange? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -183,22 +259,33 @@ extension ResourceV1beta1 {
     /// The range of amounts that one allocation may take.
     ///
     /// k8s.io.api.resource.v1beta1.CapacityRequestPolicyRange
-    package struct CapacityRequestPolicyRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1221) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CapacityRequestPolicyRange: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 654) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            min: Resource.Quantity? = nil,
+            max: Resource.Quantity? = nil,
+            step: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.min = min
+            self.max = max
+            self.step = step
+        }
         /// The smallest amount. Smaller requests are raised to it.
-        package var min: Resource.Quantity? {
+        public var min: Resource.Quantity? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The largest amount. Larger requests do not fit the device.
-        package var max: Resource.Quantity? {
+        public var max: Resource.Quantity? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Requests are rounded up to `min` plus a multiple of this.
-        package var step: Resource.Quantity? {
+        public var step: Resource.Quantity? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -207,13 +294,20 @@ extension ResourceV1beta1 {
     /// The capacity that a request needs of each device.
     ///
     /// k8s.io.api.resource.v1beta1.CapacityRequirements
-    package struct CapacityRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1222) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CapacityRequirements: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 655) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+        }
         /// The amounts, by the capacity's name. They are taken from a shared device; any other device must have at
         /// least as much.
-        package var requests: [String: Resource.Quantity] {
+        public var requests: [String: Resource.Quantity] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
@@ -222,12 +316,19 @@ extension ResourceV1beta1 {
     /// An amount that the partitions of a device share.
     ///
     /// k8s.io.api.resource.v1beta1.Counter
-    package struct Counter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1223) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Counter: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 656) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            value: Resource.Quantity = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.value = value
+        }
         /// The amount.
-        package var value: Resource.Quantity {
+        public var value: Resource.Quantity {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -236,17 +337,26 @@ extension ResourceV1beta1 {
     /// Amounts that several devices of a pool draw on, such as the memory of a GPU that can be partitioned.
     ///
     /// k8s.io.api.resource.v1beta1.CounterSet
-    package struct CounterSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1224) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CounterSet: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 657) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            counters: [String: ResourceV1beta1.Counter] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.counters = counters
+        }
         /// A DNS label that is unique in the pool.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The available amounts, by name.
-        package var counters: [String: ResourceV1beta1.Counter] {
+        public var counters: [String: ResourceV1beta1.Counter] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
@@ -255,17 +365,26 @@ extension ResourceV1beta1 {
     /// A piece of hardware that can be allocated.
     ///
     /// k8s.io.api.resource.v1beta1.Device
-    package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1225) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Device: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 658) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            basic: ResourceV1beta1.BasicDevice? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.basic = basic
+        }
         /// A DNS label that is unique in the pool.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Its properties.
-        package var basic: ResourceV1beta1.BasicDevice? {
+        public var basic: ResourceV1beta1.BasicDevice? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -274,41 +393,66 @@ extension ResourceV1beta1 {
     /// Configuration that is handed to a driver with an allocation.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAllocationConfiguration
-    package struct DeviceAllocationConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1226) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceAllocationConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 659) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            source: ResourceV1.AllocationConfigSource = .unset,
+            requests: [String] = [],
+            opaque: ResourceV1beta1.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.source = source
+            self.requests = requests
+            self.opaque = opaque
+        }
         /// FromClass or FromClaim.
-        package var source: ResourceV1.AllocationConfigSource {
+        public var source: ResourceV1.AllocationConfigSource {
             get { ResourceV1.AllocationConfigSource(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The names of the requests that it applies to. All when empty.
-        package var requests: [String] {
+        public var requests: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The configuration itself.
-        package var deviceConfiguration: ResourceV1beta1.DeviceConfiguration {
+        public var deviceConfiguration: ResourceV1beta1.DeviceConfiguration {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
+        }
+        /// Parameters in the driver's own form.
+        public var opaque: ResourceV1beta1.OpaqueDeviceConfiguration? {
+            get { self.deviceConfiguration.opaque }
+            set { self.deviceConfiguration.opaque = newValue }
         }
     }
 
     /// The allocated devices and their configuration.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAllocationResult
-    package struct DeviceAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1227) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceAllocationResult: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 660) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            results: [ResourceV1beta1.DeviceRequestAllocationResult] = [],
+            config: [ResourceV1beta1.DeviceAllocationConfiguration] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.results = results
+            self.config = config
+        }
         /// One entry for each device.
-        package var results: [ResourceV1beta1.DeviceRequestAllocationResult] {
+        public var results: [ResourceV1beta1.DeviceRequestAllocationResult] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The classes' configuration, then the claim's.
-        package var config: [ResourceV1beta1.DeviceAllocationConfiguration] {
+        public var config: [ResourceV1beta1.DeviceAllocationConfiguration] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -317,47 +461,68 @@ extension ResourceV1beta1 {
     /// A value of exactly one type.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAttribute
-    package struct DeviceAttribute: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1228) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceAttribute: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 661) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            int: Int64? = nil,
+            bool: Bool? = nil,
+            string: String? = nil,
+            version: String? = nil,
+            ints: [Int64] = [],
+            bools: [Bool] = [],
+            strings: [String] = [],
+            versions: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.int = int
+            self.bool = bool
+            self.string = string
+            self.version = version
+            self.ints = ints
+            self.bools = bools
+            self.strings = strings
+            self.versions = versions
+        }
         /// A number.
-        package var int: Int64? {
+        public var int: Int64? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// True or false.
-        package var bool: Bool? {
+        public var bool: Bool? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// A text of at most 64 bytes.
-        package var string: String? {
+        public var string: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// A semantic version of at most 64 bytes.
-        package var version: String? {
+        public var version: String? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// A list of numbers.
-        package var ints: [Int64] {
+        public var ints: [Int64] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// A list of truth values.
-        package var bools: [Bool] {
+        public var bools: [Bool] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// A list of texts.
-        package var strings: [String] {
+        public var strings: [String] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// A list of semantic versions.
-        package var versions: [String] {
+        public var versions: [String] {
             get { self.underlying[list: 9] }
             set { self.underlying[list: 9] = newValue }
         }
@@ -366,17 +531,26 @@ extension ResourceV1beta1 {
     /// An amount that a device has.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceCapacity
-    package struct DeviceCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1229) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceCapacity: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 662) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            value: Resource.Quantity = .init(),
+            requestPolicy: ResourceV1beta1.CapacityRequestPolicy? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.value = value
+            self.requestPolicy = requestPolicy
+        }
         /// The amount.
-        package var value: Resource.Quantity {
+        public var value: Resource.Quantity {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The amounts in which the capacity is handed out. It needs `allowMultipleAllocations`.
-        package var requestPolicy: ResourceV1beta1.CapacityRequestPolicy? {
+        public var requestPolicy: ResourceV1beta1.CapacityRequestPolicy? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -385,22 +559,33 @@ extension ResourceV1beta1 {
     /// The devices that a claim asks for.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClaim
-    package struct DeviceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1230) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClaim: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 663) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [ResourceV1beta1.DeviceRequest] = [],
+            constraints: [ResourceV1beta1.DeviceConstraint] = [],
+            config: [ResourceV1beta1.DeviceClaimConfiguration] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+            self.constraints = constraints
+            self.config = config
+        }
         /// The requests, all of which must be met.
-        package var requests: [ResourceV1beta1.DeviceRequest] {
+        public var requests: [ResourceV1beta1.DeviceRequest] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Conditions on the devices taken together.
-        package var constraints: [ResourceV1beta1.DeviceConstraint] {
+        public var constraints: [ResourceV1beta1.DeviceConstraint] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// Configuration for drivers. It has no part in the choice of devices.
-        package var config: [ResourceV1beta1.DeviceClaimConfiguration] {
+        public var config: [ResourceV1beta1.DeviceClaimConfiguration] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
@@ -409,36 +594,59 @@ extension ResourceV1beta1 {
     /// Configuration in a claim.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClaimConfiguration
-    package struct DeviceClaimConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1231) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClaimConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 664) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [String] = [],
+            opaque: ResourceV1beta1.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+            self.opaque = opaque
+        }
         /// The names of the requests that it applies to. All when empty.
-        package var requests: [String] {
+        public var requests: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The configuration itself.
-        package var deviceConfiguration: ResourceV1beta1.DeviceConfiguration {
+        public var deviceConfiguration: ResourceV1beta1.DeviceConfiguration {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
+        }
+        /// Parameters in the driver's own form.
+        public var opaque: ResourceV1beta1.OpaqueDeviceConfiguration? {
+            get { self.deviceConfiguration.opaque }
+            set { self.deviceConfiguration.opaque = newValue }
         }
     }
 
     /// A sort of devices that claims can ask for by name.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClass
-    package struct DeviceClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1232) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClass: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 665) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1beta1.DeviceClassSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The devices of the class and their configuration.
-        package var spec: ResourceV1beta1.DeviceClassSpec {
+        public var spec: ResourceV1beta1.DeviceClassSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -447,22 +655,34 @@ extension ResourceV1beta1 {
     /// Configuration in a class.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassConfiguration
-    package struct DeviceClassConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1233) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClassConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 666) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            opaque: ResourceV1beta1.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.opaque = opaque
+        }
         /// The configuration itself.
-        package var deviceConfiguration: ResourceV1beta1.DeviceConfiguration {
+        public var deviceConfiguration: ResourceV1beta1.DeviceConfiguration {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
+        }
+        /// Parameters in the driver's own form.
+        public var opaque: ResourceV1beta1.OpaqueDeviceConfiguration? {
+            get { self.deviceConfiguration.opaque }
+            set { self.deviceConfiguration.opaque = newValue }
         }
     }
 
     /// A list of DeviceClass objects.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassList
-    package struct DeviceClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1234) }
+    package struct DeviceClassList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 667) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -480,23 +700,34 @@ extension ResourceV1beta1 {
     /// The devices of a class and their configuration.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassSpec
-    package struct DeviceClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1235) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClassSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 668) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            selectors: [ResourceV1beta1.DeviceSelector] = [],
+            config: [ResourceV1beta1.DeviceClassConfiguration] = [],
+            extendedResourceName: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.selectors = selectors
+            self.config = config
+            self.extendedResourceName = extendedResourceName
+        }
         /// Selectors that a device must all meet.
-        package var selectors: [ResourceV1beta1.DeviceSelector] {
+        public var selectors: [ResourceV1beta1.DeviceSelector] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Configuration for every device that is claimed through the class.
-        package var config: [ResourceV1beta1.DeviceClassConfiguration] {
+        public var config: [ResourceV1beta1.DeviceClassConfiguration] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// An extended resource, such as `example.com/gpu`, by which containers can ask for these devices without a
         /// claim.
-        package var extendedResourceName: String? {
+        public var extendedResourceName: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -505,12 +736,19 @@ extension ResourceV1beta1 {
     /// Configuration for a driver.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceConfiguration
-    package struct DeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1236) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 669) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            opaque: ResourceV1beta1.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.opaque = opaque
+        }
         /// Parameters in the driver's own form.
-        package var opaque: ResourceV1beta1.OpaqueDeviceConfiguration? {
+        public var opaque: ResourceV1beta1.OpaqueDeviceConfiguration? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -519,22 +757,33 @@ extension ResourceV1beta1 {
     /// A condition on several devices of a claim.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceConstraint
-    package struct DeviceConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1237) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceConstraint: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 670) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [String] = [],
+            matchAttribute: String? = nil,
+            distinctAttribute: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+            self.matchAttribute = matchAttribute
+            self.distinctAttribute = distinctAttribute
+        }
         /// The names of the requests that it applies to. All when empty.
-        package var requests: [String] {
+        public var requests: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// An attribute, with its domain, that all the devices must have with the same type and value.
-        package var matchAttribute: String? {
+        public var matchAttribute: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// An attribute, with its domain, whose value must differ between all the devices.
-        package var distinctAttribute: String? {
+        public var distinctAttribute: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -543,17 +792,26 @@ extension ResourceV1beta1 {
     /// What a device takes from one counter set.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceCounterConsumption
-    package struct DeviceCounterConsumption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1238) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceCounterConsumption: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 671) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            counterSet: String = "",
+            counters: [String: ResourceV1beta1.Counter] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.counterSet = counterSet
+            self.counters = counters
+        }
         /// The name of the set.
-        package var counterSet: String {
+        public var counterSet: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The amounts, by the counter's name.
-        package var counters: [String: ResourceV1beta1.Counter] {
+        public var counters: [String: ResourceV1beta1.Counter] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
@@ -562,52 +820,75 @@ extension ResourceV1beta1 {
     /// A request for devices of one class.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceRequest
-    package struct DeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1239) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceRequest: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 672) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            deviceClassName: String = "",
+            selectors: [ResourceV1beta1.DeviceSelector] = [],
+            allocationMode: String = "",
+            count: Int64 = 0,
+            adminAccess: Bool? = nil,
+            firstAvailable: [ResourceV1beta1.DeviceSubRequest] = [],
+            tolerations: [ResourceV1beta1.DeviceToleration] = [],
+            capacity: ResourceV1beta1.CapacityRequirements? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.deviceClassName = deviceClassName
+            self.selectors = selectors
+            self.allocationMode = allocationMode
+            self.count = count
+            self.adminAccess = adminAccess
+            self.firstAvailable = firstAvailable
+            self.tolerations = tolerations
+            self.capacity = capacity
+        }
         /// A DNS label by which containers, constraints and configuration refer to the request.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The DeviceClass.
-        package var deviceClassName: String {
+        public var deviceClassName: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Selectors that a device must meet beside the class's.
-        package var selectors: [ResourceV1beta1.DeviceSelector] {
+        public var selectors: [ResourceV1beta1.DeviceSelector] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// ExactCount (the default), or All for every fitting device that the node reaches.
-        package var allocationMode: String {
+        public var allocationMode: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The number of devices for ExactCount. The default is 1.
-        package var count: Int64 {
+        public var count: Int64 {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// Access to devices whatever other claims hold them. Needs the feature DRAAdminAccess.
-        package var adminAccess: Bool? {
+        public var adminAccess: Bool? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// Up to 8 alternatives in the order of preference. The first that can be filled is used.
-        package var firstAvailable: [ResourceV1beta1.DeviceSubRequest] {
+        public var firstAvailable: [ResourceV1beta1.DeviceSubRequest] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// The taints that the devices may have. At most 16.
-        package var tolerations: [ResourceV1beta1.DeviceToleration] {
+        public var tolerations: [ResourceV1beta1.DeviceToleration] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// The capacity that is needed of each device.
-        package var capacity: ResourceV1beta1.CapacityRequirements? {
+        public var capacity: ResourceV1beta1.CapacityRequirements? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
@@ -616,57 +897,82 @@ extension ResourceV1beta1 {
     /// A device that was allocated for a request.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceRequestAllocationResult
-    package struct DeviceRequestAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1240) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceRequestAllocationResult: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 673) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            request: String = "",
+            driver: String = "",
+            pool: String = "",
+            device: String = "",
+            adminAccess: Bool? = nil,
+            tolerations: [ResourceV1beta1.DeviceToleration] = [],
+            bindingConditions: [String] = [],
+            bindingFailureConditions: [String] = [],
+            shareID: String? = nil,
+            consumedCapacity: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.request = request
+            self.driver = driver
+            self.pool = pool
+            self.device = device
+            self.adminAccess = adminAccess
+            self.tolerations = tolerations
+            self.bindingConditions = bindingConditions
+            self.bindingFailureConditions = bindingFailureConditions
+            self.shareID = shareID
+            self.consumedCapacity = consumedCapacity
+        }
         /// The name of the request.
-        package var request: String {
+        public var request: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the device's driver.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The name of the device's pool.
-        package var pool: String {
+        public var pool: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The name of the device in its pool.
-        package var device: String {
+        public var device: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The device stays free for other claims. Needs the feature DRAAdminAccess.
-        package var adminAccess: Bool? {
+        public var adminAccess: Bool? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// The request's tolerations at the time of the allocation.
-        package var tolerations: [ResourceV1beta1.DeviceToleration] {
+        public var tolerations: [ResourceV1beta1.DeviceToleration] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// The device's binding conditions at the time of the allocation.
-        package var bindingConditions: [String] {
+        public var bindingConditions: [String] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// The device's binding failure conditions at the time of the allocation.
-        package var bindingFailureConditions: [String] {
+        public var bindingFailureConditions: [String] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// A UUID that tells this allocation from the others of a shared device.
-        package var shareID: String? {
+        public var shareID: String? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
         /// The amounts that this allocation takes from a shared device, after rounding.
-        package var consumedCapacity: [String: Resource.Quantity] {
+        public var consumedCapacity: [String: Resource.Quantity] {
             get { self.underlying[map: 10] }
             set { self.underlying[map: 10] = newValue }
         }
@@ -675,12 +981,19 @@ extension ResourceV1beta1 {
     /// A condition on a device.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceSelector
-    package struct DeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1241) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 674) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            cel: ResourceV1beta1.CELDeviceSelector? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.cel = cel
+        }
         /// The condition in CEL.
-        package var cel: ResourceV1beta1.CELDeviceSelector? {
+        public var cel: ResourceV1beta1.CELDeviceSelector? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -689,42 +1002,61 @@ extension ResourceV1beta1 {
     /// One alternative of a request.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceSubRequest
-    package struct DeviceSubRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1242) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceSubRequest: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 675) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            deviceClassName: String = "",
+            selectors: [ResourceV1beta1.DeviceSelector] = [],
+            allocationMode: ResourceV1.DeviceAllocationMode = .unset,
+            count: Int64 = 0,
+            tolerations: [ResourceV1beta1.DeviceToleration] = [],
+            capacity: ResourceV1beta1.CapacityRequirements? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.deviceClassName = deviceClassName
+            self.selectors = selectors
+            self.allocationMode = allocationMode
+            self.count = count
+            self.tolerations = tolerations
+            self.capacity = capacity
+        }
         /// A DNS label. Constraints and configuration refer to the alternative as `REQUEST/NAME`.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The DeviceClass.
-        package var deviceClassName: String {
+        public var deviceClassName: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Selectors that a device must meet beside the class's.
-        package var selectors: [ResourceV1beta1.DeviceSelector] {
+        public var selectors: [ResourceV1beta1.DeviceSelector] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// ExactCount (the default), or All for every fitting device that the node reaches.
-        package var allocationMode: ResourceV1.DeviceAllocationMode {
+        public var allocationMode: ResourceV1.DeviceAllocationMode {
             get { ResourceV1.DeviceAllocationMode(rawValue: self.underlying[4]) }
             set { self.underlying[4] = newValue.rawValue }
         }
         /// The number of devices for ExactCount. The default is 1.
-        package var count: Int64 {
+        public var count: Int64 {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The taints that the devices may have. At most 16.
-        package var tolerations: [ResourceV1beta1.DeviceToleration] {
+        public var tolerations: [ResourceV1beta1.DeviceToleration] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// The capacity that is needed of each device.
-        package var capacity: ResourceV1beta1.CapacityRequirements? {
+        public var capacity: ResourceV1beta1.CapacityRequirements? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
@@ -733,27 +1065,40 @@ extension ResourceV1beta1 {
     /// A mark on a device that affects the claims that do not tolerate it.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceTaint
-    package struct DeviceTaint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1243) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceTaint: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 676) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            value: String = "",
+            effect: ResourceV1.DeviceTaintEffect = .unset,
+            timeAdded: MetaV1.Time? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.value = value
+            self.effect = effect
+            self.timeAdded = timeAdded
+        }
         /// The key, in the form of a label's.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The value, in the form of a label's.
-        package var value: String {
+        public var value: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// NoSchedule prevents new use, NoExecute also evicts the pods that use the device, and None only informs.
-        package var effect: ResourceV1.DeviceTaintEffect {
+        public var effect: ResourceV1.DeviceTaintEffect {
             get { ResourceV1.DeviceTaintEffect(rawValue: self.underlying[3]) }
             set { self.underlying[3] = newValue.rawValue }
         }
         /// The time from which `tolerationSeconds` is counted. The server fills it in.
-        package var timeAdded: MetaV1.Time? {
+        public var timeAdded: MetaV1.Time? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -762,32 +1107,47 @@ extension ResourceV1beta1 {
     /// Permission to use devices with a matching taint.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceToleration
-    package struct DeviceToleration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1244) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceToleration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 677) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            `operator`: ResourceV1.DeviceTolerationOperator = .unset,
+            value: String = "",
+            effect: ResourceV1.DeviceTaintEffect = .unset,
+            tolerationSeconds: Int64? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.`operator` = `operator`
+            self.value = value
+            self.effect = effect
+            self.tolerationSeconds = tolerationSeconds
+        }
         /// The taint's key. An empty key with the operator Exists matches all.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Equal, the default, compares the value. Exists matches any value.
-        package var `operator`: ResourceV1.DeviceTolerationOperator {
+        public var `operator`: ResourceV1.DeviceTolerationOperator {
             get { ResourceV1.DeviceTolerationOperator(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// The taint's value, for the operator Equal.
-        package var value: String {
+        public var value: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The taint's effect. All effects match when it is empty.
-        package var effect: ResourceV1.DeviceTaintEffect {
+        public var effect: ResourceV1.DeviceTaintEffect {
             get { ResourceV1.DeviceTaintEffect(rawValue: self.underlying[4]) }
             set { self.underlying[4] = newValue.rawValue }
         }
         /// How long a NoExecute taint is tolerated. Forever when not set.
-        package var tolerationSeconds: Int64? {
+        public var tolerationSeconds: Int64? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -796,22 +1156,33 @@ extension ResourceV1beta1 {
     /// The addresses of a network device.
     ///
     /// k8s.io.api.resource.v1beta1.NetworkDeviceData
-    package struct NetworkDeviceData: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1245) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NetworkDeviceData: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 678) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            interfaceName: String = "",
+            ips: [String] = [],
+            hardwareAddress: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.interfaceName = interfaceName
+            self.ips = ips
+            self.hardwareAddress = hardwareAddress
+        }
         /// The name of the interface.
-        package var interfaceName: String {
+        public var interfaceName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// IP addresses with their prefix lengths.
-        package var ips: [String] {
+        public var ips: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The MAC address or its like.
-        package var hardwareAddress: String {
+        public var hardwareAddress: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -820,17 +1191,26 @@ extension ResourceV1beta1 {
     /// How an allocated device counts as a resource of its node.
     ///
     /// k8s.io.api.resource.v1beta1.NodeAllocatableResourceMapping
-    package struct NodeAllocatableResourceMapping: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1246) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeAllocatableResourceMapping: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 679) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            capacityKey: String? = nil,
+            allocationMultiplier: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.capacityKey = capacityKey
+            self.allocationMultiplier = allocationMultiplier
+        }
         /// The capacity whose consumed amount is counted. Devices are counted when it is not set.
-        package var capacityKey: String? {
+        public var capacityKey: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The factor for that count. It is 1 when not set.
-        package var allocationMultiplier: Resource.Quantity? {
+        public var allocationMultiplier: Resource.Quantity? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -839,17 +1219,26 @@ extension ResourceV1beta1 {
     /// Parameters in a driver's own form.
     ///
     /// k8s.io.api.resource.v1beta1.OpaqueDeviceConfiguration
-    package struct OpaqueDeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1247) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct OpaqueDeviceConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 680) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            parameters: APIRuntime.RawExtension = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.parameters = parameters
+        }
         /// The driver that they are for.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// A JSON object of at most 10 KiB.
-        package var parameters: APIRuntime.RawExtension {
+        public var parameters: APIRuntime.RawExtension {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -858,22 +1247,33 @@ extension ResourceV1beta1 {
     /// A request for devices, which pods refer to.
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaim
-    package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1248) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaim: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 681) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1beta1.ResourceClaimSpec = .init(),
+            status: ResourceV1beta1.ResourceClaimStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The request. It cannot be changed.
-        package var spec: ResourceV1beta1.ResourceClaimSpec {
+        public var spec: ResourceV1beta1.ResourceClaimSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The allocation and its users.
-        package var status: ResourceV1beta1.ResourceClaimStatus {
+        public var status: ResourceV1beta1.ResourceClaimStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -882,27 +1282,40 @@ extension ResourceV1beta1 {
     /// A user of a claim, in the claim's namespace.
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimConsumerReference
-    package struct ResourceClaimConsumerReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1249) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimConsumerReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 682) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            apiGroup: String = "",
+            resource: String = "",
+            name: String = "",
+            uid: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.apiGroup = apiGroup
+            self.resource = resource
+            self.name = name
+            self.uid = uid
+        }
         /// Its API group; empty for the core group.
-        package var apiGroup: String {
+        public var apiGroup: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Its resource: pods.
-        package var resource: String {
+        public var resource: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Its name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Its UID.
-        package var uid: String {
+        public var uid: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
@@ -911,8 +1324,8 @@ extension ResourceV1beta1 {
     /// A list of ResourceClaim objects.
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimList
-    package struct ResourceClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1250) }
+    package struct ResourceClaimList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 683) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -930,12 +1343,19 @@ extension ResourceV1beta1 {
     /// The request of a claim.
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimSpec
-    package struct ResourceClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1251) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 684) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            devices: ResourceV1beta1.DeviceClaim = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.devices = devices
+        }
         /// The devices.
-        package var devices: ResourceV1beta1.DeviceClaim {
+        public var devices: ResourceV1beta1.DeviceClaim {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -944,22 +1364,33 @@ extension ResourceV1beta1 {
     /// The allocation of a claim and its users.
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimStatus
-    package struct ResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1252) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 685) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            allocation: ResourceV1beta1.AllocationResult? = nil,
+            reservedFor: [ResourceV1beta1.ResourceClaimConsumerReference] = [],
+            devices: [ResourceV1beta1.AllocatedDeviceStatus] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.allocation = allocation
+            self.reservedFor = reservedFor
+            self.devices = devices
+        }
         /// Set once devices have been allocated.
-        package var allocation: ResourceV1beta1.AllocationResult? {
+        public var allocation: ResourceV1beta1.AllocationResult? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The users, at most 256. A pod that is not among them does not start.
-        package var reservedFor: [ResourceV1beta1.ResourceClaimConsumerReference] {
+        public var reservedFor: [ResourceV1beta1.ResourceClaimConsumerReference] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The drivers' reports. Needs the feature DRAResourceClaimDeviceStatus.
-        package var devices: [ResourceV1beta1.AllocatedDeviceStatus] {
+        public var devices: [ResourceV1beta1.AllocatedDeviceStatus] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
@@ -968,17 +1399,26 @@ extension ResourceV1beta1 {
     /// A template from which each pod gets a ResourceClaim of its own.
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplate
-    package struct ResourceClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1253) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimTemplate: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 686) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1beta1.ResourceClaimTemplateSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The claims to make. It cannot be changed.
-        package var spec: ResourceV1beta1.ResourceClaimTemplateSpec {
+        public var spec: ResourceV1beta1.ResourceClaimTemplateSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -987,8 +1427,8 @@ extension ResourceV1beta1 {
     /// A list of ResourceClaimTemplate objects.
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplateList
-    package struct ResourceClaimTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1254) }
+    package struct ResourceClaimTemplateList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 687) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1006,17 +1446,26 @@ extension ResourceV1beta1 {
     /// The claims that a template makes.
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplateSpec
-    package struct ResourceClaimTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1255) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimTemplateSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 688) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1beta1.ResourceClaimSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// Their labels and annotations.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Their request.
-        package var spec: ResourceV1beta1.ResourceClaimSpec {
+        public var spec: ResourceV1beta1.ResourceClaimSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -1025,22 +1474,33 @@ extension ResourceV1beta1 {
     /// A set of devices of one driver, published in one or more slices.
     ///
     /// k8s.io.api.resource.v1beta1.ResourcePool
-    package struct ResourcePool: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1256) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourcePool: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 689) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            generation: Int64 = 0,
+            resourceSliceCount: Int64 = 0
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.generation = generation
+            self.resourceSliceCount = resourceSliceCount
+        }
         /// DNS names parted by slashes; often the name of a node. It cannot be changed.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Only the slices of the highest generation count.
-        package var generation: Int64 {
+        public var generation: Int64 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The number of slices in this generation.
-        package var resourceSliceCount: Int64 {
+        public var resourceSliceCount: Int64 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -1049,17 +1509,26 @@ extension ResourceV1beta1 {
     /// Devices of a pool, as their driver publishes them.
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSlice
-    package struct ResourceSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1257) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceSlice: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 690) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1beta1.ResourceSliceSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The devices and the nodes that reach them.
-        package var spec: ResourceV1beta1.ResourceSliceSpec {
+        public var spec: ResourceV1beta1.ResourceSliceSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -1068,8 +1537,8 @@ extension ResourceV1beta1 {
     /// A list of ResourceSlice objects.
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSliceList
-    package struct ResourceSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1258) }
+    package struct ResourceSliceList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 691) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1087,47 +1556,68 @@ extension ResourceV1beta1 {
     /// Devices and the nodes that reach them: exactly one of nodeName, nodeSelector and allNodes is set.
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSliceSpec
-    package struct ResourceSliceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1259) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceSliceSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 692) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            pool: ResourceV1beta1.ResourcePool = .init(),
+            nodeName: String = "",
+            nodeSelector: CoreV1.NodeSelector? = nil,
+            allNodes: Bool = false,
+            devices: [ResourceV1beta1.Device] = [],
+            perDeviceNodeSelection: Bool? = nil,
+            sharedCounters: [ResourceV1beta1.CounterSet] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.pool = pool
+            self.nodeName = nodeName
+            self.nodeSelector = nodeSelector
+            self.allNodes = allNodes
+            self.devices = devices
+            self.perDeviceNodeSelection = perDeviceNodeSelection
+            self.sharedCounters = sharedCounters
+        }
         /// The name of the driver. It cannot be changed.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The pool that the slice is part of.
-        package var pool: ResourceV1beta1.ResourcePool {
+        public var pool: ResourceV1beta1.ResourcePool {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The node that has the devices. It cannot be changed.
-        package var nodeName: String {
+        public var nodeName: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The nodes that reach the devices, in exactly one term.
-        package var nodeSelector: CoreV1.NodeSelector? {
+        public var nodeSelector: CoreV1.NodeSelector? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// Every node reaches the devices.
-        package var allNodes: Bool {
+        public var allNodes: Bool {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// At most 128 devices.
-        package var devices: [ResourceV1beta1.Device] {
+        public var devices: [ResourceV1beta1.Device] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// True if each device says by itself which nodes reach it.
-        package var perDeviceNodeSelection: Bool? {
+        public var perDeviceNodeSelection: Bool? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// Counter sets for the devices of the pool. A slice has either these or devices.
-        package var sharedCounters: [ResourceV1beta1.CounterSet] {
+        public var sharedCounters: [ResourceV1beta1.CounterSet] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }

@@ -1,49 +1,67 @@
 // Made by protoc-gen-martlet from kubernetes/resource/v1beta2.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.resource.v1beta2.
-package enum ResourceV1beta2 {}
+/// The types of `k8s.io.api.resource.v1beta2`.
+public enum ResourceV1beta2 {}
 
 extension ResourceV1beta2 {
     /// The state of an allocated device, as its driver reports it.
     ///
     /// k8s.io.api.resource.v1beta2.AllocatedDeviceStatus
-    package struct AllocatedDeviceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1260) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AllocatedDeviceStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 693) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            pool: String = "",
+            device: String = "",
+            shareID: String? = nil,
+            conditions: [MetaV1.Condition] = [],
+            data: APIRuntime.RawExtension? = nil,
+            networkData: ResourceV1beta2.NetworkDeviceData? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.pool = pool
+            self.device = device
+            self.shareID = shareID
+            self.conditions = conditions
+            self.data = data
+            self.networkData = networkData
+        }
         /// The name of the device's driver.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the device's pool.
-        package var pool: String {
+        public var pool: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The name of the device in its pool.
-        package var device: String {
+        public var device: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Observations of the device.
-        package var conditions: [MetaV1.Condition] {
+        public var conditions: [MetaV1.Condition] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// Data in the driver's own form.
-        package var data: APIRuntime.RawExtension? {
+        public var data: APIRuntime.RawExtension? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// The addresses of a network device.
-        package var networkData: ResourceV1beta2.NetworkDeviceData? {
+        public var networkData: ResourceV1beta2.NetworkDeviceData? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// The share that is meant, if several allocations share the device.
-        package var shareID: String? {
+        public var shareID: String? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
@@ -52,22 +70,33 @@ extension ResourceV1beta2 {
     /// The devices that a claim has been given.
     ///
     /// k8s.io.api.resource.v1beta2.AllocationResult
-    package struct AllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1261) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct AllocationResult: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 694) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            devices: ResourceV1beta2.DeviceAllocationResult = .init(),
+            nodeSelector: CoreV1.NodeSelector? = nil,
+            allocationTimestamp: MetaV1.Time? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.devices = devices
+            self.nodeSelector = nodeSelector
+            self.allocationTimestamp = allocationTimestamp
+        }
         /// The devices and their configuration.
-        package var devices: ResourceV1beta2.DeviceAllocationResult {
+        public var devices: ResourceV1beta2.DeviceAllocationResult {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The nodes that reach the devices. All when not set.
-        package var nodeSelector: CoreV1.NodeSelector? {
+        public var nodeSelector: CoreV1.NodeSelector? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The time of the allocation, from which the wait for binding conditions is counted.
-        package var allocationTimestamp: MetaV1.Time? {
+        public var allocationTimestamp: MetaV1.Time? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -76,12 +105,19 @@ extension ResourceV1beta2 {
     /// A CEL expression that selects devices.
     ///
     /// k8s.io.api.resource.v1beta2.CELDeviceSelector
-    package struct CELDeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1262) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CELDeviceSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 695) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            expression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.expression = expression
+        }
         /// True of a fitting `device`, which has a `driver`, and `attributes` and `capacity` by domain and name.
-        package var expression: String {
+        public var expression: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -90,22 +126,33 @@ extension ResourceV1beta2 {
     /// The amounts in which a shared device's capacity is handed out.
     ///
     /// k8s.io.api.resource.v1beta2.CapacityRequestPolicy
-    package struct CapacityRequestPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1263) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CapacityRequestPolicy: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 696) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            `default`: Resource.Quantity? = nil,
+            validValues: [Resource.Quantity] = [],
+            validRange: ResourceV1beta2.CapacityRequestPolicyRange? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.`default` = `default`
+            self.validValues = validValues
+            self.validRange = validRange
+        }
         /// The amount for a request that names none.
-        package var `default`: Resource.Quantity? {
+        public var `default`: Resource.Quantity? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Up to 10 amounts in ascending order. A request is rounded up to the next one.
-        package var validValues: [Resource.Quantity] {
+        public var validValues: [Resource.Quantity] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// A range of amounts, instead of `validValues`.
-        package var validRange: ResourceV1beta2.CapacityRequestPolicyRange? {
+        public var validRange: ResourceV1beta2.CapacityRequestPolicyRange? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -114,22 +161,33 @@ extension ResourceV1beta2 {
     /// The range of amounts that one allocation may take.
     ///
     /// k8s.io.api.resource.v1beta2.CapacityRequestPolicyRange
-    package struct CapacityRequestPolicyRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1264) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CapacityRequestPolicyRange: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 697) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            min: Resource.Quantity? = nil,
+            max: Resource.Quantity? = nil,
+            step: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.min = min
+            self.max = max
+            self.step = step
+        }
         /// The smallest amount. Smaller requests are raised to it.
-        package var min: Resource.Quantity? {
+        public var min: Resource.Quantity? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The largest amount. Larger requests do not fit the device.
-        package var max: Resource.Quantity? {
+        public var max: Resource.Quantity? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Requests are rounded up to `min` plus a multiple of this.
-        package var step: Resource.Quantity? {
+        public var step: Resource.Quantity? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -138,13 +196,20 @@ extension ResourceV1beta2 {
     /// The capacity that a request needs of each device.
     ///
     /// k8s.io.api.resource.v1beta2.CapacityRequirements
-    package struct CapacityRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1265) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CapacityRequirements: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 698) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+        }
         /// The amounts, by the capacity's name. They are taken from a shared device; any other device must have at
         /// least as much.
-        package var requests: [String: Resource.Quantity] {
+        public var requests: [String: Resource.Quantity] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
@@ -153,12 +218,19 @@ extension ResourceV1beta2 {
     /// An amount that the partitions of a device share.
     ///
     /// k8s.io.api.resource.v1beta2.Counter
-    package struct Counter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1266) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Counter: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 699) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            value: Resource.Quantity = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.value = value
+        }
         /// The amount.
-        package var value: Resource.Quantity {
+        public var value: Resource.Quantity {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -167,17 +239,26 @@ extension ResourceV1beta2 {
     /// Amounts that several devices of a pool draw on, such as the memory of a GPU that can be partitioned.
     ///
     /// k8s.io.api.resource.v1beta2.CounterSet
-    package struct CounterSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1267) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CounterSet: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 700) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            counters: [String: ResourceV1beta2.Counter] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.counters = counters
+        }
         /// A DNS label that is unique in the pool.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The available amounts, by name.
-        package var counters: [String: ResourceV1beta2.Counter] {
+        public var counters: [String: ResourceV1beta2.Counter] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
@@ -186,72 +267,103 @@ extension ResourceV1beta2 {
     /// A piece of hardware that can be allocated.
     ///
     /// k8s.io.api.resource.v1beta2.Device
-    package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1268) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct Device: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 701) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            attributes: [String: ResourceV1beta2.DeviceAttribute] = [:],
+            capacity: [String: ResourceV1beta2.DeviceCapacity] = [:],
+            consumesCounters: [ResourceV1beta2.DeviceCounterConsumption] = [],
+            nodeName: String? = nil,
+            nodeSelector: CoreV1.NodeSelector? = nil,
+            allNodes: Bool? = nil,
+            taints: [ResourceV1beta2.DeviceTaint] = [],
+            bindsToNode: Bool? = nil,
+            bindingConditions: [String] = [],
+            bindingFailureConditions: [String] = [],
+            allowMultipleAllocations: Bool? = nil,
+            nodeAllocatableResourceMappings: [String: ResourceV1beta2.NodeAllocatableResourceMapping] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.attributes = attributes
+            self.capacity = capacity
+            self.consumesCounters = consumesCounters
+            self.nodeName = nodeName
+            self.nodeSelector = nodeSelector
+            self.allNodes = allNodes
+            self.taints = taints
+            self.bindsToNode = bindsToNode
+            self.bindingConditions = bindingConditions
+            self.bindingFailureConditions = bindingFailureConditions
+            self.allowMultipleAllocations = allowMultipleAllocations
+            self.nodeAllocatableResourceMappings = nodeAllocatableResourceMappings
+        }
         /// A DNS label that is unique in the pool.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The attributes, by name. At most 32, with the capacities.
-        package var attributes: [String: ResourceV1beta2.DeviceAttribute] {
+        public var attributes: [String: ResourceV1beta2.DeviceAttribute] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
         /// The capacities, by name.
-        package var capacity: [String: ResourceV1beta2.DeviceCapacity] {
+        public var capacity: [String: ResourceV1beta2.DeviceCapacity] {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
         /// What the device takes from the pool's counter sets while it is allocated.
-        package var consumesCounters: [ResourceV1beta2.DeviceCounterConsumption] {
+        public var consumesCounters: [ResourceV1beta2.DeviceCounterConsumption] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
         /// The only node that reaches the device. It needs `perDeviceNodeSelection`.
-        package var nodeName: String? {
+        public var nodeName: String? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// The nodes that reach the device, as one term. It needs `perDeviceNodeSelection`.
-        package var nodeSelector: CoreV1.NodeSelector? {
+        public var nodeSelector: CoreV1.NodeSelector? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// True if every node reaches the device. It needs `perDeviceNodeSelection`.
-        package var allNodes: Bool? {
+        public var allNodes: Bool? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// The driver's taints, which keep away the claims that do not tolerate them.
-        package var taints: [ResourceV1beta2.DeviceTaint] {
+        public var taints: [ResourceV1beta2.DeviceTaint] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// True if an allocation of the device holds only for the node that it was made for.
-        package var bindsToNode: Bool? {
+        public var bindsToNode: Bool? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
         /// Up to 4 conditions of the device's status, all of which must be true before a pod is bound.
-        package var bindingConditions: [String] {
+        public var bindingConditions: [String] {
             get { self.underlying[list: 10] }
             set { self.underlying[list: 10] = newValue }
         }
         /// Up to 4 conditions of the device's status, any of which makes the scheduler give up the allocation.
-        package var bindingFailureConditions: [String] {
+        public var bindingFailureConditions: [String] {
             get { self.underlying[list: 11] }
             set { self.underlying[list: 11] = newValue }
         }
         /// True if several requests can share the device, each with a part of its capacity.
-        package var allowMultipleAllocations: Bool? {
+        public var allowMultipleAllocations: Bool? {
             get { self.underlying[optional: 12] }
             set { self.underlying[optional: 12] = newValue }
         }
         /// The node's own resources, such as CPU, that an allocation of the device takes.
-        package var nodeAllocatableResourceMappings: [String: ResourceV1beta2.NodeAllocatableResourceMapping] {
+        public var nodeAllocatableResourceMappings: [String: ResourceV1beta2.NodeAllocatableResourceMapping] {
             get { self.underlying[map: 13] }
             set { self.underlying[map: 13] = newValue }
         }
@@ -260,41 +372,66 @@ extension ResourceV1beta2 {
     /// Configuration that is handed to a driver with an allocation.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceAllocationConfiguration
-    package struct DeviceAllocationConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1269) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceAllocationConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 702) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            source: ResourceV1.AllocationConfigSource = .unset,
+            requests: [String] = [],
+            opaque: ResourceV1beta2.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.source = source
+            self.requests = requests
+            self.opaque = opaque
+        }
         /// FromClass or FromClaim.
-        package var source: ResourceV1.AllocationConfigSource {
+        public var source: ResourceV1.AllocationConfigSource {
             get { ResourceV1.AllocationConfigSource(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The names of the requests that it applies to. All when empty.
-        package var requests: [String] {
+        public var requests: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The configuration itself.
-        package var deviceConfiguration: ResourceV1beta2.DeviceConfiguration {
+        public var deviceConfiguration: ResourceV1beta2.DeviceConfiguration {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
+        }
+        /// Parameters in the driver's own form.
+        public var opaque: ResourceV1beta2.OpaqueDeviceConfiguration? {
+            get { self.deviceConfiguration.opaque }
+            set { self.deviceConfiguration.opaque = newValue }
         }
     }
 
     /// The allocated devices and their configuration.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceAllocationResult
-    package struct DeviceAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1270) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceAllocationResult: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 703) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            results: [ResourceV1beta2.DeviceRequestAllocationResult] = [],
+            config: [ResourceV1beta2.DeviceAllocationConfiguration] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.results = results
+            self.config = config
+        }
         /// One entry for each device.
-        package var results: [ResourceV1beta2.DeviceRequestAllocationResult] {
+        public var results: [ResourceV1beta2.DeviceRequestAllocationResult] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The classes' configuration, then the claim's.
-        package var config: [ResourceV1beta2.DeviceAllocationConfiguration] {
+        public var config: [ResourceV1beta2.DeviceAllocationConfiguration] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
@@ -303,47 +440,68 @@ extension ResourceV1beta2 {
     /// A value of exactly one type.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceAttribute
-    package struct DeviceAttribute: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1271) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceAttribute: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 704) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            int: Int64? = nil,
+            bool: Bool? = nil,
+            string: String? = nil,
+            version: String? = nil,
+            ints: [Int64] = [],
+            bools: [Bool] = [],
+            strings: [String] = [],
+            versions: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.int = int
+            self.bool = bool
+            self.string = string
+            self.version = version
+            self.ints = ints
+            self.bools = bools
+            self.strings = strings
+            self.versions = versions
+        }
         /// A number.
-        package var int: Int64? {
+        public var int: Int64? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// True or false.
-        package var bool: Bool? {
+        public var bool: Bool? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// A text of at most 64 bytes.
-        package var string: String? {
+        public var string: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// A semantic version of at most 64 bytes.
-        package var version: String? {
+        public var version: String? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// A list of numbers.
-        package var ints: [Int64] {
+        public var ints: [Int64] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// A list of truth values.
-        package var bools: [Bool] {
+        public var bools: [Bool] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// A list of texts.
-        package var strings: [String] {
+        public var strings: [String] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// A list of semantic versions.
-        package var versions: [String] {
+        public var versions: [String] {
             get { self.underlying[list: 9] }
             set { self.underlying[list: 9] = newValue }
         }
@@ -352,17 +510,26 @@ extension ResourceV1beta2 {
     /// An amount that a device has.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceCapacity
-    package struct DeviceCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1272) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceCapacity: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 705) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            value: Resource.Quantity = .init(),
+            requestPolicy: ResourceV1beta2.CapacityRequestPolicy? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.value = value
+            self.requestPolicy = requestPolicy
+        }
         /// The amount.
-        package var value: Resource.Quantity {
+        public var value: Resource.Quantity {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The amounts in which the capacity is handed out. It needs `allowMultipleAllocations`.
-        package var requestPolicy: ResourceV1beta2.CapacityRequestPolicy? {
+        public var requestPolicy: ResourceV1beta2.CapacityRequestPolicy? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -371,22 +538,33 @@ extension ResourceV1beta2 {
     /// The devices that a claim asks for.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClaim
-    package struct DeviceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1273) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClaim: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 706) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [ResourceV1beta2.DeviceRequest] = [],
+            constraints: [ResourceV1beta2.DeviceConstraint] = [],
+            config: [ResourceV1beta2.DeviceClaimConfiguration] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+            self.constraints = constraints
+            self.config = config
+        }
         /// The requests, all of which must be met.
-        package var requests: [ResourceV1beta2.DeviceRequest] {
+        public var requests: [ResourceV1beta2.DeviceRequest] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Conditions on the devices taken together.
-        package var constraints: [ResourceV1beta2.DeviceConstraint] {
+        public var constraints: [ResourceV1beta2.DeviceConstraint] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// Configuration for drivers. It has no part in the choice of devices.
-        package var config: [ResourceV1beta2.DeviceClaimConfiguration] {
+        public var config: [ResourceV1beta2.DeviceClaimConfiguration] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
@@ -395,36 +573,59 @@ extension ResourceV1beta2 {
     /// Configuration in a claim.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClaimConfiguration
-    package struct DeviceClaimConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1274) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClaimConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 707) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [String] = [],
+            opaque: ResourceV1beta2.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+            self.opaque = opaque
+        }
         /// The names of the requests that it applies to. All when empty.
-        package var requests: [String] {
+        public var requests: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The configuration itself.
-        package var deviceConfiguration: ResourceV1beta2.DeviceConfiguration {
+        public var deviceConfiguration: ResourceV1beta2.DeviceConfiguration {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
+        }
+        /// Parameters in the driver's own form.
+        public var opaque: ResourceV1beta2.OpaqueDeviceConfiguration? {
+            get { self.deviceConfiguration.opaque }
+            set { self.deviceConfiguration.opaque = newValue }
         }
     }
 
     /// A sort of devices that claims can ask for by name.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClass
-    package struct DeviceClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1275) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClass: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 708) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1beta2.DeviceClassSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The devices of the class and their configuration.
-        package var spec: ResourceV1beta2.DeviceClassSpec {
+        public var spec: ResourceV1beta2.DeviceClassSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -433,22 +634,34 @@ extension ResourceV1beta2 {
     /// Configuration in a class.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClassConfiguration
-    package struct DeviceClassConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1276) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClassConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 709) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            opaque: ResourceV1beta2.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.opaque = opaque
+        }
         /// The configuration itself.
-        package var deviceConfiguration: ResourceV1beta2.DeviceConfiguration {
+        public var deviceConfiguration: ResourceV1beta2.DeviceConfiguration {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
+        }
+        /// Parameters in the driver's own form.
+        public var opaque: ResourceV1beta2.OpaqueDeviceConfiguration? {
+            get { self.deviceConfiguration.opaque }
+            set { self.deviceConfiguration.opaque = newValue }
         }
     }
 
     /// A list of DeviceClass objects.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClassList
-    package struct DeviceClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1277) }
+    package struct DeviceClassList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 710) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -466,23 +679,34 @@ extension ResourceV1beta2 {
     /// The devices of a class and their configuration.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClassSpec
-    package struct DeviceClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1278) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceClassSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 711) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            selectors: [ResourceV1beta2.DeviceSelector] = [],
+            config: [ResourceV1beta2.DeviceClassConfiguration] = [],
+            extendedResourceName: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.selectors = selectors
+            self.config = config
+            self.extendedResourceName = extendedResourceName
+        }
         /// Selectors that a device must all meet.
-        package var selectors: [ResourceV1beta2.DeviceSelector] {
+        public var selectors: [ResourceV1beta2.DeviceSelector] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// Configuration for every device that is claimed through the class.
-        package var config: [ResourceV1beta2.DeviceClassConfiguration] {
+        public var config: [ResourceV1beta2.DeviceClassConfiguration] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// An extended resource, such as `example.com/gpu`, by which containers can ask for these devices without a
         /// claim.
-        package var extendedResourceName: String? {
+        public var extendedResourceName: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -491,12 +715,19 @@ extension ResourceV1beta2 {
     /// Configuration for a driver.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceConfiguration
-    package struct DeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1279) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 712) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            opaque: ResourceV1beta2.OpaqueDeviceConfiguration? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.opaque = opaque
+        }
         /// Parameters in the driver's own form.
-        package var opaque: ResourceV1beta2.OpaqueDeviceConfiguration? {
+        public var opaque: ResourceV1beta2.OpaqueDeviceConfiguration? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -505,22 +736,33 @@ extension ResourceV1beta2 {
     /// A condition on several devices of a claim.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceConstraint
-    package struct DeviceConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1280) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceConstraint: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 713) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            requests: [String] = [],
+            matchAttribute: String? = nil,
+            distinctAttribute: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.requests = requests
+            self.matchAttribute = matchAttribute
+            self.distinctAttribute = distinctAttribute
+        }
         /// The names of the requests that it applies to. All when empty.
-        package var requests: [String] {
+        public var requests: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// An attribute, with its domain, that all the devices must have with the same type and value.
-        package var matchAttribute: String? {
+        public var matchAttribute: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// An attribute, with its domain, whose value must differ between all the devices.
-        package var distinctAttribute: String? {
+        public var distinctAttribute: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -529,17 +771,26 @@ extension ResourceV1beta2 {
     /// What a device takes from one counter set.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceCounterConsumption
-    package struct DeviceCounterConsumption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1281) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceCounterConsumption: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 714) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            counterSet: String = "",
+            counters: [String: ResourceV1beta2.Counter] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.counterSet = counterSet
+            self.counters = counters
+        }
         /// The name of the set.
-        package var counterSet: String {
+        public var counterSet: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The amounts, by the counter's name.
-        package var counters: [String: ResourceV1beta2.Counter] {
+        public var counters: [String: ResourceV1beta2.Counter] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
@@ -548,22 +799,33 @@ extension ResourceV1beta2 {
     /// A request for devices of one class.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceRequest
-    package struct DeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1282) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceRequest: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 715) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            exactly: ResourceV1beta2.ExactDeviceRequest? = nil,
+            firstAvailable: [ResourceV1beta2.DeviceSubRequest] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.exactly = exactly
+            self.firstAvailable = firstAvailable
+        }
         /// A DNS label by which containers, constraints and configuration refer to the request.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The devices that are needed, if there are no alternatives.
-        package var exactly: ResourceV1beta2.ExactDeviceRequest? {
+        public var exactly: ResourceV1beta2.ExactDeviceRequest? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Up to 8 alternatives in the order of preference. The first that can be filled is used.
-        package var firstAvailable: [ResourceV1beta2.DeviceSubRequest] {
+        public var firstAvailable: [ResourceV1beta2.DeviceSubRequest] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
@@ -572,57 +834,82 @@ extension ResourceV1beta2 {
     /// A device that was allocated for a request.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceRequestAllocationResult
-    package struct DeviceRequestAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1283) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceRequestAllocationResult: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 716) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            request: String = "",
+            driver: String = "",
+            pool: String = "",
+            device: String = "",
+            adminAccess: Bool? = nil,
+            tolerations: [ResourceV1beta2.DeviceToleration] = [],
+            bindingConditions: [String] = [],
+            bindingFailureConditions: [String] = [],
+            shareID: String? = nil,
+            consumedCapacity: [String: Resource.Quantity] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.request = request
+            self.driver = driver
+            self.pool = pool
+            self.device = device
+            self.adminAccess = adminAccess
+            self.tolerations = tolerations
+            self.bindingConditions = bindingConditions
+            self.bindingFailureConditions = bindingFailureConditions
+            self.shareID = shareID
+            self.consumedCapacity = consumedCapacity
+        }
         /// The name of the request.
-        package var request: String {
+        public var request: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the device's driver.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The name of the device's pool.
-        package var pool: String {
+        public var pool: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The name of the device in its pool.
-        package var device: String {
+        public var device: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// The device stays free for other claims. Needs the feature DRAAdminAccess.
-        package var adminAccess: Bool? {
+        public var adminAccess: Bool? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// The request's tolerations at the time of the allocation.
-        package var tolerations: [ResourceV1beta2.DeviceToleration] {
+        public var tolerations: [ResourceV1beta2.DeviceToleration] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// The device's binding conditions at the time of the allocation.
-        package var bindingConditions: [String] {
+        public var bindingConditions: [String] {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
         /// The device's binding failure conditions at the time of the allocation.
-        package var bindingFailureConditions: [String] {
+        public var bindingFailureConditions: [String] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
         /// A UUID that tells this allocation from the others of a shared device.
-        package var shareID: String? {
+        public var shareID: String? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
         /// The amounts that this allocation takes from a shared device, after rounding.
-        package var consumedCapacity: [String: Resource.Quantity] {
+        public var consumedCapacity: [String: Resource.Quantity] {
             get { self.underlying[map: 10] }
             set { self.underlying[map: 10] = newValue }
         }
@@ -631,12 +918,19 @@ extension ResourceV1beta2 {
     /// A condition on a device.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceSelector
-    package struct DeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1284) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 717) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            cel: ResourceV1beta2.CELDeviceSelector? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.cel = cel
+        }
         /// The condition in CEL.
-        package var cel: ResourceV1beta2.CELDeviceSelector? {
+        public var cel: ResourceV1beta2.CELDeviceSelector? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
@@ -645,42 +939,61 @@ extension ResourceV1beta2 {
     /// One alternative of a request.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceSubRequest
-    package struct DeviceSubRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1285) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceSubRequest: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 718) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            deviceClassName: String = "",
+            selectors: [ResourceV1beta2.DeviceSelector] = [],
+            allocationMode: ResourceV1.DeviceAllocationMode = .unset,
+            count: Int64 = 0,
+            tolerations: [ResourceV1beta2.DeviceToleration] = [],
+            capacity: ResourceV1beta2.CapacityRequirements? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.deviceClassName = deviceClassName
+            self.selectors = selectors
+            self.allocationMode = allocationMode
+            self.count = count
+            self.tolerations = tolerations
+            self.capacity = capacity
+        }
         /// A DNS label. Constraints and configuration refer to the alternative as `REQUEST/NAME`.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The DeviceClass.
-        package var deviceClassName: String {
+        public var deviceClassName: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Selectors that a device must meet beside the class's.
-        package var selectors: [ResourceV1beta2.DeviceSelector] {
+        public var selectors: [ResourceV1beta2.DeviceSelector] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// ExactCount (the default), or All for every fitting device that the node reaches.
-        package var allocationMode: ResourceV1.DeviceAllocationMode {
+        public var allocationMode: ResourceV1.DeviceAllocationMode {
             get { ResourceV1.DeviceAllocationMode(rawValue: self.underlying[4]) }
             set { self.underlying[4] = newValue.rawValue }
         }
         /// The number of devices for ExactCount. The default is 1.
-        package var count: Int64 {
+        public var count: Int64 {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
         /// The taints that the devices may have. At most 16.
-        package var tolerations: [ResourceV1beta2.DeviceToleration] {
+        public var tolerations: [ResourceV1beta2.DeviceToleration] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// The capacity that is needed of each device.
-        package var capacity: ResourceV1beta2.CapacityRequirements? {
+        public var capacity: ResourceV1beta2.CapacityRequirements? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
@@ -689,27 +1002,40 @@ extension ResourceV1beta2 {
     /// A mark on a device that affects the claims that do not tolerate it.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaint
-    package struct DeviceTaint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1286) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceTaint: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 719) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            value: String = "",
+            effect: ResourceV1.DeviceTaintEffect = .unset,
+            timeAdded: MetaV1.Time? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.value = value
+            self.effect = effect
+            self.timeAdded = timeAdded
+        }
         /// The key, in the form of a label's.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The value, in the form of a label's.
-        package var value: String {
+        public var value: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// NoSchedule prevents new use, NoExecute also evicts the pods that use the device, and None only informs.
-        package var effect: ResourceV1.DeviceTaintEffect {
+        public var effect: ResourceV1.DeviceTaintEffect {
             get { ResourceV1.DeviceTaintEffect(rawValue: self.underlying[3]) }
             set { self.underlying[3] = newValue.rawValue }
         }
         /// The time from which `tolerationSeconds` is counted. The server fills it in.
-        package var timeAdded: MetaV1.Time? {
+        public var timeAdded: MetaV1.Time? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -718,22 +1044,33 @@ extension ResourceV1beta2 {
     /// Taints the selected devices without a change to their driver's ResourceSlices.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRule
-    package struct DeviceTaintRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1287) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceTaintRule: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 720) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1beta2.DeviceTaintRuleSpec = .init(),
+            status: ResourceV1beta2.DeviceTaintRuleStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The devices and the taint.
-        package var spec: ResourceV1beta2.DeviceTaintRuleSpec {
+        public var spec: ResourceV1beta2.DeviceTaintRuleSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The progress of the evictions that the rule causes.
-        package var status: ResourceV1beta2.DeviceTaintRuleStatus {
+        public var status: ResourceV1beta2.DeviceTaintRuleStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -742,8 +1079,8 @@ extension ResourceV1beta2 {
     /// A list of DeviceTaintRule objects.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRuleList
-    package struct DeviceTaintRuleList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1288) }
+    package struct DeviceTaintRuleList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 721) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -761,17 +1098,26 @@ extension ResourceV1beta2 {
     /// The settings of a DeviceTaintRule.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRuleSpec
-    package struct DeviceTaintRuleSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1289) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceTaintRuleSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 722) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            deviceSelector: ResourceV1beta2.DeviceTaintSelector? = nil,
+            taint: ResourceV1beta2.DeviceTaint = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.deviceSelector = deviceSelector
+            self.taint = taint
+        }
         /// The devices to taint. An empty selector matches all, and a missing one none.
-        package var deviceSelector: ResourceV1beta2.DeviceTaintSelector? {
+        public var deviceSelector: ResourceV1beta2.DeviceTaintSelector? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The taint that they get.
-        package var taint: ResourceV1beta2.DeviceTaint {
+        public var taint: ResourceV1beta2.DeviceTaint {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -780,12 +1126,19 @@ extension ResourceV1beta2 {
     /// The state of a DeviceTaintRule.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRuleStatus
-    package struct DeviceTaintRuleStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1290) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceTaintRuleStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 723) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            conditions: [MetaV1.Condition] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.conditions = conditions
+        }
         /// The condition EvictionInProgress is true while pods remain to be evicted.
-        package var conditions: [MetaV1.Condition] {
+        public var conditions: [MetaV1.Condition] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -794,22 +1147,33 @@ extension ResourceV1beta2 {
     /// Selects the devices that match all fields that are set.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintSelector
-    package struct DeviceTaintSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1291) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceTaintSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 724) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String? = nil,
+            pool: String? = nil,
+            device: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.pool = pool
+            self.device = device
+        }
         /// The name of the driver.
-        package var driver: String? {
+        public var driver: String? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The name of the pool.
-        package var pool: String? {
+        public var pool: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The name of the device.
-        package var device: String? {
+        public var device: String? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -818,32 +1182,47 @@ extension ResourceV1beta2 {
     /// Permission to use devices with a matching taint.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceToleration
-    package struct DeviceToleration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1292) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct DeviceToleration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 725) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            key: String = "",
+            `operator`: ResourceV1.DeviceTolerationOperator = .unset,
+            value: String = "",
+            effect: ResourceV1.DeviceTaintEffect = .unset,
+            tolerationSeconds: Int64? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.key = key
+            self.`operator` = `operator`
+            self.value = value
+            self.effect = effect
+            self.tolerationSeconds = tolerationSeconds
+        }
         /// The taint's key. An empty key with the operator Exists matches all.
-        package var key: String {
+        public var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Equal, the default, compares the value. Exists matches any value.
-        package var `operator`: ResourceV1.DeviceTolerationOperator {
+        public var `operator`: ResourceV1.DeviceTolerationOperator {
             get { ResourceV1.DeviceTolerationOperator(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// The taint's value, for the operator Equal.
-        package var value: String {
+        public var value: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// The taint's effect. All effects match when it is empty.
-        package var effect: ResourceV1.DeviceTaintEffect {
+        public var effect: ResourceV1.DeviceTaintEffect {
             get { ResourceV1.DeviceTaintEffect(rawValue: self.underlying[4]) }
             set { self.underlying[4] = newValue.rawValue }
         }
         /// How long a NoExecute taint is tolerated. Forever when not set.
-        package var tolerationSeconds: Int64? {
+        public var tolerationSeconds: Int64? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -852,42 +1231,61 @@ extension ResourceV1beta2 {
     /// A request for devices of one class.
     ///
     /// k8s.io.api.resource.v1beta2.ExactDeviceRequest
-    package struct ExactDeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1293) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ExactDeviceRequest: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 726) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            deviceClassName: String = "",
+            selectors: [ResourceV1beta2.DeviceSelector] = [],
+            allocationMode: ResourceV1.DeviceAllocationMode = .unset,
+            count: Int64 = 0,
+            adminAccess: Bool? = nil,
+            tolerations: [ResourceV1beta2.DeviceToleration] = [],
+            capacity: ResourceV1beta2.CapacityRequirements? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.deviceClassName = deviceClassName
+            self.selectors = selectors
+            self.allocationMode = allocationMode
+            self.count = count
+            self.adminAccess = adminAccess
+            self.tolerations = tolerations
+            self.capacity = capacity
+        }
         /// The DeviceClass.
-        package var deviceClassName: String {
+        public var deviceClassName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Selectors that a device must meet beside the class's.
-        package var selectors: [ResourceV1beta2.DeviceSelector] {
+        public var selectors: [ResourceV1beta2.DeviceSelector] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// ExactCount (the default), or All for every fitting device that the node reaches.
-        package var allocationMode: ResourceV1.DeviceAllocationMode {
+        public var allocationMode: ResourceV1.DeviceAllocationMode {
             get { ResourceV1.DeviceAllocationMode(rawValue: self.underlying[3]) }
             set { self.underlying[3] = newValue.rawValue }
         }
         /// The number of devices for ExactCount. The default is 1.
-        package var count: Int64 {
+        public var count: Int64 {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Access to devices whatever other claims hold them. Needs the feature DRAAdminAccess.
-        package var adminAccess: Bool? {
+        public var adminAccess: Bool? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// The taints that the devices may have. At most 16.
-        package var tolerations: [ResourceV1beta2.DeviceToleration] {
+        public var tolerations: [ResourceV1beta2.DeviceToleration] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// The capacity that is needed of each device.
-        package var capacity: ResourceV1beta2.CapacityRequirements? {
+        public var capacity: ResourceV1beta2.CapacityRequirements? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
@@ -896,22 +1294,33 @@ extension ResourceV1beta2 {
     /// The addresses of a network device.
     ///
     /// k8s.io.api.resource.v1beta2.NetworkDeviceData
-    package struct NetworkDeviceData: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1294) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NetworkDeviceData: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 727) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            interfaceName: String = "",
+            ips: [String] = [],
+            hardwareAddress: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.interfaceName = interfaceName
+            self.ips = ips
+            self.hardwareAddress = hardwareAddress
+        }
         /// The name of the interface.
-        package var interfaceName: String {
+        public var interfaceName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// IP addresses with their prefix lengths.
-        package var ips: [String] {
+        public var ips: [String] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The MAC address or its like.
-        package var hardwareAddress: String {
+        public var hardwareAddress: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -920,17 +1329,26 @@ extension ResourceV1beta2 {
     /// How an allocated device counts as a resource of its node.
     ///
     /// k8s.io.api.resource.v1beta2.NodeAllocatableResourceMapping
-    package struct NodeAllocatableResourceMapping: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1295) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct NodeAllocatableResourceMapping: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 728) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            capacityKey: String? = nil,
+            allocationMultiplier: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.capacityKey = capacityKey
+            self.allocationMultiplier = allocationMultiplier
+        }
         /// The capacity whose consumed amount is counted. Devices are counted when it is not set.
-        package var capacityKey: String? {
+        public var capacityKey: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The factor for that count. It is 1 when not set.
-        package var allocationMultiplier: Resource.Quantity? {
+        public var allocationMultiplier: Resource.Quantity? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -939,17 +1357,26 @@ extension ResourceV1beta2 {
     /// Parameters in a driver's own form.
     ///
     /// k8s.io.api.resource.v1beta2.OpaqueDeviceConfiguration
-    package struct OpaqueDeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1296) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct OpaqueDeviceConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 729) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            parameters: APIRuntime.RawExtension = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.parameters = parameters
+        }
         /// The driver that they are for.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// A JSON object of at most 10 KiB.
-        package var parameters: APIRuntime.RawExtension {
+        public var parameters: APIRuntime.RawExtension {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -958,22 +1385,33 @@ extension ResourceV1beta2 {
     /// A request for devices, which pods refer to.
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaim
-    package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1297) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaim: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 730) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1beta2.ResourceClaimSpec = .init(),
+            status: ResourceV1beta2.ResourceClaimStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The request. It cannot be changed.
-        package var spec: ResourceV1beta2.ResourceClaimSpec {
+        public var spec: ResourceV1beta2.ResourceClaimSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The allocation and its users.
-        package var status: ResourceV1beta2.ResourceClaimStatus {
+        public var status: ResourceV1beta2.ResourceClaimStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -982,27 +1420,40 @@ extension ResourceV1beta2 {
     /// A user of a claim, in the claim's namespace.
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimConsumerReference
-    package struct ResourceClaimConsumerReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1298) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimConsumerReference: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 731) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            apiGroup: String = "",
+            resource: String = "",
+            name: String = "",
+            uid: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.apiGroup = apiGroup
+            self.resource = resource
+            self.name = name
+            self.uid = uid
+        }
         /// Its API group; empty for the core group.
-        package var apiGroup: String {
+        public var apiGroup: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Its resource: pods.
-        package var resource: String {
+        public var resource: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// Its name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
         /// Its UID.
-        package var uid: String {
+        public var uid: String {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
@@ -1011,8 +1462,8 @@ extension ResourceV1beta2 {
     /// A list of ResourceClaim objects.
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimList
-    package struct ResourceClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1299) }
+    package struct ResourceClaimList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 732) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1030,12 +1481,19 @@ extension ResourceV1beta2 {
     /// The request of a claim.
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimSpec
-    package struct ResourceClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1300) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 733) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            devices: ResourceV1beta2.DeviceClaim = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.devices = devices
+        }
         /// The devices.
-        package var devices: ResourceV1beta2.DeviceClaim {
+        public var devices: ResourceV1beta2.DeviceClaim {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -1044,22 +1502,33 @@ extension ResourceV1beta2 {
     /// The allocation of a claim and its users.
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimStatus
-    package struct ResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1301) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 734) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            allocation: ResourceV1beta2.AllocationResult? = nil,
+            reservedFor: [ResourceV1beta2.ResourceClaimConsumerReference] = [],
+            devices: [ResourceV1beta2.AllocatedDeviceStatus] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.allocation = allocation
+            self.reservedFor = reservedFor
+            self.devices = devices
+        }
         /// Set once devices have been allocated.
-        package var allocation: ResourceV1beta2.AllocationResult? {
+        public var allocation: ResourceV1beta2.AllocationResult? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// The users, at most 256. A pod that is not among them does not start.
-        package var reservedFor: [ResourceV1beta2.ResourceClaimConsumerReference] {
+        public var reservedFor: [ResourceV1beta2.ResourceClaimConsumerReference] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
         /// The drivers' reports. Needs the feature DRAResourceClaimDeviceStatus.
-        package var devices: [ResourceV1beta2.AllocatedDeviceStatus] {
+        public var devices: [ResourceV1beta2.AllocatedDeviceStatus] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
@@ -1068,17 +1537,26 @@ extension ResourceV1beta2 {
     /// A template from which each pod gets a ResourceClaim of its own.
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimTemplate
-    package struct ResourceClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1302) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimTemplate: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 735) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1beta2.ResourceClaimTemplateSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The claims to make. It cannot be changed.
-        package var spec: ResourceV1beta2.ResourceClaimTemplateSpec {
+        public var spec: ResourceV1beta2.ResourceClaimTemplateSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -1087,8 +1565,8 @@ extension ResourceV1beta2 {
     /// A list of ResourceClaimTemplate objects.
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimTemplateList
-    package struct ResourceClaimTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1303) }
+    package struct ResourceClaimTemplateList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 736) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1106,17 +1584,26 @@ extension ResourceV1beta2 {
     /// The claims that a template makes.
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimTemplateSpec
-    package struct ResourceClaimTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1304) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceClaimTemplateSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 737) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1beta2.ResourceClaimSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// Their labels and annotations.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Their request.
-        package var spec: ResourceV1beta2.ResourceClaimSpec {
+        public var spec: ResourceV1beta2.ResourceClaimSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -1125,22 +1612,33 @@ extension ResourceV1beta2 {
     /// A set of devices of one driver, published in one or more slices.
     ///
     /// k8s.io.api.resource.v1beta2.ResourcePool
-    package struct ResourcePool: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1305) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourcePool: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 738) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            generation: Int64 = 0,
+            resourceSliceCount: Int64 = 0
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.generation = generation
+            self.resourceSliceCount = resourceSliceCount
+        }
         /// DNS names parted by slashes; often the name of a node. It cannot be changed.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// Only the slices of the highest generation count.
-        package var generation: Int64 {
+        public var generation: Int64 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The number of slices in this generation.
-        package var resourceSliceCount: Int64 {
+        public var resourceSliceCount: Int64 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -1149,17 +1647,26 @@ extension ResourceV1beta2 {
     /// Devices of a pool, as their driver publishes them.
     ///
     /// k8s.io.api.resource.v1beta2.ResourceSlice
-    package struct ResourceSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1306) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceSlice: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 739) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1beta2.ResourceSliceSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The devices and the nodes that reach them.
-        package var spec: ResourceV1beta2.ResourceSliceSpec {
+        public var spec: ResourceV1beta2.ResourceSliceSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -1168,8 +1675,8 @@ extension ResourceV1beta2 {
     /// A list of ResourceSlice objects.
     ///
     /// k8s.io.api.resource.v1beta2.ResourceSliceList
-    package struct ResourceSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1307) }
+    package struct ResourceSliceList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 740) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1187,47 +1694,68 @@ extension ResourceV1beta2 {
     /// Devices and the nodes that reach them: exactly one of nodeName, nodeSelector and allNodes is set.
     ///
     /// k8s.io.api.resource.v1beta2.ResourceSliceSpec
-    package struct ResourceSliceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1308) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct ResourceSliceSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 741) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String = "",
+            pool: ResourceV1beta2.ResourcePool = .init(),
+            nodeName: String? = nil,
+            nodeSelector: CoreV1.NodeSelector? = nil,
+            allNodes: Bool? = nil,
+            devices: [ResourceV1beta2.Device] = [],
+            perDeviceNodeSelection: Bool? = nil,
+            sharedCounters: [ResourceV1beta2.CounterSet] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.pool = pool
+            self.nodeName = nodeName
+            self.nodeSelector = nodeSelector
+            self.allNodes = allNodes
+            self.devices = devices
+            self.perDeviceNodeSelection = perDeviceNodeSelection
+            self.sharedCounters = sharedCounters
+        }
         /// The name of the driver. It cannot be changed.
-        package var driver: String {
+        public var driver: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The pool that the slice is part of.
-        package var pool: ResourceV1beta2.ResourcePool {
+        public var pool: ResourceV1beta2.ResourcePool {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The node that has the devices. It cannot be changed.
-        package var nodeName: String? {
+        public var nodeName: String? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// The nodes that reach the devices, in exactly one term.
-        package var nodeSelector: CoreV1.NodeSelector? {
+        public var nodeSelector: CoreV1.NodeSelector? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// Every node reaches the devices.
-        package var allNodes: Bool? {
+        public var allNodes: Bool? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
         /// At most 128 devices.
-        package var devices: [ResourceV1beta2.Device] {
+        public var devices: [ResourceV1beta2.Device] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// True if each device says by itself which nodes reach it.
-        package var perDeviceNodeSelection: Bool? {
+        public var perDeviceNodeSelection: Bool? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// Counter sets for the devices of the pool. A slice has either these or devices.
-        package var sharedCounters: [ResourceV1beta2.CounterSet] {
+        public var sharedCounters: [ResourceV1beta2.CounterSet] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }

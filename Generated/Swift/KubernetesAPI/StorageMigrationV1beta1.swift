@@ -1,30 +1,40 @@
 // Made by protoc-gen-martlet from kubernetes/storagemigration/v1beta1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.storagemigration.v1beta1.
-package enum StorageMigrationV1beta1 {}
+/// The types of `k8s.io.api.storagemigration.v1beta1`.
+public enum StorageMigrationV1beta1 {}
 
 extension StorageMigrationV1beta1 {
     /// A request to write all objects of a resource again, in the current storage version and with the current
     /// encryption key.
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigration
-    package struct StorageVersionMigration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1332) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct StorageVersionMigration: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 765) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: StorageMigrationV1beta1.StorageVersionMigrationSpec = .init(),
+            status: StorageMigrationV1beta1.StorageVersionMigrationStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The resource to migrate.
-        package var spec: StorageMigrationV1beta1.StorageVersionMigrationSpec {
+        public var spec: StorageMigrationV1beta1.StorageVersionMigrationSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The progress of the migration.
-        package var status: StorageMigrationV1beta1.StorageVersionMigrationStatus {
+        public var status: StorageMigrationV1beta1.StorageVersionMigrationStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -33,8 +43,8 @@ extension StorageMigrationV1beta1 {
     /// A list of StorageVersionMigration objects.
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigrationList
-    package struct StorageVersionMigrationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1333) }
+    package struct StorageVersionMigrationList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 766) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -52,12 +62,19 @@ extension StorageMigrationV1beta1 {
     /// The settings of a StorageVersionMigration.
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigrationSpec
-    package struct StorageVersionMigrationSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1334) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct StorageVersionMigrationSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 767) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            resource: MetaV1.GroupResource = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.resource = resource
+        }
         /// The resource to migrate. It cannot be changed.
-        package var resource: MetaV1.GroupResource {
+        public var resource: MetaV1.GroupResource {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
@@ -66,17 +83,26 @@ extension StorageMigrationV1beta1 {
     /// The state of a StorageVersionMigration.
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigrationStatus
-    package struct StorageVersionMigrationStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1335) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct StorageVersionMigrationStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 768) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            conditions: [MetaV1.Condition] = [],
+            resourceVersion: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.conditions = conditions
+            self.resourceVersion = resourceVersion
+        }
         /// The conditions Running, Succeeded and Failed.
-        package var conditions: [MetaV1.Condition] {
+        public var conditions: [MetaV1.Condition] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
         /// The resource version at which the migration began. Objects that were written later need none.
-        package var resourceVersion: String {
+        public var resourceVersion: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }

@@ -1,49 +1,64 @@
 // Made by protoc-gen-martlet from kubernetes/storage/v1.proto. Do not edit.
-package import Wire
 
-/// The messages of k8s.io.api.storage.v1.
-@usableFromInline package enum StorageV1 {}
+/// The types of `k8s.io.api.storage.v1`.
+public enum StorageV1 {}
 
 extension StorageV1 {
     /// The values of `CSIDriverSpec.volumeLifecycleModes`.
-    @usableFromInline package struct VolumeLifecycleMode: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var persistent: Self { Self(rawValue: "Persistent") }
-        @inlinable package static var ephemeral: Self { Self(rawValue: "Ephemeral") }
+    public struct VolumeLifecycleMode: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Persistent`.
+        @inlinable public static var persistent: Self { Self(rawValue: "Persistent") }
+        /// The value `Ephemeral`.
+        @inlinable public static var ephemeral: Self { Self(rawValue: "Ephemeral") }
     }
 
     /// The values of `CSIDriverSpec.fsGroupPolicy`.
-    @usableFromInline package struct FSGroupPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var readWriteOnceWithFSType: Self { Self(rawValue: "ReadWriteOnceWithFSType") }
-        @inlinable package static var file: Self { Self(rawValue: "File") }
-        @inlinable package static var noneValue: Self { Self(rawValue: "None") }
+    public struct FSGroupPolicy: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `ReadWriteOnceWithFSType`.
+        @inlinable public static var readWriteOnceWithFSType: Self { Self(rawValue: "ReadWriteOnceWithFSType") }
+        /// The value `File`.
+        @inlinable public static var file: Self { Self(rawValue: "File") }
+        /// The value `None`.
+        @inlinable public static var noneValue: Self { Self(rawValue: "None") }
     }
 
     /// The values of `StorageClass.volumeBindingMode`.
-    @usableFromInline package struct VolumeBindingMode: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var immediate: Self { Self(rawValue: "Immediate") }
-        @inlinable package static var waitForFirstConsumer: Self { Self(rawValue: "WaitForFirstConsumer") }
+    public struct VolumeBindingMode: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Immediate`.
+        @inlinable public static var immediate: Self { Self(rawValue: "Immediate") }
+        /// The value `WaitForFirstConsumer`.
+        @inlinable public static var waitForFirstConsumer: Self { Self(rawValue: "WaitForFirstConsumer") }
     }
 
     /// Tells the cluster how to deal with a CSI driver. Its name is the driver's.
     ///
     /// k8s.io.api.storage.v1.CSIDriver
-    package struct CSIDriver: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1311) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CSIDriver: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 744) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: StorageV1.CSIDriverSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What the driver needs and can do.
-        package var spec: StorageV1.CSIDriverSpec {
+        public var spec: StorageV1.CSIDriverSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -52,8 +67,8 @@ extension StorageV1 {
     /// A list of CSIDriver objects.
     ///
     /// k8s.io.api.storage.v1.CSIDriverList
-    package struct CSIDriverList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1312) }
+    package struct CSIDriverList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 745) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -71,64 +86,91 @@ extension StorageV1 {
     /// What a CSI driver needs and can do.
     ///
     /// k8s.io.api.storage.v1.CSIDriverSpec
-    package struct CSIDriverSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1313) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CSIDriverSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 746) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            attachRequired: Bool? = nil,
+            podInfoOnMount: Bool? = nil,
+            volumeLifecycleModes: [StorageV1.VolumeLifecycleMode] = [],
+            storageCapacity: Bool? = nil,
+            fsGroupPolicy: StorageV1.FSGroupPolicy? = nil,
+            tokenRequests: [StorageV1.TokenRequest] = [],
+            requiresRepublish: Bool? = nil,
+            seLinuxMount: Bool? = nil,
+            nodeAllocatableUpdatePeriodSeconds: Int64? = nil,
+            serviceAccountTokenInSecrets: Bool? = nil,
+            preventPodSchedulingIfMissing: Bool? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.attachRequired = attachRequired
+            self.podInfoOnMount = podInfoOnMount
+            self.volumeLifecycleModes = volumeLifecycleModes
+            self.storageCapacity = storageCapacity
+            self.fsGroupPolicy = fsGroupPolicy
+            self.tokenRequests = tokenRequests
+            self.requiresRepublish = requiresRepublish
+            self.seLinuxMount = seLinuxMount
+            self.nodeAllocatableUpdatePeriodSeconds = nodeAllocatableUpdatePeriodSeconds
+            self.serviceAccountTokenInSecrets = serviceAccountTokenInSecrets
+            self.preventPodSchedulingIfMissing = preventPodSchedulingIfMissing
+        }
         /// Whether volumes must be attached to a node before use. true by default. It cannot be changed.
-        package var attachRequired: Bool? {
+        public var attachRequired: Bool? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// Whether the driver is told which pod a volume is mounted for. false by default.
-        package var podInfoOnMount: Bool? {
+        public var podInfoOnMount: Bool? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// Persistent for volumes with a claim, the default; Ephemeral for volumes within a pod. It cannot be changed.
-        package var volumeLifecycleModes: [StorageV1.VolumeLifecycleMode] {
+        public var volumeLifecycleModes: [StorageV1.VolumeLifecycleMode] {
             get { self.underlying[list: 3].map(StorageV1.VolumeLifecycleMode.init(rawValue:)) }
             set { self.underlying[list: 3] = newValue.map { $0.rawValue } }
         }
         /// Whether pods are placed by the room that the driver reports in CSIStorageCapacity objects. false by default.
-        package var storageCapacity: Bool? {
+        public var storageCapacity: Bool? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// Whether the owner of files is set to a pod's fsGroup: ReadWriteOnceWithFSType, the default, File for always,
         /// or None.
-        package var fsGroupPolicy: StorageV1.FSGroupPolicy? {
+        public var fsGroupPolicy: StorageV1.FSGroupPolicy? {
             get { self.underlying[optional: 5].map(StorageV1.FSGroupPolicy.init(rawValue:)) }
             set { self.underlying[optional: 5] = newValue?.rawValue }
         }
         /// Tokens of the pod's ServiceAccount that the driver gets when it mounts a volume.
-        package var tokenRequests: [StorageV1.TokenRequest] {
+        public var tokenRequests: [StorageV1.TokenRequest] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
         }
         /// Whether the driver is called again from time to time for mounted volumes. false by default.
-        package var requiresRepublish: Bool? {
+        public var requiresRepublish: Bool? {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
         /// Whether the driver can mount volumes with a label of SELinux. false by default.
-        package var seLinuxMount: Bool? {
+        public var seLinuxMount: Bool? {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
         /// How often the kubelet asks the driver anew how many volumes the node can attach. At least 10; never when not
         /// set.
-        package var nodeAllocatableUpdatePeriodSeconds: Int64? {
+        public var nodeAllocatableUpdatePeriodSeconds: Int64? {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
         /// Passes the tokens of `tokenRequests` among the secrets of NodePublishVolume, and not in its volume context.
-        package var serviceAccountTokenInSecrets: Bool? {
+        public var serviceAccountTokenInSecrets: Bool? {
             get { self.underlying[optional: 10] }
             set { self.underlying[optional: 10] = newValue }
         }
         /// Keeps pods with the driver's volumes off the nodes on which it is not registered.
-        package var preventPodSchedulingIfMissing: Bool? {
+        public var preventPodSchedulingIfMissing: Bool? {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
@@ -137,17 +179,26 @@ extension StorageV1 {
     /// The CSI drivers on a node. Its name is the node's.
     ///
     /// k8s.io.api.storage.v1.CSINode
-    package struct CSINode: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1314) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CSINode: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 747) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: StorageV1.CSINodeSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The drivers.
-        package var spec: StorageV1.CSINodeSpec {
+        public var spec: StorageV1.CSINodeSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -156,27 +207,40 @@ extension StorageV1 {
     /// One CSI driver on a node.
     ///
     /// k8s.io.api.storage.v1.CSINodeDriver
-    package struct CSINodeDriver: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1315) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CSINodeDriver: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 748) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            nodeID: String = "",
+            topologyKeys: [String] = [],
+            allocatable: StorageV1.VolumeNodeResources? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.nodeID = nodeID
+            self.topologyKeys = topologyKeys
+            self.allocatable = allocatable
+        }
         /// The driver's name.
-        package var name: String {
+        public var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name that the driver has for the node.
-        package var nodeID: String {
+        public var nodeID: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The labels of nodes by which the driver tells places apart.
-        package var topologyKeys: [String] {
+        public var topologyKeys: [String] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
         /// How many volumes of the driver the node can take.
-        package var allocatable: StorageV1.VolumeNodeResources? {
+        public var allocatable: StorageV1.VolumeNodeResources? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -185,8 +249,8 @@ extension StorageV1 {
     /// A list of CSINode objects.
     ///
     /// k8s.io.api.storage.v1.CSINodeList
-    package struct CSINodeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1316) }
+    package struct CSINodeList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 749) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -204,12 +268,19 @@ extension StorageV1 {
     /// The CSI drivers on a node.
     ///
     /// k8s.io.api.storage.v1.CSINodeSpec
-    package struct CSINodeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1317) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CSINodeSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 750) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            drivers: [StorageV1.CSINodeDriver] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.drivers = drivers
+        }
         /// The drivers.
-        package var drivers: [StorageV1.CSINodeDriver] {
+        public var drivers: [StorageV1.CSINodeDriver] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
@@ -218,32 +289,47 @@ extension StorageV1 {
     /// How much room there is for new volumes of a class in one place.
     ///
     /// k8s.io.api.storage.v1.CSIStorageCapacity
-    package struct CSIStorageCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1318) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct CSIStorageCapacity: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 751) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            nodeTopology: MetaV1.LabelSelector? = nil,
+            storageClassName: String = "",
+            capacity: Resource.Quantity? = nil,
+            maximumVolumeSize: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.nodeTopology = nodeTopology
+            self.storageClassName = storageClassName
+            self.capacity = capacity
+            self.maximumVolumeSize = maximumVolumeSize
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The place, by the labels of its nodes. Empty for all nodes, and none at all when not set.
-        package var nodeTopology: MetaV1.LabelSelector? {
+        public var nodeTopology: MetaV1.LabelSelector? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
         /// The class.
-        package var storageClassName: String {
+        public var storageClassName: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
         /// How much room there is in all.
-        package var capacity: Resource.Quantity? {
+        public var capacity: Resource.Quantity? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
         /// How large one volume can be.
-        package var maximumVolumeSize: Resource.Quantity? {
+        public var maximumVolumeSize: Resource.Quantity? {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
@@ -252,8 +338,8 @@ extension StorageV1 {
     /// A list of CSIStorageCapacity objects.
     ///
     /// k8s.io.api.storage.v1.CSIStorageCapacityList
-    package struct CSIStorageCapacityList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1319) }
+    package struct CSIStorageCapacityList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 752) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -271,48 +357,69 @@ extension StorageV1 {
     /// A kind of storage, with the provisioner that makes its volumes.
     ///
     /// k8s.io.api.storage.v1.StorageClass
-    package struct StorageClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1320) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct StorageClass: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 753) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            provisioner: String = "",
+            parameters: [String: String] = [:],
+            reclaimPolicy: CoreV1.PersistentVolumeReclaimPolicy? = nil,
+            mountOptions: [String] = [],
+            allowVolumeExpansion: Bool? = nil,
+            volumeBindingMode: StorageV1.VolumeBindingMode? = nil,
+            allowedTopologies: [CoreV1.TopologySelectorTerm] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.provisioner = provisioner
+            self.parameters = parameters
+            self.reclaimPolicy = reclaimPolicy
+            self.mountOptions = mountOptions
+            self.allowVolumeExpansion = allowVolumeExpansion
+            self.volumeBindingMode = volumeBindingMode
+            self.allowedTopologies = allowedTopologies
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The name of the provisioner.
-        package var provisioner: String {
+        public var provisioner: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Further properties of the volumes, for the provisioner.
-        package var parameters: [String: String] {
+        public var parameters: [String: String] {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
         /// What happens to a volume when its claim is deleted: Delete, the default, or Retain.
-        package var reclaimPolicy: CoreV1.PersistentVolumeReclaimPolicy? {
+        public var reclaimPolicy: CoreV1.PersistentVolumeReclaimPolicy? {
             get { self.underlying[optional: 4].map(CoreV1.PersistentVolumeReclaimPolicy.init(rawValue:)) }
             set { self.underlying[optional: 4] = newValue?.rawValue }
         }
         /// Options for mounting the volumes. They are not checked.
-        package var mountOptions: [String] {
+        public var mountOptions: [String] {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
         /// Whether claims may be enlarged. false by default.
-        package var allowVolumeExpansion: Bool? {
+        public var allowVolumeExpansion: Bool? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
         /// Immediate, the default, makes a volume at once; WaitForFirstConsumer when a pod that uses it has been
         /// placed.
-        package var volumeBindingMode: StorageV1.VolumeBindingMode? {
+        public var volumeBindingMode: StorageV1.VolumeBindingMode? {
             get { self.underlying[optional: 7].map(StorageV1.VolumeBindingMode.init(rawValue:)) }
             set { self.underlying[optional: 7] = newValue?.rawValue }
         }
         /// The places in which volumes may be made. All when empty.
-        package var allowedTopologies: [CoreV1.TopologySelectorTerm] {
+        public var allowedTopologies: [CoreV1.TopologySelectorTerm] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
         }
@@ -321,8 +428,8 @@ extension StorageV1 {
     /// A list of StorageClass objects.
     ///
     /// k8s.io.api.storage.v1.StorageClassList
-    package struct StorageClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1321) }
+    package struct StorageClassList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 754) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -340,17 +447,26 @@ extension StorageV1 {
     /// A token that a driver gets.
     ///
     /// k8s.io.api.storage.v1.TokenRequest
-    package struct TokenRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1322) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct TokenRequest: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 755) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            audience: String = "",
+            expirationSeconds: Int64? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.audience = audience
+            self.expirationSeconds = expirationSeconds
+        }
         /// Who the token is for. The API server when empty.
-        package var audience: String {
+        public var audience: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// How many seconds the token is valid. An hour by default; at least 600.
-        package var expirationSeconds: Int64? {
+        public var expirationSeconds: Int64? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -359,22 +475,33 @@ extension StorageV1 {
     /// A volume that is, or shall be, attached to a node.
     ///
     /// k8s.io.api.storage.v1.VolumeAttachment
-    package struct VolumeAttachment: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1323) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeAttachment: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 756) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: StorageV1.VolumeAttachmentSpec = .init(),
+            status: StorageV1.VolumeAttachmentStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The volume and the node.
-        package var spec: StorageV1.VolumeAttachmentSpec {
+        public var spec: StorageV1.VolumeAttachmentSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// Whether the volume is attached.
-        package var status: StorageV1.VolumeAttachmentStatus {
+        public var status: StorageV1.VolumeAttachmentStatus {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -383,8 +510,8 @@ extension StorageV1 {
     /// A list of VolumeAttachment objects.
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentList
-    package struct VolumeAttachmentList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1324) }
+    package struct VolumeAttachmentList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 757) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -402,17 +529,26 @@ extension StorageV1 {
     /// The volume to attach. Just one member is set.
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentSource
-    package struct VolumeAttachmentSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1325) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeAttachmentSource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 758) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            persistentVolumeName: String? = nil,
+            inlineVolumeSpec: CoreV1.PersistentVolumeSpec? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.persistentVolumeName = persistentVolumeName
+            self.inlineVolumeSpec = inlineVolumeSpec
+        }
         /// The name of a PersistentVolume.
-        package var persistentVolumeName: String? {
+        public var persistentVolumeName: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
         /// A volume that has no object of its own. Only for volumes moved over to CSI.
-        package var inlineVolumeSpec: CoreV1.PersistentVolumeSpec? {
+        public var inlineVolumeSpec: CoreV1.PersistentVolumeSpec? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
@@ -421,22 +557,33 @@ extension StorageV1 {
     /// A volume and a node.
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentSpec
-    package struct VolumeAttachmentSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1326) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeAttachmentSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 759) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            attacher: String = "",
+            source: StorageV1.VolumeAttachmentSource = .init(),
+            nodeName: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.attacher = attacher
+            self.source = source
+            self.nodeName = nodeName
+        }
         /// The driver that does it.
-        package var attacher: String {
+        public var attacher: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The volume.
-        package var source: StorageV1.VolumeAttachmentSource {
+        public var source: StorageV1.VolumeAttachmentSource {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The node.
-        package var nodeName: String {
+        public var nodeName: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -445,27 +592,40 @@ extension StorageV1 {
     /// Whether a volume is attached.
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentStatus
-    package struct VolumeAttachmentStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1327) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeAttachmentStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 760) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            attached: Bool = false,
+            attachmentMetadata: [String: String] = [:],
+            attachError: StorageV1.VolumeError? = nil,
+            detachError: StorageV1.VolumeError? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.attached = attached
+            self.attachmentMetadata = attachmentMetadata
+            self.attachError = attachError
+            self.detachError = detachError
+        }
         /// Whether the volume is attached.
-        package var attached: Bool {
+        public var attached: Bool {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What the driver told about the attachment, for mounting.
-        package var attachmentMetadata: [String: String] {
+        public var attachmentMetadata: [String: String] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
         /// What went wrong last at attaching.
-        package var attachError: StorageV1.VolumeError? {
+        public var attachError: StorageV1.VolumeError? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
         /// What went wrong last at detaching.
-        package var detachError: StorageV1.VolumeError? {
+        public var detachError: StorageV1.VolumeError? {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
@@ -474,23 +634,34 @@ extension StorageV1 {
     /// Settings of volumes that their CSI driver can change while they exist. A claim chooses a class by its name.
     ///
     /// k8s.io.api.storage.v1.VolumeAttributesClass
-    package struct VolumeAttributesClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1328) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeAttributesClass: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 761) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            driverName: String = "",
+            parameters: [String: String] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.driverName = driverName
+            self.parameters = parameters
+        }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
+        public var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// The CSI driver that understands the parameters. It cannot be changed.
-        package var driverName: String {
+        public var driverName: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The settings, in the driver's terms: at least one. They cannot be changed; a claim moves to another class
         /// instead.
-        package var parameters: [String: String] {
+        public var parameters: [String: String] {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
@@ -499,8 +670,8 @@ extension StorageV1 {
     /// A list of VolumeAttributesClass objects.
     ///
     /// k8s.io.api.storage.v1.VolumeAttributesClassList
-    package struct VolumeAttributesClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1329) }
+    package struct VolumeAttributesClassList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 762) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -518,22 +689,33 @@ extension StorageV1 {
     /// Something that went wrong with a volume.
     ///
     /// k8s.io.api.storage.v1.VolumeError
-    package struct VolumeError: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1330) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeError: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 763) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            time: MetaV1.Time = .init(),
+            message: String = "",
+            errorCode: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.time = time
+            self.message = message
+            self.errorCode = errorCode
+        }
         /// When it did.
-        package var time: MetaV1.Time {
+        public var time: MetaV1.Time {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
         /// What it was. It must not hold secrets.
-        package var message: String {
+        public var message: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
         /// The gRPC status code that the driver answered.
-        package var errorCode: Int32? {
+        public var errorCode: Int32? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
@@ -542,12 +724,19 @@ extension StorageV1 {
     /// How many volumes a node can take.
     ///
     /// k8s.io.api.storage.v1.VolumeNodeResources
-    package struct VolumeNodeResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1331) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
+    public struct VolumeNodeResources: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 764) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            count: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.count = count
+        }
         /// The number. No limit when not set.
-        package var count: Int32? {
+        public var count: Int32? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }

@@ -1,13 +1,12 @@
 // Made by protoc-gen-martlet from kubernetes/unstructured.proto. Do not edit.
-package import Wire
 
-/// The messages of martlet.unstructured.
+/// The types of `martlet.unstructured`.
 package enum Unstructured {}
 
 extension Unstructured {
     /// martlet.unstructured.Object
-    package struct Object: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1336) }
+    package struct Object: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 769) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -30,8 +29,8 @@ extension Unstructured {
     }
 
     /// martlet.unstructured.ObjectList
-    package struct ObjectList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1337) }
+    package struct ObjectList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 770) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {

@@ -15,8 +15,9 @@ struct SchemaModel {
 
     /// Full protobuf name ("k8s.io.api.core.v1.Pod") → Swift name ("CoreV1.Pod").
     private(set) var swiftNames: [String: String] = [:]
-    /// Full protobuf name → place in the schema table.
+    /// Full protobuf name → place in its schema table.
     private(set) var indices: [String: Int] = [:]
+    private(set) var byName: [String: MessageModel] = [:]
     private(set) var mapEntries: [String: MessageModel] = [:]
     private(set) var openEnums: [OpenEnumModel] = []
 
@@ -46,7 +47,12 @@ struct SchemaModel {
                 self.swiftNames[enumeration.fullName] = file.swiftName(enumeration.fullName)
             }
         }
-        for (index, message) in self.messages.enumerated() { self.indices[message.fullName] = index }
+        for files in Dictionary(grouping: self.files, by: \.isKubernetes).values {
+            for (index, message) in files.flatMap(\.allMessages).enumerated() {
+                self.indices[message.fullName] = index
+                self.byName[message.fullName] = message
+            }
+        }
         self.openEnums = OpenEnumModel.all(in: self.files)
     }
 }
@@ -60,6 +66,8 @@ struct FileModel {
     var enums: [EnumModel]
     var services: [ServiceModel]
 
+    /// Kubernetes' messages have one schema table and all others a second, which clients of the API do not link.
+    var isKubernetes: Bool { self.swiftTarget == "KubernetesAPI" }
     var allMessages: [MessageModel] { self.messages.flatMap(\.flattened).filter { !$0.isMapEntry } }
     var allMapEntries: [MessageModel] { self.messages.flatMap(\.flattened).filter(\.isMapEntry) }
     var allEnums: [EnumModel] { self.enums + self.messages.flatMap(\.flattened).flatMap(\.enums) }

@@ -1,6 +1,19 @@
 /// Writes every message's rules as constant C tables: they cost nothing at start and are shared between processes.
 struct SchemaTableEmitter {
     var model: SchemaModel
+    /// True for the table of Kubernetes' messages, false for that of the RPC protocols.
+    var isKubernetes: Bool
+
+    static let rpcHeader = """
+        // Made by protoc-gen-martlet from Protos/. Do not edit.
+        #pragma once
+        #include <stdint.h>
+
+        // The martlet_message of an RPC protocol's message, by the index that its view has.
+        const void *martlet_rpc_message_at(uint32_t index);
+        uint32_t martlet_rpc_message_count(void);
+
+        """
 
     static let header = """
         // Made by protoc-gen-martlet from Protos/. Do not edit.
@@ -59,7 +72,7 @@ struct SchemaTableEmitter {
             const char *description;
         };
 
-        // All messages, in the order that the views' indices refer to.
+        // Kubernetes' messages, in the order that the views' indices refer to.
         const martlet_message *martlet_message_at(uint32_t index);
         uint32_t martlet_message_count(void);
 
@@ -67,8 +80,9 @@ struct SchemaTableEmitter {
 
     func emit() -> String {
         var out = "// Made by protoc-gen-martlet from Protos/. Do not edit.\n#include \"CMessages.h\"\n"
-        for file in self.model.files { out += "#include \"\(file.path.dropLast(6)).pb-c.h\"\n" }
-        let messages = self.model.messages
+        let files = self.model.files.filter { $0.isKubernetes == self.isKubernetes }
+        for file in files { out += "#include \"\(file.path.dropLast(6)).pb-c.h\"\n" }
+        let messages = files.flatMap(\.allMessages)
         out += "\nstatic const martlet_message messages[\(messages.count)];\n\n"
         for (index, message) in messages.enumerated() where !message.fields.isEmpty {
             out += "static const martlet_field f\(index)[] = {  // \(message.fullName)\n"
@@ -80,8 +94,9 @@ struct SchemaTableEmitter {
         }
         out += "static const martlet_message messages[\(messages.count)] = {\n"
         for (index, message) in messages.enumerated() { out += self.row(message, index) }
-        out += "};\n\nconst martlet_message *martlet_message_at(uint32_t index) { return &messages[index]; }\n"
-        out += "uint32_t martlet_message_count(void) { return \(messages.count); }\n"
+        let (type, name) = self.isKubernetes ? ("martlet_message", "martlet_message") : ("void", "martlet_rpc_message")
+        out += "};\n\nconst \(type) *\(name)_at(uint32_t index) { return &messages[index]; }\n"
+        out += "uint32_t \(name)_count(void) { return \(messages.count); }\n"
         return out
     }
 

@@ -1,17 +1,30 @@
 /// Writes the typed Swift views of one file: a struct a message, each a `Message` with named properties.
 struct ViewEmitter {
+    /// A computed property, in Swift's syntax.
+    private struct Property {
+        var name: String
+        var type: String
+        var description: String?
+        /// The value that an absent field reads as.
+        var unset: String
+        var getter: String
+        var setter: String
+    }
+
     var model: SchemaModel
+    var surface: PublicSurface
     var file: FileModel
 
     func emit() -> String {
         var out = "// Made by protoc-gen-martlet from \(self.file.path). Do not edit.\n"
-        if self.file.swiftTarget != "Wire" { out += "package import Wire\n" }
         let openEnums = self.model.openEnums.filter { $0.namespace == self.file.swiftNamespace }
-        out += "\n/// The messages of \(self.file.package).\n" + (openEnums.isEmpty ? "" : "@usableFromInline ")
-        out += "package enum \(self.file.swiftNamespace) {}\n\n"
+        let isPublic = self.file.messages.contains { self.surface.protocols[$0.fullName] != nil }
+        out += "\n/// The types of `\(self.file.package)`.\n"
+        out +=
+            "\(Self.access(isPublic: isPublic, isInlined: !openEnums.isEmpty)) enum \(self.file.swiftNamespace) {}\n\n"
         out += "extension \(self.file.swiftNamespace) {\n"
         for enumeration in self.file.enums { out += self.view(enumeration, "    ") + "\n" }
-        for enumeration in openEnums { out += self.view(enumeration, "    ") + "\n" }
+        for enumeration in openEnums { out += self.view(enumeration, isPublic: isPublic, "    ") + "\n" }
         for message in self.file.messages { out += self.view(message, "    ") + "\n" }
         for service in self.file.services { out += self.view(service, "    ") + "\n" }
         return out + "}\n"
@@ -31,35 +44,93 @@ struct ViewEmitter {
     }
 
     /// Everything is inlinable, so that a comparison in another module compiles to one with a string literal.
-    private func view(_ enumeration: OpenEnumModel, _ indent: String) -> String {
+    private func view(_ enumeration: OpenEnumModel, isPublic: Bool, _ indent: String) -> String {
         let fields = enumeration.fields.map { "`\($0)`" }.joined(separator: ", ")
+        let (stored, inlined) = (Self.access(isPublic: isPublic, isInlined: true), Self.access(isPublic: isPublic))
         var out = documentation(["The values of \(fields)."], indent)
-        out += "\(indent)@usableFromInline package struct \(enumeration.name): OpenEnum {\n"
-        out += "\(indent)    @usableFromInline package let rawValue: String\n"
-        out += "\(indent)    @inlinable package init(rawValue: String) { self.rawValue = rawValue }\n"
+        out += "\(indent)\(stored) struct \(enumeration.name): OpenEnum {\n"
+        out += "\(indent)    \(stored) let rawValue: String\n"
+        out += "\(indent)    @inlinable \(inlined) init(rawValue: String) { self.rawValue = rawValue }\n"
         for value in enumeration.values where !value.isEmpty {
             let name = escaped(valueName(value))
-            out += "\(indent)    @inlinable package static var \(name): Self { Self(rawValue: \"\(value)\") }\n"
+            out += "\(indent)    /// The value `\(value)`.\n"
+            out += "\(indent)    @inlinable \(inlined) static var \(name): Self { Self(rawValue: \"\(value)\") }\n"
         }
         return out + "\(indent)}\n"
     }
 
+    private static func access(isPublic: Bool, isInlined: Bool = false) -> String {
+        isPublic ? "public" : isInlined ? "@usableFromInline package" : "package"
+    }
+
     private func view(_ message: MessageModel, _ indent: String) -> String {
         let inner = indent + "    "
+        let protocols = self.surface.protocols[message.fullName]
+        let access = Self.access(isPublic: protocols != nil)
         var out = documentation([message.description, message.fullName], indent)
-        out += "\(indent)package struct \(swiftTypeName(message.name)): TypedMessage {\n"
-        let index = self.model.indices[message.fullName] ?? 0
-        out += "\(inner)package static var schema: MessageSchema { MessageSchema(tableIndex: \(index)) }\n"
-        out += "\(inner)package var underlying: Message\n"
-        out += "\(inner)package init(underlying: Message) { self.underlying = underlying }\n"
-        for field in message.fields { out += self.property(field, inner) }
+        out +=
+            "\(indent)\(access) struct \(swiftTypeName(message.name)): \(protocols ?? "TypedMessage"), FieldValue {\n"
+        let index = "\(self.file.isKubernetes ? "table" : "rpc")Index: \(self.model.indices[message.fullName] ?? 0)"
+        out += "\(inner)\(access) static var schema: MessageSchema { MessageSchema(\(index)) }\n"
+        out += "\(inner)\(access) var underlying: Message\n"
+        if self.model.swiftNames[message.fullName] == "MetaV1.ObjectMeta" {
+            out += "\(inner)var origin = ObjectOrigin()\n"
+        }
+        out += "\(inner)\(access) init(underlying: Message) { self.underlying = underlying }\n"
+        var properties = message.fields.map(self.property)
+        if protocols != nil {
+            out += self.initializer(self.members(of: message), inner)
+            properties += message.fields.flatMap(self.inlineMembers)
+        }
+        for property in properties {
+            out += documentation([property.description], inner)
+            out += """
+                \(inner)\(access) var \(property.name): \(property.type) {
+                \(inner)    get { \(property.getter) }
+                \(inner)    set { \(property.setter) }
+                \(inner)}
+
+                """
+        }
         for enumeration in message.enums { out += "\n" + self.view(enumeration, inner) }
         for nested in message.nested where !nested.isMapEntry { out += "\n" + self.view(nested, inner) }
         return out + "\(indent)}\n"
     }
 
-    private func property(_ field: FieldModel, _ indent: String) -> String {
-        let name = escaped(propertyName(field))
+    /// The properties that a manifest shows, in its order.
+    private func members(of message: MessageModel) -> [Property] {
+        message.jsonOrder.map { message.fields[$0] }.flatMap {
+            $0.inline && !$0.typeName.isEmpty ? self.inlineMembers($0) : [self.property($0)]
+        }
+    }
+
+    /// Shortcuts to the fields of an inline message: `volume.secret` for `volume.volumeSource.secret`.
+    private func inlineMembers(_ field: FieldModel) -> [Property] {
+        guard field.inline, let message = self.model.byName[field.typeName] else { return [] }
+        return self.members(of: message).map { member in
+            var member = member
+            member.getter = "self.\(escaped(propertyName(field))).\(member.name)"
+            member.setter = member.getter + " = newValue"
+            return member
+        }
+    }
+
+    /// The memberwise initializer. It is disfavored so that a call without arguments sets no field at all.
+    private func initializer(_ members: [Property], _ indent: String) -> String {
+        guard !members.isEmpty else { return "" }
+        return """
+            \(indent)/// Creates a value from its fields. Those that are left out stay unset.
+            \(indent)@_disfavoredOverload public init(
+            \(members.map { "\(indent)    \($0.name): \($0.type) = \($0.unset)" }.joined(separator: ",\n"))
+            \(indent)) {
+            \(indent)    self.init(underlying: Message(Self.schema))
+            \(members.map { "\(indent)    self.\($0.name) = \($0.name)" }.joined(separator: "\n"))
+            \(indent)}
+
+            """
+    }
+
+    private func property(_ field: FieldModel) -> Property {
         let openEnum = self.model.openEnums.first { $0.isType(of: field) }?.swiftName
         var type = openEnum ?? self.swiftType(field.type, field.typeName)
         var access = "\(field.number)"
@@ -81,13 +152,20 @@ struct ViewEmitter {
         } else if let openEnum {
             (read, written) = ("\(openEnum)(rawValue: \(read))", "newValue.rawValue")
         }
-        return """
-            \(documentation([field.description], indent))\(indent)package var \(name): \(type) {
-            \(indent)    get { \(read) }
-            \(indent)    set { self.underlying[\(access)] = \(written) }
-            \(indent)}
+        return Property(
+            name: escaped(propertyName(field)),
+            type: type,
+            description: field.description,
+            unset: openEnum == type ? ".unset" : Self.unsetValue(of: type),
+            getter: read,
+            setter: "self.underlying[\(access)] = \(written)"
+        )
+    }
 
-            """
+    private static func unsetValue(of type: String) -> String {
+        if type.hasSuffix("?") { return "nil" }
+        if type.hasPrefix("[") { return type.contains(":") ? "[:]" : "[]" }
+        return ["String": "\"\"", "Bool": "false"][type] ?? (type.contains(".") ? ".init()" : "0")
     }
 
     private func view(_ service: ServiceModel, _ indent: String) -> String {

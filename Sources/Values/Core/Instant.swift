@@ -1,17 +1,20 @@
 /// A moment of wall time, in nanoseconds since the Unix epoch.
 ///
 /// Code that needs the current time is passed an `Instant` or a `WallClock`.
-package struct Instant: Comparable, Hashable, Sendable {
+public struct Instant: Comparable, Hashable, Sendable {
     /// Nanoseconds since 1970-01-01T00:00:00Z.
-    package var nanosecondsSinceEpoch: Int64
+    public var nanosecondsSinceEpoch: Int64
 
     /// Creates an instant from nanoseconds since the Unix epoch.
-    package init(nanosecondsSinceEpoch: Int64) {
+    public init(nanosecondsSinceEpoch: Int64) {
         self.nanosecondsSinceEpoch = nanosecondsSinceEpoch
     }
 
+    /// The present moment on the system's clock.
+    public static var now: Instant { SystemWallClock().now() }
+
     /// Whole seconds since the epoch, rounded down.
-    package var secondsSinceEpoch: Int64 {
+    public var secondsSinceEpoch: Int64 {
         let (quotient, remainder) = self.nanosecondsSinceEpoch.quotientAndRemainder(dividingBy: 1_000_000_000)
         return remainder < 0 ? quotient - 1 : quotient
     }
@@ -22,23 +25,23 @@ package struct Instant: Comparable, Hashable, Sendable {
         return Int32(remainder < 0 ? remainder + 1_000_000_000 : remainder)
     }
 
-    package static func < (left: Instant, right: Instant) -> Bool {
+    public static func < (left: Instant, right: Instant) -> Bool {
         left.nanosecondsSinceEpoch < right.nanosecondsSinceEpoch
     }
 
     /// Returns the moment `duration` later, clamped to the range of `Instant`.
-    package static func + (instant: Instant, duration: Duration) -> Instant {
+    public static func + (instant: Instant, duration: Duration) -> Instant {
         let sum = Int128(instant.nanosecondsSinceEpoch) + duration.attoseconds / 1_000_000_000
         return Instant(nanosecondsSinceEpoch: Int64(clamping: sum))
     }
 
     /// The moment `duration` earlier.
-    package static func - (instant: Instant, duration: Duration) -> Instant {
+    public static func - (instant: Instant, duration: Duration) -> Instant {
         instant + (.zero - duration)
     }
 
     /// The time from `earlier` to `later`.
-    package static func - (later: Instant, earlier: Instant) -> Duration {
+    public static func - (later: Instant, earlier: Instant) -> Duration {
         .nanoseconds(later.nanosecondsSinceEpoch) - .nanoseconds(earlier.nanosecondsSinceEpoch)
     }
 }

@@ -2,27 +2,30 @@
 /// names. protoc-gen-martlet makes the conforming types.
 ///
 /// `RawRepresentable` would compare and hash by canonical equivalence, so the operations are declared again, by bytes.
-@usableFromInline
-package protocol OpenEnum: RawRepresentable, Hashable, Sendable, ExpressibleByStringLiteral, CustomStringConvertible,
+public protocol OpenEnum: RawRepresentable, Hashable, Sendable, Codable, ExpressibleByStringLiteral,
+    CustomStringConvertible,
     CustomDebugStringConvertible
 where RawValue == String {
+    /// The text of the value.
+    var rawValue: String { get }
+    /// Creates a value from any text, also one that has no name in this version.
     init(rawValue: String)
 }
 
 extension OpenEnum {
     /// The value that an absent field reads as.
-    @inlinable package static var unset: Self { Self(rawValue: "") }
+    @inlinable public static var unset: Self { Self(rawValue: "") }
 
-    @inlinable package init(stringLiteral value: String) { self.init(rawValue: value) }
+    @inlinable public init(stringLiteral value: String) { self.init(rawValue: value) }
 
     /// True if the field is not set.
-    @inlinable package var isEmpty: Bool { self.rawValue.isEmpty }
+    @inlinable public var isEmpty: Bool { self.rawValue.isEmpty }
 
-    @inlinable package var description: String { self.rawValue }
-    @inlinable package var debugDescription: String { self.rawValue.debugDescription }
+    @inlinable public var description: String { self.rawValue }
+    @inlinable public var debugDescription: String { self.rawValue.debugDescription }
 
-    @inlinable package static func == (left: Self, right: Self) -> Bool { left.rawValue == right.rawValue }
-    @inlinable package static func != (left: Self, right: Self) -> Bool { left.rawValue != right.rawValue }
+    @inlinable public static func == (left: Self, right: Self) -> Bool { left.rawValue == right.rawValue }
+    @inlinable public static func != (left: Self, right: Self) -> Bool { left.rawValue != right.rawValue }
 
-    @inlinable package func hash(into hasher: inout Hasher) { hasher.combine(self.rawValue) }
+    @inlinable public func hash(into hasher: inout Hasher) { hasher.combine(self.rawValue) }
 }

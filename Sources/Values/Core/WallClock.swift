@@ -2,30 +2,30 @@ internal import Dispatch
 internal import Glibc
 
 /// A component's time source: the system clock, or a simulated one in tests.
-package protocol WallClock: Sendable {
+public protocol WallClock: Sendable {
     /// The present moment.
     func now() -> Instant
 
-    /// Returns monotonic time, which changes to the wall clock do not affect; see `SteadyClock`.
+    /// Returns monotonic time, which changes to the wall clock do not affect.
     func steady() -> Instant
 
     /// Suspends the task for `duration` of steady time; throws `CancellationError` if the task is cancelled.
     func sleep(for duration: Duration) async throws
 
     /// Suspends periodic work until its next turn, which comes after `interval` at the latest: a clock may bring it
-    /// forward to share a wake-up (`CoalescingClock`). Missed turns are not made up for. Throws as `sleep` does.
+    /// forward to share a wake-up. Missed turns are not made up for. Throws as `sleep` does.
     func tick(every interval: Duration) async throws
 }
 
 extension WallClock {
     /// Returns `now()`, which is correct for a clock that is never adjusted.
-    package func steady() -> Instant { self.now() }
+    public func steady() -> Instant { self.now() }
 
     /// Sleeps in real time.
     ///
     /// The standard library keeps the memory of a cancelled sleep, 700 bytes, until its deadline. A loop that starts a
     /// long timeout for every event would grow by that much each time, so long sleeps get a timer that can be removed.
-    package func sleep(for duration: Duration) async throws {
+    public func sleep(for duration: Duration) async throws {
         guard duration > .seconds(30) else { return try await ContinuousClock().sleep(for: duration) }
         // SAFETY: a Dispatch source may be cancelled from any thread, also before it is activated.
         nonisolated(unsafe) let timer = DispatchSource.makeTimerSource(queue: .global())
@@ -43,21 +43,21 @@ extension WallClock {
     }
 
     /// Sleeps for the whole interval.
-    package func tick(every interval: Duration) async throws { try await self.sleep(for: interval) }
+    public func tick(every interval: Duration) async throws { try await self.sleep(for: interval) }
 }
 
 /// The system's clock.
-package struct SystemWallClock: WallClock {
+public struct SystemWallClock: WallClock {
     private static let steadyClock = SteadyClock()
 
     /// Makes the clock.
-    package init() {}
+    public init() {}
 
-    package func now() -> Instant {
+    public func now() -> Instant {
         var time = timespec()
         clock_gettime(CLOCK_REALTIME, &time)
         return Instant(nanosecondsSinceEpoch: Int64(time.tv_sec) * 1_000_000_000 + Int64(time.tv_nsec))
     }
 
-    package func steady() -> Instant { Self.steadyClock.now() }
+    public func steady() -> Instant { Self.steadyClock.now() }
 }

@@ -2,15 +2,26 @@ internal import CMessages
 internal import CProtobufC
 
 extension Message {
+    /// The number of the entry that holds unknown fields, above those that protobuf allows. Its value is a list in
+    /// which each field's tag (`uint`) is followed by its encoded value (`bytes`).
+    package static var unknownFieldsNumber: Int { 1 << 29 }
+
+    /// Decodes a message. Clients keep unknown fields, so that they write back what a newer server sent.
     /// - Throws: `WireError` when the bytes are not a message of the schema.
-    package init(_ schema: MessageSchema, protobuf bytes: [UInt8]) throws(WireError) {
+    package init(_ schema: MessageSchema, protobuf bytes: [UInt8], keepingUnknownFields: Bool = false) throws(WireError)
+    {
         self = try bytes.withUnsafeBufferPointer { (buffer) throws(WireError) in
-            try Message(schema, protobuf: buffer)
+            try Message(schema, protobuf: buffer, keepingUnknownFields: keepingUnknownFields)
         }
     }
 
+    /// Decodes a message. Clients keep unknown fields, so that they write back what a newer server sent.
     /// - Throws: `WireError` when the bytes are not a message of the schema.
-    package init(_ schema: MessageSchema, protobuf bytes: UnsafeBufferPointer<UInt8>) throws(WireError) {
+    package init(
+        _ schema: MessageSchema,
+        protobuf bytes: UnsafeBufferPointer<UInt8>,
+        keepingUnknownFields: Bool = false
+    ) throws(WireError) {
         guard !bytes.isEmpty else {
             self.init(schema)
             return
@@ -18,12 +29,16 @@ extension Message {
         var validator = ProtobufValidator(bytes: bytes)
         try validator.validate(schema)
         let message: Message?
-        if validator.stringsWithNUL.isEmpty {
-            message = Self.unpack(bytes, schema, MessageReader(hasStandIns: false))
+        let reader = MessageReader(
+            hasStandIns: !validator.stringsWithNUL.isEmpty,
+            keepsUnknownFields: keepingUnknownFields
+        )
+        if !reader.hasStandIns {
+            message = Self.unpack(bytes, schema, reader)
         } else {
             var copy = [UInt8](bytes)
             copy.replace(0, with: FieldSchema.standInForNUL, in: validator.stringsWithNUL)
-            message = copy.withUnsafeBufferPointer { Self.unpack($0, schema, MessageReader(hasStandIns: true)) }
+            message = copy.withUnsafeBufferPointer { Self.unpack($0, schema, reader) }
         }
         guard let message else {
             throw WireError(code: .malformed, message: "\(schema.name): not a message of this type")

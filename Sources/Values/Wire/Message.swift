@@ -1,8 +1,8 @@
 /// A message of any type, as a value: the fields that are set, by ascending number.
 ///
 /// It is the one representation that all generic code works on (codecs, patches, defaulting, validation, tables);
-/// the generated types are views with named properties over it.
-package struct Message: Sendable {
+/// the generated types are views with named properties over it. Outside of Martlet it is opaque.
+public struct Message: Sendable {
     package let schema: MessageSchema
     private var entries: [Entry] = []
 
@@ -107,11 +107,11 @@ package struct Message: Sendable {
 
 // Not inlined: each of the generated views would hold copies of these.
 extension Message: Hashable {
-    @inline(never) package static func == (left: Message, right: Message) -> Bool {
+    @inline(never) public static func == (left: Message, right: Message) -> Bool {
         left.schema == right.schema && left.entries == right.entries
     }
 
-    @inline(never) package func hash(into hasher: inout Hasher) {
+    @inline(never) public func hash(into hasher: inout Hasher) {
         hasher.combine(self.entries)
     }
 }

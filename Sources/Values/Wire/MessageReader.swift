@@ -6,8 +6,23 @@ internal import Glibc
 struct MessageReader {
     /// True if strings may contain `FieldSchema.standInForNUL`.
     let hasStandIns: Bool
+    let keepsUnknownFields: Bool
 
     func read(_ raw: UnsafeRawPointer, _ schema: MessageSchema) -> Message {
+        var message = self.knownFields(raw, schema)
+        guard self.keepsUnknownFields else { return message }
+        let base = raw.load(as: ProtobufCMessage.self)
+        guard base.n_unknown_fields > 0 else { return message }
+        var values: [Value] = []
+        for field in UnsafeBufferPointer(start: base.unknown_fields, count: Int(base.n_unknown_fields)) {
+            values.append(.uint(UInt64(field.tag) << 3 | UInt64(field.wire_type.rawValue)))
+            values.append(.bytes([UInt8](UnsafeBufferPointer(start: field.data, count: field.len))))
+        }
+        message.append(Message.unknownFieldsNumber, .list(values))
+        return message
+    }
+
+    private func knownFields(_ raw: UnsafeRawPointer, _ schema: MessageSchema) -> Message {
         var message = Message(schema)
         guard let descriptors = schema.table.pointee.descriptor.pointee.fields else { return message }
         let indices = 0..<Int(schema.table.pointee.field_count)

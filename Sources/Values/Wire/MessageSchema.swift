@@ -7,7 +7,7 @@ internal import Glibc
 /// A schema is a pointer into constant tables that are part of the program (Generated/Messages/schema.c), so it costs
 /// nothing to copy, compare and keep.
 // SAFETY: the tables are immutable and live as long as the program.
-package struct MessageSchema: @unchecked Sendable {
+public struct MessageSchema: @unchecked Sendable {
     let table: UnsafePointer<martlet_message>
 
     /// - Parameter tableIndex: the index in the schema table, which generated code knows. This is not inlined, so that
@@ -21,10 +21,15 @@ package struct MessageSchema: @unchecked Sendable {
         self.table = table
     }
 
-    /// The message's index in `all`.
+    /// Creates the schema of a row in the table of RPCMessages.
+    package init(row: UnsafeRawPointer) {
+        self.table = row.assumingMemoryBound(to: martlet_message.self)
+    }
+
+    /// The index of a Kubernetes message in `all`.
     package var tableIndex: Int { self.table - martlet_message_at(0) }
 
-    /// Every message of the table.
+    /// Every message of the Kubernetes API.
     package static var all: [MessageSchema] {
         (0..<Int(martlet_message_count())).map(MessageSchema.init(tableIndex:))
     }
@@ -106,16 +111,18 @@ package struct MessageSchema: @unchecked Sendable {
 }
 
 extension MessageSchema: Hashable {
-    package static func == (left: MessageSchema, right: MessageSchema) -> Bool { left.table == right.table }
-    package func hash(into hasher: inout Hasher) { hasher.combine(self.table) }
+    public static func == (left: MessageSchema, right: MessageSchema) -> Bool { left.table == right.table }
+    public func hash(into hasher: inout Hasher) { hasher.combine(self.table) }
 
     /// The hash that `Dictionary` and `Set` use. Walks over an object look up a plan for each message in it, and no
     /// client can choose these keys, so that SipHash would be wasted on them.
-    package func _rawHashValue(seed: Int) -> Int { ((self.tableIndex ^ seed) &* 0x1E37_79B9_7F4A_7C15) >> 32 }
+    public func _rawHashValue(seed: Int) -> Int {
+        ((Int(bitPattern: self.table) ^ seed) &* 0x1E37_79B9_7F4A_7C15) >> 32
+    }
 }
 
 extension MessageSchema: CustomStringConvertible {
-    package var description: String { self.name }
+    public var description: String { self.name }
 }
 
 /// The fields of a message, by ascending number or in the order of its JSON.

@@ -17,11 +17,33 @@ struct MessageWriter {
         else { return nil }
         descriptor.pointee.message_init(raw.assumingMemoryBound(to: ProtobufCMessage.self))
         for entry in message.setFields {
-            guard let index = message.schema.index(ofField: UInt32(entry.number)) else { continue }
+            guard let index = message.schema.index(ofField: UInt32(entry.number)) else {
+                if entry.number == Message.unknownFieldsNumber { self.setUnknownFields(entry.value, in: raw) }
+                continue
+            }
             let field = FieldSchema(table: message.schema.table.pointee.fields + index)
             self.set(entry.value, field: field, descriptor: descriptor.pointee.fields[index], in: raw)
         }
         return raw
+    }
+
+    private func setUnknownFields(_ value: Value, in raw: UnsafeMutableRawPointer) {
+        guard case .list(let values) = value,
+            let memory = self.arena.allocate(values.count / 2 * MemoryLayout<ProtobufCMessageUnknownField>.stride)
+        else { return }
+        let base = raw.assumingMemoryBound(to: ProtobufCMessage.self)
+        base.pointee.unknown_fields = memory.assumingMemoryBound(to: ProtobufCMessageUnknownField.self)
+        for case (.uint(let tag), .bytes(let bytes)) in zip(values, values.dropFirst()) {
+            guard let data = self.arena.allocate(bytes.count) else { return }
+            data.copyMemory(from: bytes, byteCount: bytes.count)
+            base.pointee.unknown_fields[Int(base.pointee.n_unknown_fields)] = ProtobufCMessageUnknownField(
+                tag: UInt32(truncatingIfNeeded: tag >> 3),
+                wire_type: ProtobufCWireType(rawValue: UInt32(tag & 7)),
+                len: bytes.count,
+                data: data.assumingMemoryBound(to: UInt8.self)
+            )
+            base.pointee.n_unknown_fields += 1
+        }
     }
 
     private mutating func set(

@@ -1,19 +1,22 @@
 /// A message type with named properties: a view over a `Message`, made by protoc-gen-martlet.
-package protocol TypedMessage: FieldValue {
+public protocol TypedMessage: Hashable, Sendable {
+    /// The declaration of the type's fields.
     static var schema: MessageSchema { get }
+    /// The message that holds the fields.
     var underlying: Message { get set }
+    /// Creates a view of a message.
     /// - Precondition: the message is of this type's schema.
     init(underlying: Message)
 }
 
 extension TypedMessage {
     /// A message with no field set.
-    package init() {
+    public init() {
         self.init(underlying: Message(Self.schema))
     }
 
     /// A message that `build` fills in.
-    package init(_ build: (inout Self) throws -> Void) rethrows {
+    public init(_ build: (inout Self) throws -> Void) rethrows {
         self.init()
         try build(&self)
     }

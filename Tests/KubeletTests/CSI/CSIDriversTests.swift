@@ -1,6 +1,7 @@
 import Core
 import KubernetesAPI
 import Logging
+import RPCMessages
 import Testing
 import Wire
 

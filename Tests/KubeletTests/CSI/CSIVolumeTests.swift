@@ -2,6 +2,7 @@ import Glibc
 import KubernetesAPI
 import Linux
 import Logging
+import RPCMessages
 import Testing
 import Wire
 

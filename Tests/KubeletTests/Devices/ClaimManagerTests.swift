@@ -4,6 +4,7 @@ import KubernetesClient
 import Linux
 import Logging
 import RPC
+import RPCMessages
 import Synchronization
 import Testing
 import Transport

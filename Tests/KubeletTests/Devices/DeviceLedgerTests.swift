@@ -1,5 +1,6 @@
 import Documents
 import KubernetesAPI
+import RPCMessages
 import Testing
 import Wire
 

@@ -3,6 +3,7 @@ import KubernetesAPI
 import Linux
 import Logging
 import RPC
+import RPCMessages
 import Synchronization
 import TestSupport
 import Testing

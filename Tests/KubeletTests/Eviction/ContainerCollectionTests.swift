@@ -1,3 +1,4 @@
+import RPCMessages
 import Testing
 import Wire
 

@@ -1,5 +1,6 @@
 import KubernetesAPI
 import RPC
+import RPCMessages
 import Testing
 import Wire
 

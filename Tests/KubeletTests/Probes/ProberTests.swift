@@ -1,6 +1,7 @@
 import Core
 import KubernetesAPI
 import RPC
+import RPCMessages
 import Synchronization
 import Testing
 import Transport

@@ -1,6 +1,7 @@
 import Core
 import Documents
 import Linux
+import RPCMessages
 import Testing
 import Wire
 

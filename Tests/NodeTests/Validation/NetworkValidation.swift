@@ -1,5 +1,6 @@
 import Linux
 import RPC
+import RPCMessages
 import TestSupport
 import Testing
 import Wire

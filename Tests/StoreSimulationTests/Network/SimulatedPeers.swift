@@ -1,3 +1,4 @@
+import RPCMessages
 import Raft
 import Wire
 

@@ -1,4 +1,5 @@
 import RPC
+import RPCMessages
 import Store
 import TestSupport
 import Testing

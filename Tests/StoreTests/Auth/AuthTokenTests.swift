@@ -3,6 +3,7 @@ import Crypto
 import Foundation
 import Identity
 import RPC
+import RPCMessages
 import Store
 import Testing
 import Transport

@@ -2,6 +2,7 @@ import Core
 import Foundation
 import Identity
 import RPC
+import RPCMessages
 import Store
 import Testing
 import Transport

@@ -490,6 +490,9 @@ struct  K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__ExternalD
 struct  K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__JSON
 {
   ProtobufCMessage base;
+  /*
+   * The value as JSON text.
+   */
   protobuf_c_boolean has_raw;
   ProtobufCBinaryData raw;
 };
@@ -763,7 +766,13 @@ struct  K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__JSONSchem
 struct  K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__JSONSchemaPropsOrArray
 {
   ProtobufCMessage base;
+  /*
+   * The schema of all elements.
+   */
   K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__JSONSchemaProps *schema;
+  /*
+   * The schemas of the elements, one for each position.
+   */
   size_t n_jsonschemas;
   K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__JSONSchemaProps **jsonschemas;
 };
@@ -778,8 +787,14 @@ struct  K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__JSONSchem
 struct  K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__JSONSchemaPropsOrBool
 {
   ProtobufCMessage base;
+  /*
+   * True if further values are allowed.
+   */
   protobuf_c_boolean has_allows;
   protobuf_c_boolean allows;
+  /*
+   * The schema of those values.
+   */
   K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__JSONSchemaProps *schema;
 };
 #define K8S__IO__APIEXTENSIONS_APISERVER__PKG__APIS__APIEXTENSIONS__V1__JSONSCHEMA_PROPS_OR_BOOL__INIT \
@@ -793,7 +808,13 @@ struct  K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__JSONSchem
 struct  K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__JSONSchemaPropsOrStringArray
 {
   ProtobufCMessage base;
+  /*
+   * The schema that must hold.
+   */
   K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__JSONSchemaProps *schema;
+  /*
+   * The properties that must be present.
+   */
   size_t n_property;
   char **property;
 };

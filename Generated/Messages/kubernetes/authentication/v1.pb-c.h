@@ -70,6 +70,9 @@ struct  K8s__Io__Api__Authentication__V1__BoundObjectReference
 struct  K8s__Io__Api__Authentication__V1__ExtraValue
 {
   ProtobufCMessage base;
+  /*
+   * The values.
+   */
   size_t n_items;
   char **items;
 };

@@ -47,6 +47,9 @@ typedef struct K8s__Io__Api__Authorization__V1__SubjectRulesReviewStatus K8s__Io
 struct  K8s__Io__Api__Authorization__V1__ExtraValue
 {
   ProtobufCMessage base;
+  /*
+   * The values.
+   */
   size_t n_items;
   char **items;
 };

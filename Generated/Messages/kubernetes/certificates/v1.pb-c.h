@@ -200,6 +200,9 @@ struct  K8s__Io__Api__Certificates__V1__CertificateSigningRequestStatus
 struct  K8s__Io__Api__Certificates__V1__ExtraValue
 {
   ProtobufCMessage base;
+  /*
+   * The values.
+   */
   size_t n_items;
   char **items;
 };

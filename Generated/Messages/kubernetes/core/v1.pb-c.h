@@ -1919,6 +1919,9 @@ struct  K8s__Io__Api__Core__V1__EnvVarSource
 struct  K8s__Io__Api__Core__V1__EphemeralContainer
 {
   ProtobufCMessage base;
+  /*
+   * The fields that it shares with other containers.
+   */
   K8s__Io__Api__Core__V1__EphemeralContainerCommon *ephemeralcontainercommon;
   /*
    * The container whose processes this one shall see. The pod's own setting applies when not set.

@@ -333,6 +333,9 @@ struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__DeleteOptions
 struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Duration
 {
   ProtobufCMessage base;
+  /*
+   * The length in nanoseconds.
+   */
   protobuf_c_boolean has_duration;
   int64_t duration;
 };
@@ -373,6 +376,9 @@ struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__FieldSelectorRequirement
 struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__FieldsV1
 {
   ProtobufCMessage base;
+  /*
+   * The set as JSON text.
+   */
   protobuf_c_boolean has_raw;
   ProtobufCBinaryData raw;
 };
@@ -402,10 +408,19 @@ struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__GroupKind
     , NULL, NULL }
 
 
+/*
+ * The name of a resource in any version.
+ */
 struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__GroupResource
 {
   ProtobufCMessage base;
+  /*
+   * The API group; empty for the core group.
+   */
   char *group;
+  /*
+   * The plural name.
+   */
   char *resource;
 };
 #define K8S__IO__APIMACHINERY__PKG__APIS__META__V1__GROUP_RESOURCE__INIT \
@@ -652,8 +667,14 @@ struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ManagedFieldsEntry
 struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__MicroTime
 {
   ProtobufCMessage base;
+  /*
+   * The seconds since the Unix epoch.
+   */
   protobuf_c_boolean has_seconds;
   int64_t seconds;
+  /*
+   * The nanoseconds past that second.
+   */
   protobuf_c_boolean has_nanos;
   int32_t nanos;
 };
@@ -804,6 +825,9 @@ struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__OwnerReference
     , NULL, NULL, NULL, NULL, 0, 0, 0, 0 }
 
 
+/*
+ * An object of any kind, of which only the metadata are given.
+ */
 struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__PartialObjectMetadata
 {
   ProtobufCMessage base;
@@ -1047,8 +1071,14 @@ struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__TableOptions
 struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Time
 {
   ProtobufCMessage base;
+  /*
+   * The seconds since the Unix epoch.
+   */
   protobuf_c_boolean has_seconds;
   int64_t seconds;
+  /*
+   * The nanoseconds past that second.
+   */
   protobuf_c_boolean has_nanos;
   int32_t nanos;
 };
@@ -1100,6 +1130,9 @@ struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__UpdateOptions
 struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Verbs
 {
   ProtobufCMessage base;
+  /*
+   * The verbs.
+   */
   size_t n_items;
   char **items;
 };

@@ -1,6 +1,6 @@
 /// An error for text that is not JSON, or for JSON that does not match the expected message. Clients see it, so it uses
 /// the wording of Go's decoder.
-package struct JSONError: Error, Hashable, Sendable {
+public struct JSONError: Error, Hashable, Sendable {
     package enum Code: String, Sendable, CaseIterable {
         /// The text is not JSON.
         case syntax
@@ -11,7 +11,8 @@ package struct JSONError: Error, Hashable, Sendable {
     }
 
     package var code: Code
-    package var message: String
+    /// The description of the fault.
+    public var message: String
 
     package init(code: Code, message: String) {
         self.code = code

@@ -1,12 +1,15 @@
 /// The members of a JSON object, in order. Two objects are equal when they have equal members in any order.
-@usableFromInline package struct JSONObject: Sendable {
+public struct JSONObject: Sendable {
     @usableFromInline package private(set) var members: [Member] = []
     /// The index of each key, kept only for objects that are too large for a linear scan.
     private var places: TextMap<Int>?
 
-    @usableFromInline package struct Member: Hashable, Sendable {
-        package var key: String
-        package var value: JSONValue
+    /// A key with its value.
+    public struct Member: Hashable, Sendable {
+        /// The member's name.
+        public var key: String
+        /// The member's value.
+        public var value: JSONValue
 
         package init(key: String, value: JSONValue) {
             self.key = key
@@ -16,10 +19,11 @@
 
     private static let scanMax = 32
 
-    @usableFromInline package init() {}
+    /// Creates an empty object.
+    public init() {}
 
     /// Creates an object. A repeated key keeps the position of its first occurrence and the value of its last.
-    @inlinable package init(_ members: some Sequence<(String, JSONValue)>) {
+    @inlinable public init(_ members: some Sequence<(String, JSONValue)>) {
         self.init()
         for (key, value) in members { self[key] = value }
     }
@@ -35,12 +39,15 @@
         for (key, value) in members.sorted(by: { $0.key < $1.key }) { self[key] = value }
     }
 
-    package var keys: [String] { self.members.map(\.key) }
-    @inlinable package var count: Int { self.members.count }
-    @inlinable package var isEmpty: Bool { self.members.isEmpty }
+    /// The keys, in order.
+    public var keys: [String] { self.members.map(\.key) }
+    /// The number of members.
+    @inlinable public var count: Int { self.members.count }
+    /// True if there are no members.
+    @inlinable public var isEmpty: Bool { self.members.isEmpty }
 
-    /// Setting nil removes the member.
-    @usableFromInline package subscript(key: String) -> JSONValue? {
+    /// The value of a key. Setting nil removes the member.
+    public subscript(key: String) -> JSONValue? {
         get { self.place(of: key).map { self.members[$0].value } }
         set {
             let place = self.place(of: key)
@@ -102,24 +109,24 @@
 }
 
 extension JSONObject: Hashable {
-    @usableFromInline package static func == (left: JSONObject, right: JSONObject) -> Bool {
+    public static func == (left: JSONObject, right: JSONObject) -> Bool {
         guard left.count == right.count else { return false }
         // Arrays that share their storage are equal at once.
         let hasSameOrder = left.members.indices.allSatisfy { left.members[$0].key.isSame(as: right.members[$0].key) }
         return hasSameOrder ? left.members == right.members : left.members.allSatisfy { right[$0.key] == $0.value }
     }
 
-    @usableFromInline package func hash(into hasher: inout Hasher) {
+    public func hash(into hasher: inout Hasher) {
         for member in self.membersByName { hasher.combine(member) }
     }
 }
 
 extension JSONObject: ExpressibleByDictionaryLiteral {
-    @usableFromInline package init(dictionaryLiteral elements: (String, JSONValue)...) {
+    public init(dictionaryLiteral elements: (String, JSONValue)...) {
         self.init(elements)
     }
 }
 
 extension JSONObject: Sequence {
-    @inlinable package func makeIterator() -> IndexingIterator<[Member]> { self.members.makeIterator() }
+    @inlinable public func makeIterator() -> IndexingIterator<[Member]> { self.members.makeIterator() }
 }

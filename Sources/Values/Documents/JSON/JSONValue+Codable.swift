@@ -1,6 +1,6 @@
 /// `Codable` support, for third-party documents such as CNI results and seccomp profiles. The key order is lost.
 extension JSONValue: Codable {
-    @usableFromInline package init(from decoder: any Decoder) throws {
+    public init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         if container.decodeNil() {
             self = .null
@@ -19,7 +19,7 @@ extension JSONValue: Codable {
         }
     }
 
-    @usableFromInline package func encode(to encoder: any Encoder) throws {
+    public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         switch self {
         case .null: try container.encodeNil()

@@ -1,17 +1,24 @@
 /// Any JSON value. Objects keep the order of their keys.
-@usableFromInline package enum JSONValue: Hashable, Sendable {
+public enum JSONValue: Hashable, Sendable {
+    /// The value `null`.
     case null
+    /// `true` or `false`.
     case bool(Bool)
     /// A number without fraction or exponent that fits into an `Int64`.
     case integer(Int64)
+    /// Any other number.
     case double(Double)
+    /// A string.
     case string(String)
+    /// An array.
     case array([JSONValue])
+    /// An object.
     case object(JSONObject)
 }
 
 extension JSONValue {
-    @inlinable package var isNull: Bool {
+    /// True for `null`.
+    @inlinable public var isNull: Bool {
         if case .null = self { true } else { false }
     }
 
@@ -23,33 +30,38 @@ extension JSONValue {
         }
     }
 
-    @inlinable package var object: JSONObject? {
+    /// The members; nil if the value is not an object.
+    @inlinable public var object: JSONObject? {
         guard case .object(let object) = self else { return nil }
         return object
     }
 
-    @inlinable package var array: [JSONValue]? {
+    /// The elements; nil if the value is not an array.
+    @inlinable public var array: [JSONValue]? {
         guard case .array(let array) = self else { return nil }
         return array
     }
 
-    @inlinable package var string: String? {
+    /// The text; nil if the value is not a string.
+    @inlinable public var string: String? {
         guard case .string(let string) = self else { return nil }
         return string
     }
 
-    @inlinable package var integer: Int64? {
+    /// The number; nil if the value is not an integer.
+    @inlinable public var integer: Int64? {
         guard case .integer(let integer) = self else { return nil }
         return integer
     }
 
-    @inlinable package var bool: Bool? {
+    /// The truth value; nil if the value is not a Boolean.
+    @inlinable public var bool: Bool? {
         guard case .bool(let bool) = self else { return nil }
         return bool
     }
 
     /// The member of an object; nil if there is none or the value is not an object.
-    @inlinable package subscript(key: String) -> JSONValue? { self.object?[key] }
+    @inlinable public subscript(key: String) -> JSONValue? { self.object?[key] }
 
     /// The value's type name in the error messages of Go's decoder.
     package var kindName: String {
@@ -67,14 +79,14 @@ extension JSONValue {
 extension JSONValue: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral, ExpressibleByBooleanLiteral,
     ExpressibleByArrayLiteral, ExpressibleByDictionaryLiteral, ExpressibleByNilLiteral, ExpressibleByFloatLiteral
 {
-    @inlinable package init(stringLiteral value: String) { self = .string(value) }
-    @inlinable package init(integerLiteral value: Int64) { self = .integer(value) }
-    @inlinable package init(booleanLiteral value: Bool) { self = .bool(value) }
-    @inlinable package init(floatLiteral value: Double) { self = .double(value) }
-    @inlinable package init(nilLiteral: ()) { self = .null }
-    @inlinable package init(arrayLiteral elements: JSONValue...) { self = .array(elements) }
+    @inlinable public init(stringLiteral value: String) { self = .string(value) }
+    @inlinable public init(integerLiteral value: Int64) { self = .integer(value) }
+    @inlinable public init(booleanLiteral value: Bool) { self = .bool(value) }
+    @inlinable public init(floatLiteral value: Double) { self = .double(value) }
+    @inlinable public init(nilLiteral: ()) { self = .null }
+    @inlinable public init(arrayLiteral elements: JSONValue...) { self = .array(elements) }
 
-    @inlinable package init(dictionaryLiteral elements: (String, JSONValue)...) {
+    @inlinable public init(dictionaryLiteral elements: (String, JSONValue)...) {
         self = .object(JSONObject(elements))
     }
 }
@@ -115,4 +127,9 @@ extension JSONValue {
         }
         return .none
     }
+}
+
+extension JSONValue {
+    /// Parses JSON text.
+    public init(parsing text: String) throws(JSONError) { self = try JSONParser.parse(Array(text.utf8)) }
 }

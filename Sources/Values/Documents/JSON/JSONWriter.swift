@@ -111,5 +111,5 @@ extension JSONValue {
 
 extension JSONValue {
     /// The value as compact JSON text.
-    package var text: String { String(decoding: self.encoded, as: UTF8.self) }
+    public var text: String { String(decoding: self.encoded, as: UTF8.self) }
 }

@@ -1,7 +1,3 @@
-package import Core
-internal import Documents
-internal import Wire
-
 /// A component's `/statusz` (KEP-4827) and `/flagz` (KEP-4828), as text or as objects of `config.k8s.io`.
 package struct ComponentPages: Sendable {
     /// The answer to a request.

@@ -1,5 +1,3 @@
-internal import Wire
-
 /// A feature that kubelets list in `status.declaredFeatures`, so that an older node is not asked for it (KEP-5328).
 ///
 /// Each has the name of its feature gate. The cases are in the order of these names, as the API demands of the list.

@@ -1,5 +1,3 @@
-package import Wire
-
 /// The JSON representations of messages that are not encoded as an object of their fields.
 package enum JSONForm: String, Sendable {
     case strings = "array-of-string"

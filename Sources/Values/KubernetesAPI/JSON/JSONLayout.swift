@@ -1,6 +1,4 @@
-internal import Documents
 internal import Synchronization
-internal import Wire
 
 /// The JSON layout of a message and all nested types, computed once per object type, so that nothing in it is counted,
 /// copied or looked up by name during encoding.

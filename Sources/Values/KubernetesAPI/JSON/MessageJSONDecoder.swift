@@ -1,7 +1,3 @@
-internal import Core
-package import Documents
-package import Wire
-
 /// Decodes JSON into messages as Go decodes it into Kubernetes' types: names are case-sensitive, null means absent, and
 /// unknown fields are skipped and recorded.
 package struct MessageJSONDecoder {

@@ -1,7 +1,3 @@
-internal import Core
-package import Documents
-package import Wire
-
 /// Writes messages as the JSON that Kubernetes' Go types give, key order and omission included.
 package struct MessageJSONEncoder {
     package private(set) var writer: JSONWriter

@@ -1,6 +1,3 @@
-internal import Core
-internal import Wire
-
 /// Numbers, maps and messages with a JSON form of their own.
 extension ProtobufJSONEncoder {
     // MARK: numbers

@@ -1,7 +1,3 @@
-internal import Core
-internal import Documents
-package import Wire
-
 /// Writes an object's JSON directly from its protobuf bytes, with the same output as `MessageJSONEncoder`. An object
 /// that is stored as protobuf and requested as JSON is therefore never decoded into a `Message`.
 ///

@@ -1,6 +1,3 @@
-package import Documents
-package import Wire
-
 extension TypedMessage {
     /// Returns the message as JSON text. For a kind, it includes `kind` and `apiVersion`.
     package func json() -> [UInt8] { MessageJSONEncoder.encode(self.underlying) }

@@ -1,5 +1,3 @@
-package import Wire
-
 /// The wrapping of an object in protobuf bodies, watch events and the store: `k8s\0`, then a `runtime.Unknown` that
 /// names the kind beside the object's bytes.
 package struct ObjectEnvelope: Hashable, Sendable {

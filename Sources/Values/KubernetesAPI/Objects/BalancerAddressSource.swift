@@ -1,5 +1,3 @@
-internal import Wire
-
 /// The source of a Service's addresses under Martlet's own load balancer. The controller sets it as the type of a
 /// Service condition, which tells the nodes what they have to do.
 package enum BalancerAddressSource: String, CaseIterable, Sendable {

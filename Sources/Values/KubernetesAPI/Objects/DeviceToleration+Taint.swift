@@ -1,5 +1,3 @@
-internal import Wire
-
 extension ResourceV1.DeviceToleration {
     /// True if the toleration matches the taint, for however long (KEP-5055).
     package func tolerates(_ taint: ResourceV1.DeviceTaint) -> Bool {

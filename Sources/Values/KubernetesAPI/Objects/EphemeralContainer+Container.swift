@@ -1,5 +1,3 @@
-internal import Wire
-
 extension CoreV1.EphemeralContainer {
     /// The ephemeral container as an ordinary `Container`. Both messages have the same fields and field numbers.
     package var container: CoreV1.Container {

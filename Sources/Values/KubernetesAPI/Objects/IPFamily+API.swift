@@ -1,5 +1,3 @@
-package import Core
-
 extension IPFamily {
     /// The family as a Service names it.
     package var inService: CoreV1.IPFamily { self == .ipv4 ? .ipv4 : .ipv6 }

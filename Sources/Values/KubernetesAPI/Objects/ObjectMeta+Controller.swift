@@ -1,6 +1,6 @@
 extension MetaV1.ObjectMeta {
     /// The owner that manages the object; at most one may.
-    package var controllerReference: MetaV1.OwnerReference? {
+    public var controllerReference: MetaV1.OwnerReference? {
         self.ownerReferences.first { $0.controller ?? false }
     }
 }

@@ -1,6 +1,3 @@
-package import Core
-internal import Wire
-
 extension PolicyV1.PodDisruptionBudgetStatus {
     /// The type of the condition that says whether pods may be evicted.
     package static let disruptionAllowed = "DisruptionAllowed"

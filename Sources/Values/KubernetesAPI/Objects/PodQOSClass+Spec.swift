@@ -1,5 +1,3 @@
-internal import Wire
-
 extension CoreV1.PodQOSClass {
     /// The class that follows from a pod's requests and limits of CPU and memory: from its own if it has
     /// `spec.resources`, and else from those of its containers.

@@ -1,5 +1,3 @@
-internal import Wire
-
 /// The names of the objects in a pod's namespace that the pod's node needs to run it.
 package struct PodReferences {
     /// The Secrets of volumes, variables and image pulls.

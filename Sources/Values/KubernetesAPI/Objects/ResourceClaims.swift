@@ -1,6 +1,3 @@
-internal import Core
-internal import Wire
-
 /// The rules of ResourceClaims that the controller, the scheduler and the kubelet share.
 package enum ResourceClaims {
     /// The ResourceClaim behind an entry of a pod's `spec.resourceClaims`.

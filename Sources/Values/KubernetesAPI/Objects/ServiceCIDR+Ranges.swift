@@ -1,6 +1,3 @@
-package import Core
-internal import Wire
-
 extension NetworkingV1.ServiceCIDR {
     /// The name of the ServiceCIDR that the API server makes from its `--service-cluster-ip-range` (KEP-1880).
     package static let defaultName = "kubernetes"

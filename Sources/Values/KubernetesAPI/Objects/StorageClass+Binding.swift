@@ -1,5 +1,3 @@
-internal import Wire
-
 extension StorageV1.StorageClass {
     private static let noProvisioner = "kubernetes.io/no-provisioner"
 
@@ -18,7 +16,7 @@ extension StorageV1.StorageClass {
 
     /// Returns this class under the name of a missing one, if it stands in for that; nil if it does not.
     package func standingIn(for name: String) -> Self? {
-        guard name == Self.localAlias, self.provisioner == CSI.LocalDriver.name else { return nil }
+        guard name == Self.localAlias, self.provisioner == LocalCSIDriver.name else { return nil }
         var standIn = self
         standIn.metadata.name = name
         return standIn

@@ -1,5 +1,3 @@
-internal import Wire
-
 extension StorageMigrationV1beta1.StorageVersionMigration {
     /// The types of a migration's conditions.
     package enum Stage: String, Sendable {

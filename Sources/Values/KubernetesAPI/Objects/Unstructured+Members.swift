@@ -1,6 +1,3 @@
-package import Documents
-package import Wire
-
 extension Unstructured.Object {
     /// The members other than `apiVersion`, `kind` and `metadata`, as JSON text. Unlike `members`, it keeps canonically
     /// equivalent names apart.

@@ -1,5 +1,3 @@
-internal import Wire
-
 /// Finds the PV for a PVC. It has no side effects.
 package struct VolumeMatch: Sendable {
     private let claim: CoreV1.PersistentVolumeClaim

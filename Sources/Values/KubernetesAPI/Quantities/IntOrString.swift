@@ -1,31 +1,28 @@
-internal import Core
-internal import Wire
-
 extension IntStr.IntOrString {
     /// The value of `type` for a string.
     private static let stringType: Int64 = 1
 
     /// Creates an integer value.
-    package init(_ number: Int32) {
+    public init(_ number: Int32) {
         self.init()
         self.intVal = number
     }
 
     /// Creates a string value, even if the text looks like a number.
-    package init(_ text: String) {
+    public init(_ text: String) {
         self.init()
         self.type = Self.stringType
         self.strVal = text
     }
 
     /// True if the value is a string.
-    package var isString: Bool { self.type == Self.stringType }
+    public var isString: Bool { self.type == Self.stringType }
 
     /// The integer, or the string parsed as one; 0 if the string is not a number.
-    package var intValue: Int32 { self.isString ? Int32(self.strVal) ?? 0 : self.intVal }
+    public var intValue: Int32 { self.isString ? Int32(self.strVal) ?? 0 : self.intVal }
 
     /// The percentage in a string such as `25%`; nil for any other value.
-    package var percent: Int? {
+    public var percent: Int? {
         guard self.isString, self.strVal.hasSuffix("%") else { return nil }
         return Int(self.strVal.dropLast())
     }
@@ -33,7 +30,7 @@ extension IntStr.IntOrString {
     /// The number itself, or the percentage of `total`; nil for texts that are neither.
     ///
     /// The result saturates at the range of `Int32`, like every count in the API, so it is safe to add and subtract.
-    package func scaled(of total: Int, roundUp: Bool) -> Int? {
+    public func scaled(of total: Int, roundUp: Bool) -> Int? {
         guard self.isString else { return Int(self.intVal) }
         guard let percent = self.percent else { return nil }
         let (quotient, remainder) = percent.times(total).quotientAndRemainder(dividingBy: 100)
@@ -42,5 +39,10 @@ extension IntStr.IntOrString {
 }
 
 extension IntStr.IntOrString: CustomStringConvertible {
-    package var description: String { self.isString ? self.strVal : "\(self.intVal)" }
+    public var description: String { self.isString ? self.strVal : "\(self.intVal)" }
+}
+
+extension IntStr.IntOrString: ExpressibleByIntegerLiteral, ExpressibleByStringLiteral {
+    public init(integerLiteral number: Int32) { self.init(number) }
+    public init(stringLiteral text: String) { self.init(text) }
 }

@@ -1,15 +1,15 @@
 extension Quantity: Hashable, Comparable {
     /// Amounts are equal whatever their format: `1Ki` is `1024`.
-    package static func == (left: Quantity, right: Quantity) -> Bool {
+    public static func == (left: Quantity, right: Quantity) -> Bool {
         left.mantissa == right.mantissa && left.exponent == right.exponent
     }
 
-    package func hash(into hasher: inout Hasher) {
+    public func hash(into hasher: inout Hasher) {
         hasher.combine(self.mantissa)
         hasher.combine(self.exponent)
     }
 
-    package static func < (left: Quantity, right: Quantity) -> Bool {
+    public static func < (left: Quantity, right: Quantity) -> Bool {
         guard left.sign == right.sign else { return left.sign < right.sign }
         guard let (leftValue, rightValue, _) = Self.aligned(left, right) else {
             // The magnitudes differ by more digits than a mantissa can hold.
@@ -19,7 +19,7 @@ extension Quantity: Hashable, Comparable {
     }
 
     /// Returns the saturating sum, in the format of the left side unless that is zero.
-    package static func + (left: Quantity, right: Quantity) -> Quantity {
+    public static func + (left: Quantity, right: Quantity) -> Quantity {
         let format = left.isZero ? right.format : left.format
         guard let (leftValue, rightValue, exponent) = Self.aligned(left, right) else {
             return left.exponent > right.exponent ? left : right
@@ -30,14 +30,14 @@ extension Quantity: Hashable, Comparable {
     }
 
     /// The difference, in the format of the left side unless that is zero.
-    package static func - (left: Quantity, right: Quantity) -> Quantity {
+    public static func - (left: Quantity, right: Quantity) -> Quantity {
         var result = left + -right
         if left.isZero { result.format = right.format }
         return result
     }
 
     /// The amount with the other sign.
-    package static prefix func - (quantity: Quantity) -> Quantity {
+    public static prefix func - (quantity: Quantity) -> Quantity {
         let (negated, overflow) = Int128(0).subtractingReportingOverflow(quantity.mantissa)
         return Quantity(
             mantissa: overflow ? .max : negated,
@@ -47,9 +47,9 @@ extension Quantity: Hashable, Comparable {
     }
 
     /// Adds the right side to the left.
-    package static func += (left: inout Quantity, right: Quantity) { left = left + right }
+    public static func += (left: inout Quantity, right: Quantity) { left = left + right }
     /// Subtracts the right side from the left.
-    package static func -= (left: inout Quantity, right: Quantity) { left = left - right }
+    public static func -= (left: inout Quantity, right: Quantity) { left = left - right }
 
     /// Both mantissas at the smaller exponent; nil where one does not fit.
     private static func aligned(_ left: Quantity, _ right: Quantity) -> (Int128, Int128, Int)? {

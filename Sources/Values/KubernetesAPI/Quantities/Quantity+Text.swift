@@ -1,5 +1,3 @@
-internal import Wire
-
 extension Quantity {
     private static let decimalSuffixes = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"]
     private static let binarySuffixes = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"]
@@ -7,7 +5,7 @@ extension Quantity {
     private static let digitsMax = 28
 
     /// Parses a quantity as written in manifests. As in Kubernetes, a value above 2^63 - 1 is capped there.
-    package init(_ text: String) throws(QuantityError) {
+    public init(_ text: String) throws(QuantityError) {
         if let usual = Self.usual(text) {
             self = usual
             return
@@ -73,7 +71,7 @@ extension Quantity {
 
 extension Quantity: CustomStringConvertible {
     /// The canonical form: no fraction, the greatest suffix that keeps the number whole.
-    package var description: String {
+    public var description: String {
         if self.isZero { return "0" }
         if self.format == .binarySI, let binary = self.binaryForm { return binary }
         var mantissa = self.mantissa
@@ -112,11 +110,20 @@ extension Quantity: CustomStringConvertible {
 
 extension Resource.Quantity {
     /// Creates the API message for a quantity, which holds it as text.
-    package init(_ quantity: Quantity) {
+    public init(_ quantity: Quantity) {
         self.init()
         self.string = quantity.description
     }
 
     /// The parsed quantity; zero if the text is invalid, which validation rejects.
-    package var amount: Quantity { (try? Quantity(self.string)) ?? .zero }
+    public var amount: Quantity { (try? Quantity(self.string)) ?? .zero }
+}
+
+extension Resource.Quantity: ExpressibleByStringLiteral, CustomStringConvertible {
+    /// Creates a quantity such as `"500m"` or `"2Gi"`. An invalid text is kept, and the API server refuses it.
+    public init(stringLiteral text: String) {
+        self.init(string: (try? KubernetesAPI.Quantity(text).description) ?? text)
+    }
+
+    public var description: String { self.string.isEmpty ? "0" : self.string }
 }

@@ -1,9 +1,9 @@
 /// An amount of a resource, exactly: `100m`, `1.5Gi`, `3e6`.
 ///
 /// The value is kept as `mantissa × 10^exponent`; every suffix, binary ones too, is such a number.
-package struct Quantity: Sendable {
+public struct Quantity: Sendable {
     /// The format that a quantity was parsed from and is serialized in.
-    package enum Format: Sendable, Hashable {
+    public enum Format: Sendable, Hashable {
         /// 1500m, 2M
         case decimalSI
         /// 512Ki, 2Gi
@@ -16,7 +16,7 @@ package struct Quantity: Sendable {
     private(set) var mantissa: Int128
     private(set) var exponent: Int
     /// The serialization format; comparisons ignore it.
-    package var format: Format
+    public var format: Format
 
     /// The exponent of the smallest nonzero quantity, a billionth.
     private static let exponentMin = -9
@@ -29,12 +29,12 @@ package struct Quantity: Sendable {
     }
 
     /// Creates a quantity from whole units.
-    package init(_ value: Int64, format: Format = .decimalSI) {
+    public init(_ value: Int64, format: Format = .decimalSI) {
         self.init(mantissa: Int128(value), exponent: 0, format: format)
     }
 
     /// Creates a quantity from thousandths: `Quantity(milli: 500)` is half a CPU.
-    package init(milli value: Int64, format: Format = .decimalSI) {
+    public init(milli value: Int64, format: Format = .decimalSI) {
         self.init(mantissa: Int128(value), exponent: -3, format: format)
     }
 
@@ -44,7 +44,7 @@ package struct Quantity: Sendable {
     }
 
     /// No amount.
-    package static let zero = Quantity(0)
+    public static let zero = Quantity(0)
 
     /// Rounds what is finer than a billionth up, away from zero, and takes zeros off the mantissa's end.
     private mutating func normalize() {
@@ -85,16 +85,16 @@ package struct Quantity: Sendable {
     }
 
     /// The amount in whole units, rounded up: bytes, pods, CPUs.
-    package var value: Int64 { self.scaled(to: 0) }
+    public var value: Int64 { self.scaled(to: 0) }
     /// The amount in thousandths, rounded up.
-    package var milliValue: Int64 { self.scaled(to: -3) }
+    public var milliValue: Int64 { self.scaled(to: -3) }
     /// True if the quantity is zero.
-    package var isZero: Bool { self.mantissa == 0 }
+    public var isZero: Bool { self.mantissa == 0 }
     /// -1, 0 or 1.
     package var sign: Int { Int(self.mantissa.signum()) }
 
     /// The nearest floating-point number.
-    package var approximate: Double {
+    public var approximate: Double {
         var result = Double(self.mantissa)
         for _ in 0..<abs(self.exponent) { result = self.exponent < 0 ? result / 10 : result * 10 }
         return result

@@ -1,5 +1,5 @@
 /// An error from parsing a quantity.
-package struct QuantityError: Error, Hashable, Sendable, CustomStringConvertible {
+public struct QuantityError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The malformed part of a quantity.
     package enum Code: Hashable, Sendable {
         case wrongFormat, wrongNumber, wrongSuffix
@@ -14,7 +14,7 @@ package struct QuantityError: Error, Hashable, Sendable, CustomStringConvertible
     }
 
     /// Kubernetes' own texts.
-    package var description: String {
+    public var description: String {
         switch self.code {
         case .wrongFormat:
             #"quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"#

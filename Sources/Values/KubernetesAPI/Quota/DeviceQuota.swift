@@ -1,6 +1,3 @@
-package import Core
-internal import Wire
-
 /// Counts the devices of ResourceClaims against quotas on extended resources, so that a claim is no way around them.
 package struct DeviceQuota: Sendable {
     private let classes: [ResourceV1.DeviceClass]

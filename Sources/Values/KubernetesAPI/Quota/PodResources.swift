@@ -1,5 +1,3 @@
-internal import Wire
-
 /// A pod's effective requests and limits: containers run concurrently, init containers in sequence before them, and
 /// sidecars (init containers that keep running) alongside all later ones. A pod-level amount replaces that of the
 /// containers (KEP-2837).

@@ -1,5 +1,3 @@
-package import Wire
-
 /// Tells whether an object falls under a quota's scopes.
 package enum QuotaScope {
     /// Returns true if the object matches all scopes of the quota. Only pods and PVCs can match a scope.

@@ -1,6 +1,3 @@
-package import Core
-package import Wire
-
 /// The ResourceQuota usage of objects.
 package enum QuotaUsage {
     private static let computed = ["cpu", "memory", "ephemeral-storage"]

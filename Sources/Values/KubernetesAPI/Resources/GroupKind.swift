@@ -1,12 +1,12 @@
 /// The name of a kind in any version.
-package struct GroupKind: Hashable, Sendable {
+public struct GroupKind: Hashable, Sendable {
     /// The API group; empty for the core group.
-    package var group: String
+    public var group: String
     /// The name of the kind: `Deployment`.
-    package var kind: String
+    public var kind: String
 
     /// Names a kind.
-    package init(group: String, kind: String) {
+    public init(group: String, kind: String) {
         self.group = group
         self.kind = kind
     }
@@ -14,5 +14,5 @@ package struct GroupKind: Hashable, Sendable {
 
 extension GroupKind: CustomStringConvertible {
     /// The name as error messages show it: `Deployment.apps`, `Pod`.
-    package var description: String { self.group.isEmpty ? self.kind : "\(self.kind).\(self.group)" }
+    public var description: String { self.group.isEmpty ? self.kind : "\(self.kind).\(self.group)" }
 }

@@ -1,12 +1,12 @@
 /// The name of a resource in any version.
-package struct GroupResource: Hashable, Sendable {
+public struct GroupResource: Hashable, Sendable {
     /// The API group; empty for the core group.
-    package var group: String
+    public var group: String
     /// The plural name: `deployments`.
-    package var resource: String
+    public var resource: String
 
     /// Names a resource.
-    package init(group: String, resource: String) {
+    public init(group: String, resource: String) {
         self.group = group
         self.resource = resource
     }
@@ -14,5 +14,5 @@ package struct GroupResource: Hashable, Sendable {
 
 extension GroupResource: CustomStringConvertible {
     /// The name as error messages show it: `deployments.apps`, `pods`.
-    package var description: String { self.group.isEmpty ? self.resource : "\(self.resource).\(self.group)" }
+    public var description: String { self.group.isEmpty ? self.resource : "\(self.resource).\(self.group)" }
 }

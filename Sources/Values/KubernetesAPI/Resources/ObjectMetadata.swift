@@ -1,5 +1,3 @@
-package import Wire
-
 /// The metadata of an object of any kind.
 package enum ObjectMetadata {
     /// The number of the field that holds the metadata, the same in every kind.

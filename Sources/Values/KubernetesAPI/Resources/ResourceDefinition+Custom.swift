@@ -1,5 +1,3 @@
-package import Wire
-
 extension ResourceDefinition {
     private static let verbs: [Verb] = [.delete, .deletecollection, .get, .list, .patch, .create, .update, .watch]
     private static let terminatingVerbs: [Verb] = [.delete, .deletecollection, .get, .list, .watch]

@@ -1,5 +1,3 @@
-package import Wire
-
 /// Everything the generic server knows about a resource: its names, its storage and its write rules.
 package struct ResourceDefinition: Hashable, Sendable {
     /// The API group; empty for the core group.

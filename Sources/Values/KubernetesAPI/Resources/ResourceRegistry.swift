@@ -1,5 +1,3 @@
-package import Wire
-
 /// The resources that the server serves, by every name that they are looked up by.
 package struct ResourceRegistry: Sendable {
     /// The resources, in discovery order within each group.

@@ -1,5 +1,3 @@
-internal import Wire
-
 extension ResourceTable {
     /// The served resources of Kubernetes 1.36, and metrics-server's, in the order of discovery.
     static let builtIn: (groups: [APIGroupDefinition], resources: [ResourceDefinition]) = {

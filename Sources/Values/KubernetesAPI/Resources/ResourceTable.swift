@@ -1,5 +1,3 @@
-internal import Wire
-
 /// The builder of the built-in resources, which are declared in `ResourceTable+BuiltIn.swift`.
 ///
 /// The declarations run once, so nothing is inlined into them: that would only cost build time and code size.

@@ -1,5 +1,3 @@
-package import Wire
-
 /// A subresource, such as `pods/status` or `deployments/scale`.
 package struct SubresourceDefinition: Hashable, Sendable {
     /// The last part of the path: `status`.

@@ -1,5 +1,3 @@
-package import Wire
-
 /// A query over fields: `spec.nodeName=a,status.phase!=Failed`. All requirements must hold.
 package struct FieldSelector: Hashable, Sendable {
     /// One condition.

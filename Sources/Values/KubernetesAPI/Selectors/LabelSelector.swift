@@ -1,5 +1,5 @@
 /// A query over labels: `app=web,tier in (front,back),!canary`. All requirements must hold.
-package struct LabelSelector: Hashable, Sendable {
+public struct LabelSelector: Hashable, Sendable {
     /// The requirements, sorted by key.
     package let requirements: [LabelRequirement]
     private let matchesNothing: Bool
@@ -16,19 +16,19 @@ package struct LabelSelector: Hashable, Sendable {
     }
 
     /// Selects every object.
-    package static let everything = LabelSelector(matchesNothing: false)
+    public static let everything = LabelSelector(matchesNothing: false)
     /// Selects no object: what an absent selector in an object means.
-    package static let nothing = LabelSelector(matchesNothing: true)
+    public static let nothing = LabelSelector(matchesNothing: true)
 
     /// Parses a label selector from its text form.
     /// - Throws: `SelectorError` in Kubernetes' words.
-    package init(_ text: String) throws(SelectorError) {
+    public init(_ text: String) throws(SelectorError) {
         var parser = LabelSelectorParser(text)
         self.init(try parser.parse())
     }
 
     /// Creates a selector that requires all of these labels, as in Services and ReplicationControllers.
-    package init(matchLabels: [String: String]) throws(SelectorError) {
+    public init(matchLabels: [String: String]) throws(SelectorError) {
         var requirements: [LabelRequirement] = []
         for (key, value) in matchLabels {
             requirements.append(try LabelRequirement(key: key, operator: .equals, values: [value]))
@@ -37,7 +37,7 @@ package struct LabelSelector: Hashable, Sendable {
     }
 
     /// The selector that an object's spec holds; an absent one selects nothing, an empty one everything.
-    package init(_ selector: MetaV1.LabelSelector?) throws(SelectorError) {
+    public init(_ selector: MetaV1.LabelSelector?) throws(SelectorError) {
         guard let selector else {
             self = .nothing
             return
@@ -61,11 +61,11 @@ package struct LabelSelector: Hashable, Sendable {
     package var isEverything: Bool { self.requirements.isEmpty && !self.matchesNothing }
 
     /// True if the selector matches these labels.
-    package func matches(_ labels: [String: String]) -> Bool {
+    public func matches(_ labels: [String: String]) -> Bool {
         !self.matchesNothing && self.requirements.allSatisfy { $0.matches(labels) }
     }
 }
 
 extension LabelSelector: CustomStringConvertible {
-    package var description: String { self.requirements.map(\.description).joined(separator: ",") }
+    public var description: String { self.requirements.map(\.description).joined(separator: ",") }
 }

@@ -1,5 +1,3 @@
-package import Wire
-
 /// The path to a field of a message, such as `spec.nodeName`, resolved once against the schema.
 package struct MessagePath: Hashable, Sendable {
     /// Each step is a field number in the message that the steps before lead to.

@@ -1,5 +1,3 @@
-package import Wire
-
 extension ResourceDefinition {
     /// Returns the value of a selectable field as field selectors compare it.
     /// - Parameter object: an object in this definition's version.

@@ -1,5 +1,3 @@
-internal import Wire
-
 /// The fields that field selectors may use, by kind. All kinds have `metadata.name`, and namespaced ones
 /// `metadata.namespace`.
 enum SelectableFields {

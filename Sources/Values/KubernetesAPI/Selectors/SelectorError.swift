@@ -1,5 +1,5 @@
 /// A selector that cannot be read, in Kubernetes' words. Clients get it as a bad request.
-package struct SelectorError: Error, Hashable, Sendable, CustomStringConvertible {
+public struct SelectorError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The kinds of selector error.
     package enum Code: Hashable, Sendable {
         /// The text is not a valid selector.
@@ -19,5 +19,5 @@ package struct SelectorError: Error, Hashable, Sendable, CustomStringConvertible
         self.message = message
     }
 
-    package var description: String { self.message }
+    public var description: String { self.message }
 }

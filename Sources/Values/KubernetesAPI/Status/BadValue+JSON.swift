@@ -1,7 +1,3 @@
-package import Core
-package import Documents
-package import Wire
-
 /// Composite values, which Kubernetes' messages show as JSON. An empty list or map is Go's nil, and so `null`.
 extension BadValue {
     /// The beginnings of JSON names that are all capitals in the names of Go's fields.

@@ -1,6 +1,3 @@
-package import Core
-internal import Wire
-
 extension GoSyntax {
     /// `[]string{"a", "b"}`; `[]string(nil)` if it is empty.
     package static func list(_ values: [String]) -> String {

@@ -1,5 +1,3 @@
-internal import Wire
-
 /// Failures that concern one object.
 extension StatusError {
     /// The most field errors in one answer. A few bytes of a request can cause several errors.

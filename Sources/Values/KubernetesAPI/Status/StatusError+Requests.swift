@@ -1,5 +1,3 @@
-internal import Wire
-
 /// Failures that concern the request as such.
 extension StatusError {
     /// 400 Bad Request: the request is malformed.

@@ -1,17 +1,15 @@
-internal import Wire
-
 /// A failed request. The server sends it as a `Status`, and a client throws it when it receives one.
-package struct StatusError: Error, Hashable, Sendable {
+public struct StatusError: Error, Hashable, Sendable {
     /// The `Status` sent to the client.
-    package var status: MetaV1.Status
+    public var status: MetaV1.Status
 
     /// Wraps what a server answered.
-    package init(_ status: MetaV1.Status) {
+    public init(_ status: MetaV1.Status) {
         self.status = status
     }
 
     /// Creates a failure. The HTTP status code defaults to that of the reason.
-    package init(
+    public init(
         _ reason: MetaV1.StatusReason,
         _ message: String,
         details: MetaV1.StatusDetails? = nil,
@@ -27,13 +25,13 @@ package struct StatusError: Error, Hashable, Sendable {
     }
 
     /// The reason, which may be one that this version has no name for.
-    package var reason: MetaV1.StatusReason { self.status.reason }
+    public var reason: MetaV1.StatusReason { self.status.reason }
     /// The text that people read.
-    package var message: String { self.status.message }
+    public var message: String { self.status.message }
     /// The HTTP status.
-    package var code: Int { Int(self.status.code) }
+    public var code: Int { Int(self.status.code) }
 }
 
 extension StatusError: CustomStringConvertible {
-    package var description: String { self.status.message }
+    public var description: String { self.status.message }
 }

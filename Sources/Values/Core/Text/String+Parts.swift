@@ -1,0 +1,18 @@
+extension String {
+    /// The text before the first separator, and that behind it; nil if there is no separator.
+    package func cut(at separator: String) -> (head: String, tail: String?) {
+        guard let range = self.firstRange(of: separator) else { return (self, nil) }
+        return (String(self[..<range.lowerBound]), String(self[range.upperBound...]))
+    }
+
+    /// The parts between separators, without empty ones.
+    package func parts(_ separator: String) -> [String] { self.split(separator: separator).map(String.init) }
+}
+
+extension [String] {
+    /// The strings in their order, without repetitions.
+    package var distinct: [String] {
+        var known = TextSet()
+        return self.filter { known.insert($0).inserted }
+    }
+}
