@@ -24,7 +24,7 @@ struct LocalVolumeControllerTests {
             simulation.create(
                 CoreV1.Node {
                     $0.metadata.name = name
-                    $0.metadata.labels = [CSI.LocalDriver.nodeKey: name]
+                    $0.metadata.labels = [LocalCSIDriver.nodeKey: name]
                     $0.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = ("Ready", "True") }]
                 }
             )
@@ -33,7 +33,7 @@ struct LocalVolumeControllerTests {
         simulation.create(
             StorageV1.StorageClass {
                 $0.metadata.name = "standard"
-                $0.provisioner = CSI.LocalDriver.name
+                $0.provisioner = LocalCSIDriver.name
                 $0.volumeBindingMode = "WaitForFirstConsumer"
             }
         )
@@ -50,6 +50,30 @@ struct LocalVolumeControllerTests {
         }
         change(&claim)
         return claim
+    }
+
+    private static let snapshot = VolumeSnapshot(
+        metadata: .init(
+            name: "s",
+            namespace: "default",
+            uid: "mine",
+            annotations: [SnapshotContract.contentAnnotation: "c"]
+        ),
+        spec: .init(source: .init(volumeSnapshotContentName: "c")),
+        status: .init(boundVolumeSnapshotContentName: "c", readyToUse: true)
+    )
+
+    private static func content(of owner: String) -> VolumeSnapshotContent {
+        VolumeSnapshotContent(
+            metadata: .init(name: "c", resourceVersion: "1", annotations: [SnapshotContract.beingDeleted: "yes"]),
+            spec: .init(
+                driver: LocalCSIDriver.name,
+                deletionPolicy: .delete,
+                source: .init(),
+                volumeSnapshotRef: .init(uid: owner)
+            ),
+            status: .init(snapshotHandle: "a/snapshot-1")
+        )
     }
 
     private static func node(ofClaim simulation: Simulation) -> String? {
@@ -93,7 +117,7 @@ struct LocalVolumeControllerTests {
         simulation.create(
             Self.claim(on: "b") {
                 $0.spec.storageClassName = "local-path"
-                $0.metadata.annotations[VolumeAnnotation.storageProvisioner] = CSI.LocalDriver.name
+                $0.metadata.annotations[VolumeAnnotation.storageProvisioner] = LocalCSIDriver.name
             }
         )
         simulation.settle()
@@ -111,7 +135,7 @@ struct LocalVolumeControllerTests {
                 $0.volumeBindingMode = "Immediate"
                 $0.allowedTopologies = [
                     .init {
-                        $0.matchLabelExpressions = [.init { ($0.key, $0.values) = (CSI.LocalDriver.nodeKey, [name]) }]
+                        $0.matchLabelExpressions = [.init { ($0.key, $0.values) = (LocalCSIDriver.nodeKey, [name]) }]
                     }
                 ]
             }
@@ -186,14 +210,8 @@ struct LocalVolumeControllerTests {
 
     @Test(arguments: ["mine", "another's"]) func onlyTheSnapshotOfAContentRestoresIt(owner: String) {
         var simulation = Self.cluster()
-        simulation.metrics["/apis/snapshot.storage.k8s.io/v1/namespaces/default/volumesnapshots/s"] = [
-            "metadata": ["name": "s", "uid": "mine"],
-            "status": ["readyToUse": true, "boundVolumeSnapshotContentName": "c"],
-        ]
-        simulation.metrics["/apis/snapshot.storage.k8s.io/v1/volumesnapshotcontents/c"] = [
-            "spec": ["driver": .string(CSI.LocalDriver.name), "volumeSnapshotRef": ["uid": .string(owner)]],
-            "status": ["snapshotHandle": "a/snapshot-1"],
-        ]
+        simulation.world.insert(Self.snapshot)
+        simulation.world.insert(Self.content(of: owner))
         let source = CoreV1.TypedLocalObjectReference {
             ($0.apiGroup, $0.kind, $0.name) = (SnapshotContract.group, "VolumeSnapshot", "s")
         }
@@ -252,27 +270,30 @@ struct LocalVolumeControllerTests {
     }
 
     @Test func aDeletedSnapshotTakesOnlyItsOwnContentAndOnlyByItsPolicy() {
-        func deletes(owner: String, policy: String, driver: String = CSI.LocalDriver.name) -> Bool {
-            let metadata: JSONValue = [
-                "name": "s", "uid": "mine", "deletionTimestamp": "2023-01-01T00:00:00Z",
-                "annotations": [SnapshotContract.contentAnnotation: "c"],
-            ]
-            let content: JSONValue = [
-                "metadata": ["name": "c", "annotations": [SnapshotContract.beingDeleted: "yes"]],
-                "spec": [
-                    "driver": .string(driver), "deletionPolicy": .string(policy),
-                    "volumeSnapshotRef": ["uid": .string(owner)],
-                ],
-            ]
-            let binding = SnapshotBinding(snapshot: .init(["metadata": metadata]), world: World(), now: Self.now)
-            return binding.reconcile(.init(content)).writes.contains {
+        func deletes(
+            owner: String,
+            policy: VolumeSnapshotContent.DeletionPolicy,
+            driver: String = LocalCSIDriver.name,
+            versionOnServer: JSONValue = "1"
+        ) -> Bool {
+            var (world, snapshot, content) = (World(), Self.snapshot, Self.content(of: owner))
+            snapshot.metadata.deletionTimestamp = MetaV1.Time(Self.now)
+            (content.spec.deletionPolicy, content.spec.driver) = (policy, driver)
+            world.insert(snapshot)
+            world.insert(content)
+            var result = VolumeSnapshotController().reconcile(snapshot.key, world, now: Self.now)
+            if case .api(_, let decide) = result.inquiry {
+                result = decide([.success(["metadata": ["resourceVersion": versionOnServer]])])
+            }
+            return result.writes.contains {
                 if case .delete = $0.action { true } else { false }
             }
         }
-        #expect(deletes(owner: "mine", policy: "Delete"))
-        #expect(!deletes(owner: "mine", policy: "Retain"))
-        #expect(!deletes(owner: "another's", policy: "Delete"))
-        #expect(!deletes(owner: "mine", policy: "Delete", driver: "other.example"))
+        #expect(deletes(owner: "mine", policy: .delete))
+        #expect(!deletes(owner: "mine", policy: .retain))
+        #expect(!deletes(owner: "mine", policy: .delete, versionOnServer: "2"))
+        #expect(!deletes(owner: "another's", policy: .delete))
+        #expect(!deletes(owner: "mine", policy: .delete, driver: "other.example"))
     }
 }
 

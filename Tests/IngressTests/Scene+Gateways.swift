@@ -7,12 +7,35 @@ import Wire
 @testable import Ingress
 
 extension Scene {
+    /// An object of the Gateway API, as the server sends it.
+    struct Document {
+        let kind: GatewayKind
+        let json: JSONValue
+        let key: ObjectKey
+        let message: Message
+
+        init(_ kind: GatewayKind, json: JSONValue) throws {
+            var members = try #require(json.object)
+            (members["apiVersion"], members["kind"]) = (.string("\(GatewayKind.group)/v1"), .string(kind.rawValue))
+            let object = try DynamicObject(json: .object(members))
+            (self.kind, self.json, self.key, self.message) = (
+                kind, json, ObjectKey(object.metadata), try object.encoded()
+            )
+        }
+    }
+
+    var worldWithDocuments: World {
+        var world = self.world
+        for document in self.documents { _ = world[InformerScope(document.kind.type)].upsert(document.message) }
+        return world
+    }
+
     /// Sets the statuses of objects, by their names.
     mutating func store(_ statuses: [String: JSONValue]) throws {
         self.documents = try self.documents.map { document in
             var object = try #require(document.json.object)
             object["status"] = statuses[document.key.name]?.sorted ?? object["status"]
-            return try GatewayDocument(document.kind, json: .object(object))
+            return try Document(document.kind, json: .object(object))
         }
     }
 

@@ -30,7 +30,8 @@ struct Scene {
     static let start = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
 
     var world = World()
-    var documents: [GatewayDocument] = []
+    /// The objects of the Gateway API, which `translate` decodes as an informer does.
+    var documents: [Document] = []
     var ports = IngressPorts()
     /// The record of the claims to hosts.
     var claims = CoreV1.ConfigMap()
@@ -80,7 +81,7 @@ struct Scene {
             .issue(profile, now: now)
     }
 
-    mutating func add<T: TypedMessage>(_ type: T.Type, _ yaml: String) throws {
+    mutating func add<T: BuiltInObject>(_ type: T.Type, _ yaml: String) throws {
         self.world.insert(try T(json: YAMLReader.value(Array(yaml.utf8)).encoded))
     }
 
@@ -114,7 +115,7 @@ struct Scene {
     }
 
     mutating func add(_ kind: GatewayKind, _ name: String, in namespace: String = "default", _ spec: String) throws {
-        self.documents.append(try GatewayDocument(kind, json: self.object(name, in: namespace, spec: spec)))
+        self.documents.append(try Document(kind, json: self.object(name, in: namespace, spec: spec)))
     }
 
     mutating func gateway(_ name: String, _ listeners: String...) throws {
@@ -122,9 +123,10 @@ struct Scene {
     }
 
     func translate(now: Instant = Self.start) -> Outcome {
+        let world = self.worldWithDocuments
         let whole = ClusterTranslation(
-            world: self.world,
-            documents: GatewayDocuments(self.documents),
+            world: world,
+            documents: GatewayDocuments(world),
             ports: self.ports,
             memory: .init(claims: HostClaim.all(in: self.claims)),
             now: now

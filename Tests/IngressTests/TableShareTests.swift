@@ -125,7 +125,7 @@ struct TableShareTests {
         #expect(outcome.problems == ["main": [], "canary": []])
         var (ingresses, routes) = (TableDemand(), TableDemand())
         IngressTranslation(scene.world).ask(&ingresses)
-        let (documents, services) = (GatewayDocuments(scene.documents), ServiceDirectory(scene.world))
+        let (documents, services) = (GatewayDocuments(scene.worldWithDocuments), ServiceDirectory(scene.world))
         GatewayTranslation(documents, world: scene.world, ports: scene.ports, services: services, now: Scene.start)
             .ask(&routes)
         let sizes = outcome.table.ports.map { PublishedTable.size(of: $0) }

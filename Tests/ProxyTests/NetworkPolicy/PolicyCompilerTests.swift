@@ -3,9 +3,10 @@ import Documents
 import Foundation
 import KubernetesAPI
 import KubernetesClient
-import Proxy
 import Testing
 import Wire
+
+@testable import Proxy
 
 /// The compiler alone: whose an address is, what a change costs, and what DNS is to policies.
 struct PolicyCompilerTests {
@@ -133,6 +134,10 @@ struct PolicyCompilerTests {
 
     @Test(arguments: [
         ("{action: Deny, to: [{nodes: {}}]}", "accept accept"),
+        // A rule that does not decode fails closed.
+        ("{action: Pass, to: [{nodes: 1}]}", "drop drop"),
+        ("{action: Allow, to: [{namespaces: {}}], ports: 53}, {action: Deny, to: [{namespaces: {}}]}", "drop drop"),
+        ("nonsense", "drop drop"),
         ("{action: Deny, to: [{namespaces: {}}], ports: [{namedPort: dns}]}", "accept drop"),
         (
             "{action: Allow, to: [{namespaces: {}}], ports: [{portNumber: {port: 53}}]}, "
@@ -145,8 +150,7 @@ struct PolicyCompilerTests {
         self.compiler.dns = .init(service: service, address: node, port: 10053)
         let yaml = "{metadata: {name: n0}, status: {addresses: [{address: 192.0.2.1}]}}"
         self.inputs.update(from: nil, to: try PolicyCase.object(yaml) as CoreV1.Node)
-        let policy = try YAMLReader.value(Array("spec: {subject: {namespaces: {}}, egress: [\(rules)]}".utf8))
-        self.inputs.update(.replace([AdminPolicy(policy)]), in: .admin)
+        try self.inputs.addAdminPolicy("p", in: .admin, spec: "{subject: {namespaces: {}}, egress: [\(rules)]}")
         self.setPod("a", at: "10.244.0.2")
         let elements = self.compiler.table(for: self.inputs).collections["dns-clients"]?.elements
         #expect(["tcp", "udp"].map { elements?["10.244.0.2 . \($0)"] ?? "none" }.joined(separator: " ") == verdicts)

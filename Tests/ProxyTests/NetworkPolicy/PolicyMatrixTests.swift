@@ -3,9 +3,10 @@ import Documents
 import Foundation
 import KubernetesAPI
 import KubernetesClient
-import Proxy
 import TestSupport
 import Testing
+
+@testable import Proxy
 
 /// The compiled rules in a real kernel: every party tries every other at five ports, under each case in turn. Each
 /// table is reached from the one before by an update.
@@ -118,8 +119,7 @@ struct PolicyMatrixTests {
         for (index, text) in specs.enumerated() {
             let (namespace, spec) = text.hasPrefix("{") ? ("x", text[...]) : (text.prefix(1), text.dropFirst(2))
             if let tier = ["A": AdminPolicy.Tier.admin, "B": .baseline][namespace] {
-                let object = try YAMLReader.value(Array("{metadata: {name: p\(index)}, spec: \(spec)}".utf8))
-                inputs.update(.upsert(AdminPolicy(object)), in: tier)
+                try inputs.addAdminPolicy("p\(index)", in: tier, spec: String(spec))
                 continue
             }
             let yaml = "{metadata: {namespace: '\(namespace)', name: p\(index)}, spec: \(spec)}"

@@ -90,7 +90,7 @@ struct ClaimProvisioning: Sendable {
             !source.metadata.isDeleting || self.isCopying, let volume = self.world.boundVolume(of: source)
         else { return self.failed(prefix + "claim in dataSource not bound or invalid") }
         guard let handle = LocalHandle(volume) else {
-            return self.failed(prefix + "its volume is not one of \(CSI.LocalDriver.name)")
+            return self.failed(prefix + "its volume is not one of \(LocalCSIDriver.name)")
         }
         return self.copy(CSI.VolumeContentSource { $0.volume.volumeId = handle.id }, on: handle.node)
     }
@@ -98,24 +98,20 @@ struct ClaimProvisioning: Sendable {
     private func restore(_ name: String) -> Reconciliation {
         let prefix = "error getting handle for DataSource Type VolumeSnapshot by Name \(name): "
         let key = ObjectKey(namespace: self.claim.metadata.namespace, name: name)
-        return Reconciliation(reading: key, in: SnapshotContract.snapshots) { json in
-            guard let snapshot = json.map(SnapshotObject.init) else {
-                return self.failed(prefix + "volumesnapshots.\(SnapshotContract.group) \"\(name)\" not found")
-            }
-            guard !snapshot.metadata.isDeleting || self.isCopying else {
-                return self.failed(prefix + "snapshot \(name) is currently being deleted")
-            }
-            guard snapshot.isReady, let bound = snapshot.status("boundVolumeSnapshotContentName") else {
-                return self.failed(prefix + "snapshot \(name) is not Ready")
-            }
-            return Reconciliation(reading: ObjectKey(name: bound), in: SnapshotContract.contents) { json in
-                // The content must also name the snapshot, or a tenant could restore any other tenant's snapshot.
-                guard let content = json.map(SnapshotObject.init), content.isOfLocalDriver,
-                    content.referenceUID == snapshot.metadata.uid, let handle = content.handle
-                else { return self.failed(prefix + "snapshot in dataSource not bound or invalid") }
-                return self.copy(CSI.VolumeContentSource { $0.snapshot.snapshotId = handle.id }, on: handle.node)
-            }
+        guard let snapshot = self.world.get(VolumeSnapshot.self, key) else {
+            return self.failed(prefix + "volumesnapshots.\(SnapshotContract.group) \"\(name)\" not found")
         }
+        guard !snapshot.metadata.isDeleting || self.isCopying else {
+            return self.failed(prefix + "snapshot \(name) is currently being deleted")
+        }
+        guard snapshot.isReady, let bound = snapshot.status?.boundVolumeSnapshotContentName?.nonEmpty else {
+            return self.failed(prefix + "snapshot \(name) is not Ready")
+        }
+        // The content must also name the snapshot, or a tenant could restore any other tenant's snapshot.
+        guard let content = self.world.get(VolumeSnapshotContent.self, ObjectKey(name: bound)), content.isOfLocalDriver,
+            content.referenceUID == snapshot.metadata.uid, let handle = content.handle
+        else { return self.failed(prefix + "snapshot in dataSource not bound or invalid") }
+        return self.copy(CSI.VolumeContentSource { $0.snapshot.snapshotId = handle.id }, on: handle.node)
     }
 
     /// A copy is made where its source is, whichever node the scheduler chose: the pod then follows its volume.
@@ -183,12 +179,12 @@ struct ClaimProvisioning: Sendable {
     /// Builds the PV. Nothing in it comes from the node's answer, which could name another tenant's volume or node.
     private func volume(on node: String) -> CoreV1.PersistentVolume {
         let requirement = CoreV1.NodeSelectorRequirement {
-            ($0.key, $0.operator, $0.values) = (CSI.LocalDriver.nodeKey, .in, [node])
+            ($0.key, $0.operator, $0.values) = (LocalCSIDriver.nodeKey, .in, [node])
         }
         let policy = self.storageClass.reclaimPolicy ?? .delete
         return CoreV1.PersistentVolume {
             $0.metadata.name = self.claim.provisionedName
-            $0.metadata.annotations = [VolumeAnnotation.provisionedBy: CSI.LocalDriver.name]
+            $0.metadata.annotations = [VolumeAnnotation.provisionedBy: LocalCSIDriver.name]
             $0.metadata.finalizers = policy == .delete ? [LocalVolumeReclaimer.finalizer] : []
             $0.spec.capacity = self.claim.spec.resources.requests.filter { $0.key == "storage" }
             $0.spec.accessModes = self.claim.spec.accessModes
@@ -198,7 +194,7 @@ struct ClaimProvisioning: Sendable {
             $0.spec.persistentVolumeReclaimPolicy = policy
             $0.spec.mountOptions = self.storageClass.mountOptions
             $0.spec.persistentVolumeSource.csi = CoreV1.CSIPersistentVolumeSource {
-                $0.driver = CSI.LocalDriver.name
+                $0.driver = LocalCSIDriver.name
                 $0.volumeHandle = self.claim.provisionedName
             }
             $0.spec.nodeAffinity = CoreV1.VolumeNodeAffinity {

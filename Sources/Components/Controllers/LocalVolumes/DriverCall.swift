@@ -41,14 +41,13 @@ extension Reconciliation {
         self.failure = message
     }
 
-    /// A reconciliation that is repeated shortly, because the driver is still working.
+    /// A reconciliation that is repeated shortly, because the driver is still working or a cache is behind.
     init(pollingAfter now: Instant) {
         self.init()
         self.requeueAt = now + .seconds(2)
     }
 
-    /// A decision on the JSON of an object as the server has it now: nil if there is none. Informers hold only the
-    /// metadata of custom resources, and may be behind.
+    /// A decision on the JSON of an object as the server has it now: nil if there is none. Informers may be behind.
     init(
         reading key: ObjectKey,
         in resource: GroupVersionResource,
@@ -63,18 +62,16 @@ extension Reconciliation {
         }
     }
 
-    /// A decision on the JSON of all objects of a resource, or of those in a namespace.
-    init(
-        listing resource: GroupVersionResource,
-        namespace: String? = nil,
-        then decide: @escaping @Sendable ([JSONValue]) -> Reconciliation
+    /// A decision that is made only once the server agrees with the cache about an object, or about its absence.
+    init<T: KubernetesObject>(
+        confirming cached: T?,
+        at key: ObjectKey,
+        now: Instant,
+        then decide: @escaping @Sendable () -> Reconciliation
     ) {
-        self.init(asking: [APIRequest(.list, resource, namespace: namespace)]) { answers in
-            switch answers[0] {
-            case .success(let list): decide(list["items"]?.array ?? [])
-            case .failure(let error as StatusError) where error.isNotFound: decide([])
-            case .failure(let error): Reconciliation(failure: "\(error)")
-            }
+        let version = cached?.metadata.resourceVersion
+        self.init(reading: key, in: T.resource) { json in
+            json?["metadata"]?["resourceVersion"]?.string == version ? decide() : Reconciliation(pollingAfter: now)
         }
     }
 }

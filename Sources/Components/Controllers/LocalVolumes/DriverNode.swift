@@ -13,7 +13,7 @@ enum DriverNode: Hashable, Sendable {
             return
         }
         let isReady = node.status.conditions.contains { $0.type == .ready && $0.status == .true }
-        self = !isReady ? .notReady : node.metadata.labels[CSI.LocalDriver.nodeKey] == nil ? .unregistered : .ready
+        self = !isReady ? .notReady : node.metadata.labels[LocalCSIDriver.nodeKey] == nil ? .unregistered : .ready
     }
 
     init(named name: String, _ world: borrowing World) {
@@ -25,7 +25,7 @@ enum DriverNode: Hashable, Sendable {
         switch self {
         case .gone: "node \"\(name)\" not found"
         case .notReady: "node \"\(name)\" is not ready"
-        case .unregistered: "node \"\(name)\" does not run the driver \(CSI.LocalDriver.name)"
+        case .unregistered: "node \"\(name)\" does not run the driver \(LocalCSIDriver.name)"
         case .ready: nil
         }
     }
@@ -52,11 +52,11 @@ struct LocalHandle: Hashable, Sendable {
 extension LocalHandle {
     /// Nil for a volume of another driver, or one whose node affinity names no node.
     init?(_ volume: CoreV1.PersistentVolume?) {
-        guard let source = volume?.spec.persistentVolumeSource.csi, source.driver == CSI.LocalDriver.name else {
+        guard let source = volume?.spec.persistentVolumeSource.csi, source.driver == LocalCSIDriver.name else {
             return nil
         }
         let terms = volume?.spec.nodeAffinity?.required?.nodeSelectorTerms ?? []
-        let requirement = terms.flatMap(\.matchExpressions).first { $0.key == CSI.LocalDriver.nodeKey }
+        let requirement = terms.flatMap(\.matchExpressions).first { $0.key == LocalCSIDriver.nodeKey }
         guard let node = requirement?.values.first else { return nil }
         self.init(node: node, id: source.volumeHandle)
     }

@@ -24,10 +24,10 @@ package enum LocalVolumeControllers {
             ("", ["persistentvolumeclaims/status"], ["update"]),
             ("", ["nodes/proxy"], ["create"]),
             ("", ["events"], ["create", "patch", "update"]),
-            (snapshots, ["volumesnapshotclasses"], ["get", "list"]),
-            (snapshots, ["volumesnapshots"], ["get", "list", "patch"]),
+            (snapshots, ["volumesnapshotclasses"], ["get"]),
+            (snapshots, ["volumesnapshots"], ["get", "patch"]),
             (snapshots, ["volumesnapshotcontents"], ["get", "create", "patch", "delete"]),
-            (snapshots, ["volumesnapshots/status", "volumesnapshotcontents/status"], ["patch"]),
+            (snapshots, ["volumesnapshots/status", "volumesnapshotcontents/status"], ["update"]),
         ]
         return rules.map { rule in
             RBACV1.PolicyRule { ($0.apiGroups, $0.resources, $0.verbs) = ([rule.group], rule.resources, rule.verbs) }

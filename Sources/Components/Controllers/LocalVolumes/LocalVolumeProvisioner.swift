@@ -9,7 +9,7 @@ internal import Wire
 /// The external-provisioner of the local driver: creates a volume for each PVC that the binder hands to it.
 struct LocalVolumeProvisioner: Controller {
     static let name = "local-volume-provisioner"
-    static let eventSource = CSI.LocalDriver.name
+    static let eventSource = LocalCSIDriver.name
     /// The finalizer that holds a PVC while a copy is made for it, so that deleting it meanwhile leaves no data behind.
     /// The annotation of the same name holds the node's name.
     static let copying = "local.martlet.io/copying"
@@ -26,10 +26,8 @@ struct LocalVolumeProvisioner: Controller {
                 Self.waiting(world, namespace: change.metadata.namespace)
             },
             DriverNode.watch { _, world in Self.waiting(world) },
-            .custom { resource, change, world in
-                guard resource.groupResource == SnapshotContract.snapshots.groupResource else { return [] }
-                return Self.waiting(world, namespace: change.metadata.namespace)
-            },
+            Watch(VolumeSnapshot.self) { Self.waiting($1, namespace: $0.metadata.namespace) },
+            Watch(VolumeSnapshotContent.self) { Self.waiting($1, namespace: $0.referenceKey.namespace) },
         ]
     }
 
@@ -46,9 +44,9 @@ struct LocalVolumeProvisioner: Controller {
             guard !isMade, claim.spec.volumeName != claim.provisionedName else { return Self.release(claim) }
             return Self.abandonCopy(for: claim, world, now: now)
         }
-        guard claim.metadata.annotations[VolumeAnnotation.storageProvisioner] == CSI.LocalDriver.name,
+        guard claim.metadata.annotations[VolumeAnnotation.storageProvisioner] == LocalCSIDriver.name,
             let storageClass = world.storageClass(of: claim),
-            storageClass.provisioner == CSI.LocalDriver.name
+            storageClass.provisioner == LocalCSIDriver.name
         else { return Reconciliation() }
         if let text = Self.evadedQuota(of: claim, world) {
             var refusal = Reconciliation()

@@ -9,7 +9,7 @@ internal import Wire
 /// The reclaim policy `Delete` for volumes of the local driver: removes the data, then the PersistentVolume.
 struct LocalVolumeReclaimer: Controller {
     static let name = "local-volume-reclaimer"
-    static let eventSource = CSI.LocalDriver.name
+    static let eventSource = LocalCSIDriver.name
     /// Keeps a volume that is deleted before its claim until its data are gone (KEP-2644).
     static let finalizer = "external-provisioner.volume.kubernetes.io/finalizer"
 
@@ -25,7 +25,7 @@ struct LocalVolumeReclaimer: Controller {
 
     func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let volume = world.get(CoreV1.PersistentVolume.self, key), let handle = LocalHandle(volume),
-            volume.metadata.annotations[VolumeAnnotation.provisionedBy] == CSI.LocalDriver.name
+            volume.metadata.annotations[VolumeAnnotation.provisionedBy] == LocalCSIDriver.name
         else { return Reconciliation() }
         guard volume.spec.persistentVolumeReclaimPolicy == .delete else { return Self.hold(volume, false) }
         let isDeleting = volume.metadata.isDeleting
@@ -94,9 +94,4 @@ extension Write {
         let others = metadata.finalizers.filter { $0 != finalizer }
         return [.patchFinalizers(isSet ? others + [finalizer] : others, of: metadata, in: resource)]
     }
-}
-
-extension JSONValue {
-    /// An array of strings.
-    init(strings texts: [String]) { self = .array(texts.map(JSONValue.string)) }
 }

@@ -8,7 +8,7 @@ internal import Wire
 /// The external-resizer of the local driver: expands the volume of a claim whose request was raised, in use or not.
 struct LocalVolumeResizer: Controller {
     static let name = "local-volume-resizer"
-    static let eventSource = "external-resizer \(CSI.LocalDriver.name)"
+    static let eventSource = "external-resizer \(LocalCSIDriver.name)"
 
     var watches: [Watch<ObjectKey>] {
         [
@@ -41,7 +41,7 @@ struct LocalVolumeResizer: Controller {
         }
         let reference = CoreV1.ObjectReference(to: claim.underlying)
         let failed: @Sendable (String) -> Reconciliation = { reason in
-            let text = "resize volume \"\(volume.metadata.name)\" by resizer \"\(CSI.LocalDriver.name)\" failed: "
+            let text = "resize volume \"\(volume.metadata.name)\" by resizer \"\(LocalCSIDriver.name)\" failed: "
             return Reconciliation(failing: reference, reason: "VolumeResizeFailed", text + reason)
         }
         if let obstacle = DriverNode(named: handle.node, world).obstacle(handle.node) { return failed(obstacle) }

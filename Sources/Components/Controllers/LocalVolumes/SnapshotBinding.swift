@@ -7,25 +7,19 @@ internal import Wire
 
 /// The decision for one VolumeSnapshot. Those of other drivers are left alone. Pure.
 struct SnapshotBinding: Sendable {
-    let snapshot: SnapshotObject
+    let snapshot: VolumeSnapshot
     let world: World
     let now: Instant
-
-    /// The content's name. It never comes from the status or an annotation, which the snapshot's owner could point at
-    /// another tenant's content.
-    var contentName: String {
-        self.snapshot.source("volumeSnapshotContentName") ?? "snapcontent-\(self.snapshot.metadata.uid)"
-    }
 
     /// True once it is known to be the local driver's.
     private var isAdopted: Bool { self.snapshot.metadata.annotations[SnapshotContract.contentAnnotation] != nil }
 
-    func reconcile(_ content: SnapshotObject?) -> Reconciliation {
+    func reconcile(_ content: VolumeSnapshotContent?) -> Reconciliation {
         if let content, !content.isOfLocalDriver { return Reconciliation() }
         if self.snapshot.metadata.isDeleting { return self.isAdopted ? self.delete(content) : Reconciliation() }
         if let content { return self.follow(content) }
-        guard self.snapshot.status("boundVolumeSnapshotContentName") == nil,
-            let claim = self.snapshot.source("persistentVolumeClaimName")
+        guard self.snapshot.status?.boundVolumeSnapshotContentName?.nonEmpty == nil,
+            let claim = self.snapshot.spec.source.persistentVolumeClaimName?.nonEmpty
         else { return self.failed("SnapshotContentMissing", "VolumeSnapshotContent is missing") }
         return self.begin(claim: claim)
     }
@@ -45,25 +39,25 @@ struct SnapshotBinding: Sendable {
             return self.failedToCreate("the PVC \(name) is being deleted")
         }
         guard self.isAdopted else { return self.adopt() }
-        return Reconciliation(listing: SnapshotContract.classes) { items in
-            let classes = items.map(SnapshotObject.init).filter { $0.json["driver"]?.string == CSI.LocalDriver.name }
-            guard let name = self.snapshot.spec("volumeSnapshotClassName") else { return self.setDefault(of: classes) }
-            guard let snapshotClass = classes.first(where: { $0.metadata.name == name }) else {
-                let text = "Failed to get snapshot class with error no class \"\(name)\" of \(CSI.LocalDriver.name)"
-                return self.failed("GetSnapshotClassFailed", text)
-            }
-            let claims = CoreV1.PersistentVolumeClaim.resource
-            let text = "Waiting for a snapshot \(self.snapshot.key) to be created by the CSI driver."
-            let create = Write(
-                .createCustom(SnapshotContract.contents, self.content(of: handle, snapshotClass)),
-                onSuccess: self.note("CreatingSnapshot", text)
-            )
-            let hold = Write.setting(SnapshotContract.claimFinalizer, to: true, on: claim.metadata, in: claims)
-            return Reconciliation(hold + [create.tolerating(.alreadyExists)])
+        let classes = self.world.list(VolumeSnapshotClass.self).filter { $0.driver == LocalCSIDriver.name }
+        guard let name = self.snapshot.spec.volumeSnapshotClassName?.nonEmpty else {
+            return self.setDefault(of: classes)
         }
+        guard let snapshotClass = classes.first(where: { $0.metadata.name == name }) else {
+            let text = "Failed to get snapshot class with error no class \"\(name)\" of \(LocalCSIDriver.name)"
+            return self.failed("GetSnapshotClassFailed", text)
+        }
+        let claims = CoreV1.PersistentVolumeClaim.resource
+        let text = "Waiting for a snapshot \(self.snapshot.key) to be created by the CSI driver."
+        let create = Write.create(
+            self.content(of: handle, snapshotClass),
+            onSuccess: self.note("CreatingSnapshot", text)
+        )
+        let hold = Write.setting(SnapshotContract.claimFinalizer, to: true, on: claim.metadata, in: claims)
+        return Reconciliation(hold + [create.tolerating(.alreadyExists)])
     }
 
-    private func setDefault(of classes: [SnapshotObject]) -> Reconciliation {
+    private func setDefault(of classes: [VolumeSnapshotClass]) -> Reconciliation {
         let defaults = classes.filter { $0.metadata.annotations[SnapshotContract.defaultClass] == "true" }
         guard defaults.count == 1 else {
             let reason =
@@ -72,23 +66,22 @@ struct SnapshotBinding: Sendable {
             let text = "Failed to set default snapshot class with error \(reason)"
             return self.failed("SetDefaultSnapshotClassFailed", text)
         }
-        let patch: JSONValue = ["spec": ["volumeSnapshotClassName": .string(defaults[0].metadata.name)]]
-        return Reconciliation([Write(.patch(SnapshotContract.snapshots, self.snapshot.key, patch))])
+        let spec: JSONValue = ["volumeSnapshotClassName": .string(defaults[0].metadata.name)]
+        return Reconciliation([self.snapshot.patching(spec: spec)])
     }
 
-    private func content(of volume: LocalHandle, _ snapshotClass: SnapshotObject) -> JSONValue {
-        let spec: JSONValue = [
-            "driver": .string(CSI.LocalDriver.name),
-            "deletionPolicy": snapshotClass.json["deletionPolicy"] ?? "Retain",
-            "source": ["volumeHandle": .string(volume.id)],
-            "sourceVolumeMode": "Filesystem",
-            "volumeSnapshotClassName": .string(snapshotClass.metadata.name),
-            "volumeSnapshotRef": self.snapshot.reference.underlying.jsonValue,
-        ]
-        return [
-            "apiVersion": .string("\(SnapshotContract.group)/v1"), "kind": "VolumeSnapshotContent",
-            "metadata": ["name": .string(self.contentName)], "spec": spec,
-        ]
+    private func content(of volume: LocalHandle, _ snapshotClass: VolumeSnapshotClass) -> VolumeSnapshotContent {
+        VolumeSnapshotContent(
+            metadata: MetaV1.ObjectMeta(name: self.snapshot.contentName),
+            spec: .init(
+                driver: LocalCSIDriver.name,
+                deletionPolicy: snapshotClass.deletionPolicy,
+                source: .init(volumeHandle: volume.id),
+                sourceVolumeMode: "Filesystem",
+                volumeSnapshotClassName: snapshotClass.metadata.name,
+                volumeSnapshotRef: self.snapshot.reference
+            )
+        )
     }
 
     private func adopt() -> Reconciliation {
@@ -96,51 +89,42 @@ struct SnapshotBinding: Sendable {
         let finalizers = present + SnapshotContract.snapshotFinalizers.filter { !present.contains($0) }
         let changes: JSONObject = [
             "finalizers": JSONValue(strings: finalizers),
-            "annotations": [SnapshotContract.contentAnnotation: .string(self.contentName)],
+            "annotations": [SnapshotContract.contentAnnotation: .string(self.snapshot.contentName)],
         ]
-        return Reconciliation([.patchMetadata(self.snapshot.metadata, in: SnapshotContract.snapshots, changes)])
+        return Reconciliation([self.snapshot.patching(metadata: changes)])
     }
 
     // MARK: A snapshot with a content
 
-    private func follow(_ content: SnapshotObject) -> Reconciliation {
+    private func follow(_ content: VolumeSnapshotContent) -> Reconciliation {
         let uid = self.snapshot.metadata.uid
         guard content.referenceKey == self.snapshot.key, content.referenceUID ?? uid == uid else {
-            let text = "VolumeSnapshotContent [\(self.contentName)] is bound to a different snapshot"
+            let text = "VolumeSnapshotContent [\(self.snapshot.contentName)] is bound to a different snapshot"
             return self.failed("SnapshotContentMisbound", text)
         }
         guard self.isAdopted else { return self.adopt() }
         guard content.referenceUID != nil else {
-            let patch: JSONValue = [
-                "metadata": ["resourceVersion": .string(content.metadata.resourceVersion)],
-                "spec": ["volumeSnapshotRef": ["uid": .string(uid)]],
-            ]
-            return Reconciliation([Write(.patch(SnapshotContract.contents, content.key, patch))])
+            return Reconciliation([content.patching(spec: ["volumeSnapshotRef": ["uid": .string(uid)]])])
         }
-        var writes = self.snapshot.settingStatus(self.status(from: content), in: SnapshotContract.snapshots)
+        var writes = self.snapshot.changingStatus { Self.update(&$0, from: content) }
         if content.isReady, !self.snapshot.isReady, !writes.isEmpty {
             writes[0].onSuccess = self.note("SnapshotReady", "Snapshot \(self.snapshot.key) is ready to use.")
         }
         return Reconciliation(writes)
     }
 
-    private func status(from content: SnapshotObject) -> JSONObject {
-        let reported = content.json["status"]
-        var status: JSONObject = [
-            "boundVolumeSnapshotContentName": .string(self.contentName), "readyToUse": .bool(content.isReady),
-            "error": reported?["error"] ?? .null,
-        ]
-        if let created = reported?["creationTime"]?.integer {
-            let seconds = Instant(nanosecondsSinceEpoch: created).secondsSinceEpoch
-            status["creationTime"] = .string(TimeText.encode(seconds: seconds))
+    private static func update(_ status: inout VolumeSnapshot.Status, from content: VolumeSnapshotContent) {
+        status.boundVolumeSnapshotContentName = content.metadata.name
+        (status.readyToUse, status.error) = (content.isReady, content.status?.error)
+        if let created = content.status?.creationTime {
+            status.creationTime = TimeText.encode(seconds: Instant(nanosecondsSinceEpoch: created).secondsSinceEpoch)
         }
-        if let size = reported?["restoreSize"]?.integer {
-            status["restoreSize"] = .string(Quantity(size, format: .binarySI).description)
+        if let size = content.status?.restoreSize {
+            status.restoreSize = Resource.Quantity { $0.string = Quantity(size, format: .binarySI).description }
         }
-        return status
     }
 
-    private func delete(_ content: SnapshotObject?) -> Reconciliation {
+    private func delete(_ content: VolumeSnapshotContent?) -> Reconciliation {
         let metadata = self.snapshot.metadata
         let claims = self.world.list(CoreV1.PersistentVolumeClaim.self, namespace: metadata.namespace)
         let restored = claims.filter { $0.restoredSnapshot == metadata.name }
@@ -160,16 +144,15 @@ struct SnapshotBinding: Sendable {
         if let content, content.referenceUID == metadata.uid {
             guard content.metadata.annotations[SnapshotContract.beingDeleted] != nil else {
                 let changes: JSONObject = ["annotations": [SnapshotContract.beingDeleted: "yes"]]
-                return Reconciliation([.patchMetadata(content.metadata, in: SnapshotContract.contents, changes)])
+                return Reconciliation([content.patching(metadata: changes)])
             }
-            if content.spec("deletionPolicy") == "Delete" {
-                let delete = Write(.delete(SnapshotContract.contents, content.key, .init(uid: content.metadata.uid)))
-                return Reconciliation(content.metadata.isDeleting ? [] : [delete.tolerating(.notFound)])
+            if content.spec.deletionPolicy == .delete {
+                return Reconciliation(content.metadata.isDeleting ? [] : [.delete(content).tolerating(.notFound)])
             }
         }
         let others = metadata.finalizers.filter { !SnapshotContract.snapshotFinalizers.contains($0) }
         guard others != metadata.finalizers else { return Reconciliation() }
-        return Reconciliation([.patchFinalizers(others, of: metadata, in: SnapshotContract.snapshots)])
+        return Reconciliation([self.snapshot.patching(metadata: ["finalizers": JSONValue(strings: others)])])
     }
 
     private func note(_ reason: String, _ message: String) -> EventNote {
@@ -183,6 +166,6 @@ struct SnapshotBinding: Sendable {
     private func failed(_ reason: String, _ message: String) -> Reconciliation {
         // The snapshot may belong to another controller, whose error must not be overwritten.
         guard self.isAdopted || self.snapshot.errorMessage == nil else { return Reconciliation(failure: message) }
-        return self.snapshot.failing(in: SnapshotContract.snapshots, reason: reason, message, now: self.now)
+        return self.snapshot.failing(reason: reason, message, now: self.now)
     }
 }

@@ -9,40 +9,44 @@ internal import Wire
 /// The csi-snapshotter of the local driver: has the node make and remove what a VolumeSnapshotContent stands for.
 struct SnapshotContentController: Controller {
     static let name = "local-snapshotter"
-    static let eventSource = "csi-snapshotter \(CSI.LocalDriver.name)"
+    static let eventSource = "csi-snapshotter \(LocalCSIDriver.name)"
 
     var watches: [Watch<ObjectKey>] {
         [
             .reading(CoreV1.PersistentVolume.self),
-            .custom { resource, change, _ in resource == SnapshotContract.contents ? [ObjectKey(change.metadata)] : []
-            },
+            .objects(VolumeSnapshotContent.self),
+            .reading(VolumeSnapshotClass.self),
             DriverNode.watch { node, world in
-                let all: [MetaV1.ObjectMeta] = world[SnapshotContract.contents].all.map { $0[1] }
-                return all.filter { $0.annotations[CSI.LocalDriver.nodeKey] == node }.map(ObjectKey.init)
+                let all = world.list(VolumeSnapshotContent.self).map(\.metadata)
+                return all.filter { $0.annotations[LocalCSIDriver.nodeKey] == node }.map(ObjectKey.init)
             },
         ]
     }
 
     func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        let world = copy world
-        return Reconciliation(reading: key, in: SnapshotContract.contents) { json in
-            guard let content = json.map(SnapshotObject.init), content.isOfLocalDriver else { return Reconciliation() }
-            return Decision(content: content, world: world, now: now).reconcile()
+        guard let content = world.get(VolumeSnapshotContent.self, key), content.isOfLocalDriver else {
+            return Reconciliation()
         }
+        let decision = Decision(content: content, world: copy world, now: now)
+        guard content.metadata.isDeleting else { return decision.reconcile() }
+        // The deletion policy may just have been changed to keep the data.
+        return Reconciliation(confirming: content, at: key, now: now) { decision.reconcile() }
     }
 }
 
 extension SnapshotContentController {
     /// The decision for one content. Pure.
     fileprivate struct Decision: Sendable {
-        let content: SnapshotObject
+        let content: VolumeSnapshotContent
         let world: World
         let now: Instant
 
         /// The snapshot's location; nil until its volume's node is recorded, in an annotation that outlasts the volume.
         private var handle: LocalHandle? {
-            if let given = self.content.source("snapshotHandle") { return LocalHandle(snapshotHandle: given) }
-            let node = self.content.metadata.annotations[CSI.LocalDriver.nodeKey]
+            if let given = self.content.spec.source.snapshotHandle?.nonEmpty {
+                return LocalHandle(snapshotHandle: given)
+            }
+            let node = self.content.metadata.annotations[LocalCSIDriver.nodeKey]
             return node.map { LocalHandle(node: $0, id: "snapshot-\(self.content.referenceUID ?? "")") }
         }
 
@@ -50,23 +54,22 @@ extension SnapshotContentController {
             let metadata = self.content.metadata
             let isHeld = metadata.finalizers.contains(SnapshotContract.contentFinalizer)
             if metadata.isDeleting { return isHeld ? self.deleteOnceUnbound() : Reconciliation() }
-            guard let handle = self.handle, isHeld, metadata.annotations[CSI.LocalDriver.nodeKey] != nil else {
+            guard let handle = self.handle, isHeld, metadata.annotations[LocalCSIDriver.nodeKey] != nil else {
                 return self.hold()
             }
             guard !self.content.isReady else { return Reconciliation() }
-            guard let volume = self.content.source("volumeHandle") else { return self.report(handle, [:]) }
-            guard let name = self.content.spec("volumeSnapshotClassName") else {
+            guard let volume = self.content.spec.source.volumeHandle?.nonEmpty else { return self.report(handle) }
+            guard let name = self.content.spec.volumeSnapshotClassName?.nonEmpty else {
                 return self.create(handle, of: volume, parameters: [:])
             }
-            return Reconciliation(reading: ObjectKey(name: name), in: SnapshotContract.classes) { json in
-                let members = json?["parameters"]?.object?.members ?? []
-                let parameters = Dictionary(members.map { ($0.key, $0.value.string ?? "") }) { first, _ in first }
-                return self.create(handle, of: volume, parameters: parameters)
+            let snapshotClass = self.world.get(VolumeSnapshotClass.self, ObjectKey(name: name))
+            return Reconciliation(confirming: snapshotClass, at: ObjectKey(name: name), now: self.now) {
+                self.create(handle, of: volume, parameters: snapshotClass?.parameters ?? [:])
             }
         }
 
         private func hold() -> Reconciliation {
-            let id = self.content.source("volumeHandle")
+            let id = self.content.spec.source.volumeHandle?.nonEmpty
             let volumes = self.world.list(CoreV1.PersistentVolume.self).lazy.compactMap { LocalHandle($0) }
             guard let node = (self.handle ?? volumes.first { $0.id == id })?.node else {
                 return self.failedToCreate(
@@ -78,9 +81,9 @@ extension SnapshotContentController {
                 "finalizers": JSONValue(
                     strings: self.content.metadata.finalizers.filter { $0 != finalizer } + [finalizer]
                 ),
-                "annotations": [CSI.LocalDriver.nodeKey: .string(node)],
+                "annotations": [LocalCSIDriver.nodeKey: .string(node)],
             ]
-            return Reconciliation([.patchMetadata(self.content.metadata, in: SnapshotContract.contents, changes)])
+            return Reconciliation([self.content.patching(metadata: changes)])
         }
 
         private func create(_ handle: LocalHandle, of volume: String, parameters: [String: String]) -> Reconciliation {
@@ -96,7 +99,7 @@ extension SnapshotContentController {
                     let time = response.snapshot.creationTime
                     let created = time.seconds &* 1_000_000_000 &+ Int64(time.nanos)
                     let size = max(0, response.snapshot.sizeBytes)
-                    return self.report(handle, ["creationTime": .integer(created), "restoreSize": .integer(size)])
+                    return self.report(handle, made: (created, size))
                 case .failure(let status) where status.isUnderWay: return Reconciliation(pollingAfter: self.now)
                 case .failure(let status):
                     return self.failedToCreate(
@@ -106,12 +109,12 @@ extension SnapshotContentController {
             }
         }
 
-        private func report(_ handle: LocalHandle, _ facts: JSONObject) -> Reconciliation {
-            var status = facts
-            status["snapshotHandle"] = .string(handle.snapshotHandle)
-            status["readyToUse"] = true
-            status["error"] = .null
-            return Reconciliation(self.content.settingStatus(status, in: SnapshotContract.contents))
+        private func report(_ handle: LocalHandle, made: (time: Int64, size: Int64)? = nil) -> Reconciliation {
+            let writes = self.content.changingStatus { status in
+                (status.snapshotHandle, status.readyToUse, status.error) = (handle.snapshotHandle, true, nil)
+                if let made { (status.creationTime, status.restoreSize) = (made.time, made.size) }
+            }
+            return Reconciliation(writes)
         }
 
         /// Deletes the content only once its VolumeSnapshot is gone or being deleted.
@@ -119,17 +122,14 @@ extension SnapshotContentController {
             guard let uid = self.content.referenceUID,
                 self.content.metadata.annotations[SnapshotContract.beingDeleted] == nil
             else { return self.delete() }
-            return Reconciliation(reading: self.content.referenceKey, in: SnapshotContract.snapshots) { json in
+            return Reconciliation(reading: self.content.referenceKey, in: VolumeSnapshot.resource) { json in
                 json?["metadata"]?["uid"]?.string == uid ? Reconciliation() : self.delete()
             }
         }
 
         private func delete() -> Reconciliation {
-            let (finalizer, metadata) = (SnapshotContract.contentFinalizer, self.content.metadata)
-            let release = Reconciliation(
-                Write.setting(finalizer, to: false, on: metadata, in: SnapshotContract.contents)
-            )
-            guard self.content.spec("deletionPolicy") == "Delete", let handle = self.handle else { return release }
+            let release = Reconciliation([.removeFinalizer(SnapshotContract.contentFinalizer, from: self.content)])
+            guard self.content.spec.deletionPolicy == .delete, let handle = self.handle else { return release }
             let node = DriverNode(named: handle.node, self.world)
             guard node != .gone else { return release }
             let failed: @Sendable (String) -> Reconciliation = {
@@ -146,7 +146,6 @@ extension SnapshotContentController {
 
         private func failedToCreate(_ reason: String) -> Reconciliation {
             self.content.failing(
-                in: SnapshotContract.contents,
                 reason: "SnapshotContentCheckandUpdateFailed",
                 "Failed to check and update snapshot content: \(reason)",
                 now: self.now

@@ -12,9 +12,8 @@ struct SnapshotSourceController: Controller {
         [
             .objects(CoreV1.PersistentVolumeClaim.self),
             .reading(CoreV1.PersistentVolume.self),
-            .custom { resource, change, world in
-                guard resource == SnapshotContract.snapshots else { return [] }
-                let claims = world.list(CoreV1.PersistentVolumeClaim.self, namespace: change.metadata.namespace)
+            Watch(VolumeSnapshot.self) { snapshot, world in
+                let claims = world.list(CoreV1.PersistentVolumeClaim.self, namespace: snapshot.metadata.namespace)
                 return claims.map(\.metadata).filter { $0.finalizers.contains(SnapshotContract.claimFinalizer) }
                     .map(ObjectKey.init)
             },
@@ -24,18 +23,19 @@ struct SnapshotSourceController: Controller {
     func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, key),
             claim.metadata.finalizers.contains(SnapshotContract.claimFinalizer),
-            claim.metadata.annotations[VolumeAnnotation.storageProvisioner] == CSI.LocalDriver.name
+            claim.metadata.annotations[VolumeAnnotation.storageProvisioner] == LocalCSIDriver.name
                 || LocalHandle(world.boundVolume(of: claim)) != nil
         else { return Reconciliation() }
-        return Reconciliation(listing: SnapshotContract.snapshots, namespace: key.namespace) { items in
-            let isSource = items.map(SnapshotObject.init).contains {
-                $0.source("persistentVolumeClaimName") == key.name && !$0.isReady && !$0.metadata.isDeleting
-            }
-            guard !isSource else { return Reconciliation() }
-            let claims = CoreV1.PersistentVolumeClaim.resource
-            return Reconciliation(
-                Write.setting(SnapshotContract.claimFinalizer, to: false, on: claim.metadata, in: claims)
-            )
+        let isDefined = world.customResources.contains { $0.resource == VolumeSnapshot.resource }
+        if isDefined, world.servedResource(of: VolumeSnapshot.self) == nil { return Reconciliation(pollingAfter: now) }
+        let isSource = world.list(VolumeSnapshot.self, namespace: key.namespace).contains {
+            $0.spec.source.persistentVolumeClaimName == key.name && !$0.isReady && !$0.metadata.isDeleting
         }
+        guard !isSource else { return Reconciliation() }
+        if let unread = world.undecodable(VolumeSnapshot.self).first(where: { $0.metadata.namespace == key.namespace })
+        {
+            return Reconciliation(failure: "the claim may be the source of a snapshot: \(unread)")
+        }
+        return Reconciliation([.removeFinalizer(SnapshotContract.claimFinalizer, from: claim)])
     }
 }

@@ -10,10 +10,7 @@ struct VolumeSnapshotController: Controller {
     static let eventSource = "snapshot-controller"
 
     /// Snapshots by the name of their content.
-    private static let byContent = ObjectIndex("snapshotContent") { message in
-        let metadata: MetaV1.ObjectMeta = message[1]
-        return metadata.annotations[SnapshotContract.contentAnnotation].map { [$0] } ?? []
-    }
+    private static let byContent = ObjectIndex("snapshotContent", of: VolumeSnapshot.self) { [$0.contentName] }
 
     var watches: [Watch<ObjectKey>] {
         [
@@ -22,24 +19,25 @@ struct VolumeSnapshotController: Controller {
                 let source = change.latest.flatMap { CoreV1.PersistentVolumeClaim(underlying: $0).restoredSnapshot }
                 return source.map { [ObjectKey(namespace: change.metadata.namespace, name: $0)] } ?? []
             },
-            .custom(indexes: [Self.byContent]) { resource, change, world in
-                if resource == SnapshotContract.snapshots { return [ObjectKey(change.metadata)] }
-                guard resource == SnapshotContract.contents else { return [] }
-                return Array(world[SnapshotContract.snapshots].keys(by: Self.byContent.name, change.metadata.name))
-            },
+            // Most clusters lack these CRDs, and must not be asked for them again and again.
+            .objects(VolumeSnapshot.self, indexes: [Self.byContent]).served(inAnyOf: ["v1"]),
+            Watch(VolumeSnapshotContent.self) { content, world in
+                world.list(VolumeSnapshot.self, by: Self.byContent, content.metadata.name).map(\.key)
+            }.served(inAnyOf: ["v1"]),
+            Watch(VolumeSnapshotClass.self) { _, world in
+                world.list(VolumeSnapshot.self).filter { !$0.isReady }.map(\.key)
+            }.served(inAnyOf: ["v1"]),
         ]
     }
 
     func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        guard world[SnapshotContract.snapshots][key] != nil else { return Reconciliation() }
-        let world = copy world
-        return Reconciliation(reading: key, in: SnapshotContract.snapshots) { json in
-            guard let snapshot = json.map(SnapshotObject.init) else { return Reconciliation() }
-            let binding = SnapshotBinding(snapshot: snapshot, world: world, now: now)
-            return Reconciliation(reading: ObjectKey(name: binding.contentName), in: SnapshotContract.contents) {
-                binding.reconcile($0.map(SnapshotObject.init))
-            }
-        }
+        guard let snapshot = world.get(VolumeSnapshot.self, key) else { return Reconciliation() }
+        let binding = SnapshotBinding(snapshot: snapshot, world: copy world, now: now)
+        let contentKey = ObjectKey(name: snapshot.contentName)
+        let content = world.get(VolumeSnapshotContent.self, contentKey)
+        guard content == nil || snapshot.metadata.isDeleting else { return binding.reconcile(content) }
+        // A content must not be deleted, left behind or reported as missing on the word of the cache alone.
+        return Reconciliation(confirming: content, at: contentKey, now: now) { binding.reconcile(content) }
     }
 }
 

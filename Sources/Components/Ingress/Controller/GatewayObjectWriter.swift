@@ -1,4 +1,3 @@
-internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
@@ -25,7 +24,7 @@ struct GatewayObjectWriter {
     }
 
     /// Returns the controller's objects of a type that no Gateway needs any more.
-    func leftovers<T: TypedMessage>(besides wanted: [T]) -> [T] {
+    func leftovers<T: BuiltInObject>(besides wanted: [T]) -> [T] {
         let keys = Set(wanted.map { ObjectKey($0.objectMeta) })
         return self.world.list(T.self).filter { object in
             let metadata = object.objectMeta
@@ -34,7 +33,7 @@ struct GatewayObjectWriter {
         }
     }
 
-    func delete<T: TypedMessage>(_ object: T) async throws {
+    func delete<T: BuiltInObject>(_ object: T) async throws {
         var options = DeleteOptions()
         options.uid = object.objectMeta.uid
         try await self.client.delete(
@@ -47,17 +46,16 @@ struct GatewayObjectWriter {
 
     /// Creates a GatewayClass of ours, unless any has the name.
     func keepClass(named name: String, as resource: GroupVersionResource) async throws {
-        guard self.world[resource][ObjectKey(name: name)] == nil else { return }
-        var request = APIRequest(.create, resource)
-        request.setBody(json: [
-            "apiVersion": .string("\(resource.group)/\(resource.version)"), "kind": "GatewayClass",
-            "metadata": ["name": .string(name)], "spec": ["controllerName": .string(IngressNames.controller)],
-        ])
-        _ = try await self.client.json(request)
+        guard self.world[InformerScope(GatewayAPI.GatewayClass.self)][ObjectKey(name: name)] == nil else { return }
+        let own = GatewayAPI.GatewayClass(
+            metadata: .init(name: name),
+            spec: .init(controllerName: IngressNames.controller)
+        )
+        try await self.client.create(own.encoded(), in: resource, namespace: nil)
     }
 
     /// Uses server-side apply, which keeps the fields that others have added, such as source ranges.
-    private func apply<T: TypedMessage>(_ object: T, unless isCurrent: (T) -> Bool) async throws {
+    private func apply<T: BuiltInObject>(_ object: T, unless isCurrent: (T) -> Bool) async throws {
         let wanted = object.objectMeta
         if let found = self.world.get(T.self, ObjectKey(wanted)), isCurrent(found) {
             let (labels, annotations) = (found.objectMeta.labels, found.objectMeta.annotations)

@@ -54,7 +54,7 @@ package struct IngressController: Sendable {
             try await self.lead {
                 var reconciler = RoutingReconciler(
                     ports: self.ports,
-                    gateways: GatewayCache(resources: demand.gatewayResources),
+                    gateways: demand.gatewayResources,
                     client: self.client,
                     clock: self.clock,
                     logger: self.logger

@@ -32,7 +32,8 @@ struct RoutingReconciler {
     private let logger: Logger
     private let events: EventRecorder
     private let coder = TableCoder()
-    private var gateways: GatewayCache
+    /// The kinds of the Gateway API that have a CRD, each in its best version.
+    private let gateways: [GatewayKind: GroupVersionResource]
     /// Nil until the claims of the former leader have been read.
     private var memory: ClusterTranslation.Memory?
     /// The problems last recorded for each of our Ingresses, by UID.
@@ -41,7 +42,13 @@ struct RoutingReconciler {
     private var refusals: [String: Instant] = [:]
     private var hasFailed = false
 
-    init(ports: IngressPorts, gateways: GatewayCache, client: KubernetesClient, clock: any WallClock, logger: Logger) {
+    init(
+        ports: IngressPorts,
+        gateways: [GatewayKind: GroupVersionResource],
+        client: KubernetesClient,
+        clock: any WallClock,
+        logger: Logger
+    ) {
         (self.ports, self.gateways, self.client, self.clock, self.logger) = (ports, gateways, client, clock, logger)
         self.events = EventRecorder(client: client, component: Self.component, clock: clock, logger: logger)
     }
@@ -64,14 +71,15 @@ struct RoutingReconciler {
     }
 
     private func watch(_ informers: SharedInformers, for loop: ReconcileLoop) {
-        for resource in [NetworkingV1.Ingress.resource, NetworkingV1.IngressClass.resource]
-            + self.gateways.resources.values
-        {
-            loop.watch(InformerScope(resource), in: informers)
+        loop.watch(InformerScope(NetworkingV1.Ingress.self), in: informers)
+        loop.watch(InformerScope(NetworkingV1.IngressClass.self), in: informers)
+        for (kind, resource) in self.gateways {
+            informers.serve(InformerScope(kind.type), inAnyOf: [resource.version])
+            loop.watch(InformerScope(kind.type), in: informers)
         }
         loop.watch(Self.claimsScope, in: informers)
         loop.watch(CoreV1.Namespace.self, in: informers) { $1.metadata.labels = $0.metadata.labels }
-        if self.gateways.resources[.gateway] != nil {
+        if self.gateways[.gateway] != nil {
             loop.watch(DiscoveryV1.EndpointSlice.self, in: informers) { slice, kept in
                 if GatewayService.owns(slice.metadata) || slice.ports.contains(where: { $0.protocol == .udp }) {
                     kept = slice
@@ -115,11 +123,14 @@ struct RoutingReconciler {
     }
 
     private mutating func pass(_ world: World) async throws {
-        let documents = try await self.gateways.read(world, client: self.client)
+        // A kind that cannot be listed looks empty, and the table would lose its routes or its policies.
+        for (kind, resource) in self.gateways where world.servedResource(of: kind.type) == nil {
+            throw StatusError(.notFound, "\(resource.groupResource) have not been listed yet")
+        }
         let (memory, ports, now) = (try await self.recall(), self.ports, self.clock.now())
-        let hasListenerSets = self.gateways.resources[.listenerSet] != nil
+        let hasListenerSets = self.gateways[.listenerSet] != nil
         let translation = try await offloaded {
-            let documents = GatewayDocuments(documents, hasListenerSets: hasListenerSets)
+            let documents = GatewayDocuments(world, hasListenerSets: hasListenerSets)
             return ClusterTranslation(world: world, documents: documents, ports: ports, memory: memory, now: now)
         }
         self.memory = translation.memory
@@ -144,7 +155,7 @@ struct RoutingReconciler {
 
     private mutating func keep(_ all: [GatewayService.Objects], in world: World) async {
         let (writer, now) = (GatewayObjectWriter(world: world, client: self.client), self.clock.steady())
-        if let name = self.ports.gatewayClass, let resource = self.gateways.resources[.gatewayClass] {
+        if let name = self.ports.gatewayClass, let resource = self.gateways[.gatewayClass] {
             await self.attempt { _ in try await writer.keepClass(named: name, as: resource) }
         }
         for slice in writer.leftovers(besides: all.flatMap(\.slices)) {
@@ -192,7 +203,7 @@ struct RoutingReconciler {
     }
 
     /// Creates an object by server-side apply, because RBAC can restrict that to certain names, unlike a POST.
-    private func create<T: TypedMessage>(_ object: T) async throws {
+    private func create<T: BuiltInObject>(_ object: T) async throws {
         var options = WriteOptions()
         options.fieldManager = Self.component
         let (namespace, name) = (object.objectMeta.namespace, object.objectMeta.name)
@@ -207,8 +218,17 @@ struct RoutingReconciler {
     }
 
     private func write(_ update: GatewayTranslation.Update) async throws {
-        let document = update.document
-        try await self.gateways.write(status: update.status, of: document, client: self.client)
+        var document = update.document
+        guard let resource = self.gateways[document.kind] else { return }
+        document.status = update.status
+        let (namespace, name) = (document.key.namespace.nonEmpty, document.key.name)
+        try await self.client.update(
+            document.encoded(),
+            in: resource,
+            namespace: namespace,
+            name: name,
+            subresource: "status"
+        )
         for problem in update.warnings.prefix(Self.eventsPerObjectMax) {
             self.events.record(document.reference, .warning, reason: problem.reason, message: problem.message)
         }

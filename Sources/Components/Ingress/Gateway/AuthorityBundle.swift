@@ -13,17 +13,26 @@ struct AuthorityBundle {
     private let field: String
     private let namespace: String
 
-    init(_ references: DocumentField, of source: GatewayDocument, in documents: GatewayDocuments, world: World) {
-        (self.field, self.namespace) = (references.path, source.metadata.namespace)
+    init(
+        _ references: DocumentField<[GatewayAPI.Reference]>,
+        of source: any GatewayDocument,
+        in documents: GatewayDocuments,
+        world: World
+    ) {
+        (self.field, self.namespace) = (references.location, source.metadata.namespace)
         let otherKind = source.kind == .gateway ? "InvalidCACertificateKind" : "InvalidKind"
         for reference in references.elements.prefix(Self.referencesMax) {
             do throws(FieldProblem) {
                 let key = try documents.resolve(reference, to: ("ConfigMap", otherKind), from: source)
                 guard let text = world.get(CoreV1.ConfigMap.self, key)?.data["ca.crt"] else {
-                    throw FieldProblem(Self.invalid, at: reference.path, "there is no ConfigMap \(key) with a ca.crt")
+                    throw FieldProblem(
+                        Self.invalid,
+                        at: reference.location,
+                        "there is no ConfigMap \(key) with a ca.crt"
+                    )
                 }
                 guard self.bytes + text.utf8.count < TableAttachment.bytesMax else {
-                    throw FieldProblem(Self.invalid, at: reference.path, "the certificates exceed 256 KiB together")
+                    throw FieldProblem(Self.invalid, at: reference.location, "the certificates exceed 256 KiB together")
                 }
                 self.texts.append(text)
             } catch {

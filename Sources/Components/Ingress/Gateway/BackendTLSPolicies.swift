@@ -6,7 +6,7 @@ internal import Wire
 struct BackendTLSPolicies {
     /// A policy, and the state of its conditions.
     struct Policy {
-        let document: GatewayDocument
+        let document: GatewayAPI.BackendTLSPolicy
         var services: [ObjectKey] = []
         /// The CA certificates; nil for those of the system.
         var authorities: AuthorityBundle?
@@ -30,25 +30,30 @@ struct BackendTLSPolicies {
     /// The namespaces that have a policy.
     private(set) var namespaces: Set<String> = []
     private var indices: [Target: Int] = [:]
+    /// The policies that do not decode, by namespace. Any Service there may be their target, so none gets requests.
+    private var undecodable: [String: Policy] = [:]
 
     init(_ documents: GatewayDocuments, world: World) {
-        for document in documents[.backendTLSPolicy] {
+        for object in world.undecodable(GatewayAPI.BackendTLSPolicy.self) {
+            self.undecodable[object.metadata.namespace] = Policy(document: .init(metadata: object.metadata))
+        }
+        for document in documents.policies {
             var policy = Policy(document: document)
-            for field in document.spec["targetRefs"].elements.prefix(Self.targetsMax)
-            where field["group"].string ?? "" == "" && field["kind"].string == "Service" {
-                let service = ObjectKey(namespace: document.key.namespace, name: field["name"].string ?? "")
-                let target = Target(service: service, port: field["sectionName"].string)
+            for field in DocumentField(spec: document.spec).targetRefs.elements.prefix(Self.targetsMax)
+            where field.group.content ?? "" == "" && field.kind.content == "Service" {
+                let service = ObjectKey(namespace: document.key.namespace, name: field.name.content ?? "")
+                let target = Target(service: service, port: field.sectionName.content)
                 policy.services.append(service)
                 if let older = self.indices[target], older < self.all.count {
                     let text = "the older policy \(self.all[older].document.key.name) has the same target"
-                    policy.conflict = policy.conflict ?? FieldProblem("Conflicted", at: field.path, text)
+                    policy.conflict = policy.conflict ?? FieldProblem("Conflicted", at: field.location, text)
                 } else {
                     self.indices[target] = self.all.count
                 }
             }
-            let validation = document.spec["validation"]
-            let references = validation["caCertificateRefs"]
-            if validation["wellKnownCACertificates"].string != "System" || !references.elements.isEmpty {
+            let validation = DocumentField(spec: document.spec).validation
+            let references = validation.caCertificateRefs
+            if validation.wellKnownCACertificates.content != "System" || !references.elements.isEmpty {
                 policy.authorities = AuthorityBundle(references, of: document, in: documents, world: world)
             }
             self.all.append(policy)
@@ -60,14 +65,14 @@ struct BackendTLSPolicies {
     subscript(backend: ServiceBackend) -> Policy? {
         let service = ObjectKey(namespace: backend.namespace, name: backend.name)
         let index = self.indices[Target(service: service, port: backend.port)] ?? self.indices[Target(service: service)]
-        return index.map { self.all[$0] }
+        return self.undecodable[backend.namespace] ?? index.map { self.all[$0] }
     }
 
     /// Adds the CA certificates to the table, and decides which policies are accepted.
     mutating func admit(to builder: inout TableBuilder) {
         for index in self.all.indices {
             do throws(FieldProblem) {
-                let name = try Self.serverName(in: self.all[index].document.spec)
+                let name = try Self.serverName(in: DocumentField(spec: self.all[index].document.spec))
                 let authority = try self.all[index].authorities?.admit(to: &builder)
                 self.all[index].tls = .init(trust: authority.map { .authority($0) } ?? .system, serverName: name)
             } catch {
@@ -76,17 +81,21 @@ struct BackendTLSPolicies {
         }
     }
 
-    private static func serverName(in spec: DocumentField) throws(FieldProblem) -> String {
-        let (host, others) = (spec["validation"]["hostname"], spec["validation"]["subjectAltNames"])
-        guard let name = host.string, NameRules.dnsSubdomain(name).isEmpty else {
-            throw FieldProblem("Invalid", at: host.path, "must be a DNS name in lower case")
+    private static func serverName(in spec: DocumentField<GatewayAPI.BackendTLSSpec>) throws(FieldProblem) -> String {
+        let (host, others) = (spec.validation.hostname, spec.validation.subjectAltNames)
+        guard let name = host.content, NameRules.dnsSubdomain(name).isEmpty else {
+            throw FieldProblem("Invalid", at: host.location, "must be a DNS name in lower case")
         }
         // HAProxy verifies the name that it sends as SNI, and no other.
-        guard others.elements.isEmpty || others.elements.contains(where: { $0["hostname"].string == name }) else {
-            throw FieldProblem("Invalid", at: others.path, "must include \(name), the only name that can be verified")
+        guard others.elements.isEmpty || others.elements.contains(where: { $0.hostname.content == name }) else {
+            throw FieldProblem(
+                "Invalid",
+                at: others.location,
+                "must include \(name), the only name that can be verified"
+            )
         }
-        guard spec["options"].strings.isEmpty else {
-            throw FieldProblem("Invalid", at: spec["options"].path, "this controller takes none")
+        guard spec.options.content?.isEmpty ?? true else {
+            throw FieldProblem("Invalid", at: spec.options.location, "this controller takes none")
         }
         return name
     }

@@ -13,7 +13,7 @@ struct GatewayListener {
     private static let certificateBytes = 1200
     private static let certificatesMax = 64
 
-    let field: DocumentField
+    let field: DocumentField<GatewayAPI.Listener>
     let gateway: ObjectKey
     let port: Int
     /// The Gateway or ListenerSet that declares it.
@@ -40,7 +40,7 @@ struct GatewayListener {
     /// The namespaces whose routes may attach; nil for the owner's.
     private var namespaces: LabelSelector?
 
-    var name: String { self.field["name"].string ?? "" }
+    var name: String { self.field.content?.name ?? "" }
     var isTLS: Bool { self.transport == .tls }
     /// The name of its port in the Gateway's Service.
     var portName: String { "\(self.transport == .udp ? "udp" : "tcp")-\(self.port)" }
@@ -52,26 +52,26 @@ struct GatewayListener {
     var isAccepted: Bool { self.refusal == nil && self.conflict == nil }
     /// True if it is served, as soon as it has no `delay`.
     var isValid: Bool { self.isAccepted && !self.kinds.isEmpty && self.terminates != self.keyPairs.isEmpty }
-    private var terminates: Bool { self.field["protocol"].string == "HTTPS" }
+    private var terminates: Bool { self.field.content?.protocol == "HTTPS" }
 
     /// The listener's size in the table, without its key pairs.
     var size: (rules: Int, bytes: Int) { (0, Self.bytes + self.secrets.count * Self.certificateBytes) }
     var claim: HostClaim { HostClaim(host: self.host, namespace: self.owner.key.namespace) }
 
     init(
-        _ field: DocumentField,
-        of owner: GatewayDocument,
-        gateway: GatewayDocument,
+        _ field: DocumentField<GatewayAPI.Listener>,
+        of owner: any GatewayDocument,
+        gateway: GatewayAPI.Gateway,
         in documents: GatewayDocuments,
         world: World
     ) {
         (self.field, self.gateway, self.owner) = (field, gateway.key, (owner.kind, owner.key))
-        self.port = field["port"].number ?? 0
+        self.port = field.port.content ?? 0
         do throws(FieldProblem) {
             try self.readKinds()
-            _ = try field["port"].number(in: 1...65_535)
-            if [.http, .tls].contains(self.transport) { self.host = try field["hostname"].host() }
-            self.namespaces = try field["allowedRoutes"]["namespaces"].namespaces(default: "Same")
+            _ = try field.port.number(in: 1...65_535)
+            if [.http, .tls].contains(self.transport) { self.host = try field.hostname.asHost() }
+            self.namespaces = try field.allowedRoutes.namespaces.asSelector(default: "Same")
             guard self.terminates else { return }
             if let references = try self.clientAuthorities(of: gateway) {
                 self.clients = (AuthorityBundle(references, of: gateway, in: documents, world: world), nil)
@@ -87,7 +87,7 @@ struct GatewayListener {
     mutating func share(_ ports: IngressPorts, services: ServiceDirectory, taken: Set<Int>) {
         self.isShared = true
         guard self.refusal == nil else { return }
-        let (port, path) = (self.port, self.field["port"].path)
+        let (port, path) = (self.port, self.field.port.location)
         let advice = "`addresses: [{type: IPAddress}]` gives the Gateway an address of its own"
         if self.transport == .udp {
             // At the nodes' addresses the load balancer checks the port. Any other would have another address.
@@ -115,7 +115,7 @@ struct GatewayListener {
         let namespace = self.owner.key.namespace
         do throws(FieldProblem) {
             defer { self.badReference = self.badReference ?? self.clients?.bundle.badReference }
-            try builder.reserve(bytes: self.size.bytes, for: namespace, at: self.field.path)
+            try builder.reserve(bytes: self.size.bytes, for: namespace, at: self.field.location)
             let key = try self.clients?.bundle.admit(to: &builder)
             self.clients?.key = key
         } catch {
@@ -125,7 +125,7 @@ struct GatewayListener {
             var problem = builder.owners.problem(
                 with: self.claim,
                 through: self.gateway,
-                at: self.field["hostname"].path
+                at: self.field.hostname.location
             )
         {
             if problem.reason == FieldProblem.hostConflict { problem.reason = "HostnameConflict" }
@@ -141,50 +141,57 @@ struct GatewayListener {
     }
 
     private mutating func readKinds() throws(FieldProblem) {
-        let (scheme, mode) = (self.field["protocol"], self.field["tls"]["mode"])
-        switch (scheme.string, mode.string ?? "Terminate") {
+        let (scheme, mode) = (self.field.protocol, self.field.tls.mode)
+        switch (scheme.content, mode.content ?? "Terminate") {
         case ("HTTP", _): self.kinds = [.httpRoute, .grpcRoute]
         case ("HTTPS", "Terminate"): (self.transport, self.kinds) = (.tls, [.httpRoute, .grpcRoute])
         case ("TLS", "Passthrough"): (self.transport, self.kinds) = (.tls, [.tlsRoute])
         case ("TCP", _): (self.transport, self.kinds) = (.tcp, [.tcpRoute])
         case ("UDP", _): (self.transport, self.kinds) = (.udp, [.udpRoute])
-        case ("HTTPS", _), ("TLS", _): throw .unsupported(mode.path, "must be Terminate for HTTPS, Passthrough for TLS")
-        default: throw FieldProblem("UnsupportedProtocol", at: scheme.path, "must be HTTP, HTTPS, TLS, TCP or UDP")
+        case ("HTTPS", _), ("TLS", _):
+            throw .unsupported(mode.location, "must be Terminate for HTTPS, Passthrough for TLS")
+        default: throw FieldProblem("UnsupportedProtocol", at: scheme.location, "must be HTTP, HTTPS, TLS, TCP or UDP")
         }
-        let named = self.field["allowedRoutes"]["kinds"].elements
+        let named = self.field.allowedRoutes.kinds.elements
         guard !named.isEmpty else { return }
-        func names(_ field: DocumentField, _ kind: GatewayKind) -> Bool {
-            field["group"].string ?? GatewayKind.group == GatewayKind.group && field["kind"].string == kind.rawValue
+        func names(_ field: DocumentField<GatewayAPI.Reference>, _ kind: GatewayKind) -> Bool {
+            field.group.content ?? GatewayKind.group == GatewayKind.group && field.kind.content == kind.rawValue
         }
         if let other = named.first(where: { field in !self.kinds.contains { names(field, $0) } }) {
-            self.badReference = FieldProblem("InvalidRouteKinds", at: other.path, "is not supported for this protocol")
+            self.badReference = FieldProblem(
+                "InvalidRouteKinds",
+                at: other.location,
+                "is not supported for this protocol"
+            )
         }
         self.kinds = self.kinds.filter { kind in named.contains { names($0, kind) } }
     }
 
     /// Returns the `caCertificateRefs` for the listener's port; nil if clients need no certificate.
-    private func clientAuthorities(of gateway: GatewayDocument) throws(FieldProblem) -> DocumentField? {
-        let (frontend, former) = (gateway.spec["tls"]["frontend"], self.field["tls"]["frontendValidation"])
-        guard !former.exists else { throw .unsupported(former.path, "has been replaced by \(frontend.path)") }
-        let own = try frontend["perPort"].elements(atMost: 64).first { $0["port"].number == self.port }
-        let validation = (own?["tls"] ?? frontend["default"])["validation"]
-        guard validation["mode"].string ?? "AllowValidOnly" == "AllowValidOnly" else {
-            throw .unsupported(validation["mode"].path, "must be AllowValidOnly")
+    private func clientAuthorities(of gateway: GatewayAPI.Gateway) throws(FieldProblem) -> DocumentField<
+        [GatewayAPI.Reference]
+    >? {
+        let (frontend, former) = (DocumentField(spec: gateway.spec).tls.frontend, self.field.tls.frontendValidation)
+        guard !former.exists else { throw .unsupported(former.location, "has been replaced by \(frontend.location)") }
+        let own = try frontend.perPort.elements(atMost: 64).first { $0.port.content == self.port }
+        let validation = (own?.tls ?? frontend.default).validation
+        guard validation.mode.content ?? "AllowValidOnly" == "AllowValidOnly" else {
+            throw .unsupported(validation.mode.location, "must be AllowValidOnly")
         }
-        return validation.exists ? validation["caCertificateRefs"] : nil
+        return validation.exists ? validation.caCertificateRefs : nil
     }
 
-    private mutating func readCertificates(of owner: GatewayDocument, in documents: GatewayDocuments)
+    private mutating func readCertificates(of owner: any GatewayDocument, in documents: GatewayDocuments)
         throws(FieldProblem)
     {
-        let references = self.field["tls"]["certificateRefs"]
+        let references = self.field.tls.certificateRefs
         if references.elements.isEmpty {
-            self.badReference = FieldProblem("InvalidCertificateRef", at: references.path, "is needed")
+            self.badReference = FieldProblem("InvalidCertificateRef", at: references.location, "is needed")
         }
         for reference in try references.elements(atMost: Self.certificatesMax) {
             do throws(FieldProblem) {
                 let key = try documents.resolve(reference, to: ("Secret", "InvalidCertificateRef"), from: owner)
-                self.secrets.append((key, reference.path))
+                self.secrets.append((key, reference.location))
             } catch {
                 self.badReference = self.badReference ?? error
             }
@@ -200,15 +207,19 @@ struct GatewayListener {
         return other.transport == self.transport
             ? FieldProblem(
                 "HostnameConflict",
-                at: self.field["hostname"].path,
+                at: self.field.hostname.location,
                 "\(rival) has the same port and hostname"
             )
-            : FieldProblem("ProtocolConflict", at: self.field["protocol"].path, "\(rival) has another on the same port")
+            : FieldProblem(
+                "ProtocolConflict",
+                at: self.field.protocol.location,
+                "\(rival) has another on the same port"
+            )
     }
 
     /// True if `allowedRoutes` lets a route attach.
     /// - Parameter labels: those of the route's namespace.
-    func allows(_ route: GatewayDocument, labels: [String: String]) -> Bool {
+    func allows(_ route: GatewayAPI.Route, labels: [String: String]) -> Bool {
         self.kinds.contains(route.kind)
             && self.namespaces?.matches(labels) ?? (route.metadata.namespace == self.owner.key.namespace)
     }

@@ -1,5 +1,4 @@
 internal import Core
-internal import Documents
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -12,7 +11,7 @@ internal import Wire
 struct GatewayService {
     /// The objects that the controller keeps for one Gateway.
     struct Objects: Sendable {
-        var gateway: GatewayDocument
+        var gateway: GatewayAPI.Gateway
         var service: CoreV1.Service
         var slices: [DiscoveryV1.EndpointSlice]
     }
@@ -29,7 +28,7 @@ struct GatewayService {
     private static let endpointsMax = 1000
     private static let managerLabel = "app.kubernetes.io/managed-by"
 
-    let gateway: GatewayDocument
+    let gateway: GatewayAPI.Gateway
     /// False while the Gateway shares the nodes' addresses with Ingresses and other Gateways.
     var hasOwnAddress: Bool
     /// True if the Gateway has been accepted before. Its address then changes only if it asks for that.
@@ -41,7 +40,7 @@ struct GatewayService {
     private let current: CoreV1.Service?
     private let isNameTaken: Bool
 
-    init(for gateway: GatewayDocument, supply: GatewayAddressSupply, world: World) {
+    init(for gateway: GatewayAPI.Gateway, supply: GatewayAddressSupply, world: World) {
         (self.gateway, self.supply) = (gateway, supply)
         let name = "\(gateway.key.name)-martlet"
         let isValid = NameRules.dns1035Label(name).isEmpty
@@ -53,10 +52,11 @@ struct GatewayService {
         self.isNameTaken = found.map { !Self.owns($0.metadata) } ?? false
         self.current = self.isNameTaken ? nil : found
         self.isSettled = gateway.isTrue("Accepted")
-        let isCustomized = ["labels", "annotations"].contains { !gateway.spec["infrastructure"][$0].strings.isEmpty }
+        let infrastructure = gateway.spec?.infrastructure
+        let isCustomized = [infrastructure?.labels, infrastructure?.annotations].contains { $0?.isEmpty == false }
         let isOffered = !self.isSettled && (supply == .pool || isCustomized)
         self.hasOwnAddress =
-            isOffered || gateway.isTrue(Self.ownAddressCondition) || !gateway.spec["addresses"].elements.isEmpty
+            isOffered || gateway.isTrue(Self.ownAddressCondition) || gateway.spec?.addresses?.isEmpty == false
     }
 
     /// True for a Service or an EndpointSlice that the controller has made.
@@ -64,15 +64,15 @@ struct GatewayService {
 
     /// The reason why `spec.addresses` cannot be had in this cluster.
     var refusal: FieldProblem? {
-        for field in self.gateway.spec["addresses"].elements {
-            let text = field["value"].string?.nonEmpty
-            guard field["type"].string ?? "IPAddress" == "IPAddress", text.map({ IPAddress($0) != nil }) ?? true else {
-                return FieldProblem("UnsupportedAddress", at: field.path, "must be an IP address")
+        for field in DocumentField(spec: self.gateway.spec).addresses.elements {
+            let text = field.value.content?.nonEmpty
+            guard field.type.content ?? "IPAddress" == "IPAddress", text.map({ IPAddress($0) != nil }) ?? true else {
+                return FieldProblem("UnsupportedAddress", at: field.location, "must be an IP address")
             }
             guard let text, self.supply == .clusterIPs else { continue }
             return FieldProblem(
                 "UnsupportedAddress",
-                at: field.path,
+                at: field.location,
                 "\(text) needs a --load-balancer-pool that has it"
             )
         }
@@ -92,7 +92,7 @@ struct GatewayService {
     }
 
     private var wishes: [IPAddress] {
-        self.gateway.spec["addresses"].elements.compactMap { IPAddress($0["value"].string ?? "") }
+        (self.gateway.spec?.addresses ?? []).compactMap { IPAddress($0.value ?? "") }
     }
 
     private var type: CoreV1.ServiceType {
@@ -116,7 +116,7 @@ struct GatewayService {
                     && (self.hasOwnAddress || !service.ingressPoints(of: port).isEmpty)
             }
         }
-        return isCarried ? nil : FieldProblem("Pending", at: listener.field["port"].path, self.lack(of: "such port"))
+        return isCarried ? nil : FieldProblem("Pending", at: listener.field.port.location, self.lack(of: "such port"))
     }
 
     /// Returns the IP addresses or host names of a Gateway that has its own.
@@ -182,12 +182,13 @@ struct GatewayService {
 
     private func service(with ports: [CoreV1.ServicePort]) -> CoreV1.Service {
         var service = CoreV1.Service { $0.metadata = self.metadata(name: self.key.name) }
-        let (infrastructure, wishes) = (self.gateway.spec["infrastructure"], self.wishes.map(\.description))
-        service.metadata.labels.merge(infrastructure["labels"].strings) { own, _ in own }
-        service.metadata.annotations = infrastructure["annotations"].strings
+        let (infrastructure, wishes) = (self.gateway.spec?.infrastructure, self.wishes.map(\.description))
+        service.metadata.labels.merge(infrastructure?.labels ?? [:]) { own, _ in own }
+        service.metadata.annotations = infrastructure?.annotations ?? [:]
         // The digest shows that something has been taken out of the Gateway, and is to leave the Service too.
-        let source = JSONValue.array([infrastructure.value ?? .null] + wishes.map { .string($0) })
-        service.metadata.annotations["martlet.io/gateway-digest"] = String(HashName.sha256(source.text).prefix(16))
+        let keys = [service.metadata.labels, service.metadata.annotations].map { $0.keys.sorted() }
+        let source = (keys + [wishes]).map { $0.joined(separator: ",") }.joined(separator: ";")
+        service.metadata.annotations["martlet.io/gateway-digest"] = String(HashName.sha256(source).prefix(16))
         (service.spec.type, service.spec.ports, service.spec.ipFamilyPolicy) = (self.type, ports, .preferDualStack)
         // The local policy keeps the client's address, but the endpoints of UDP ports are pods on any node.
         service.spec.externalTrafficPolicy = ports.contains { $0.protocol == .udp } ? .cluster : .local
@@ -215,7 +216,7 @@ struct GatewayService {
     private func metadata(name: String) -> MetaV1.ObjectMeta {
         let gateway = self.gateway.metadata
         let owner = MetaV1.OwnerReference {
-            ($0.apiVersion, $0.kind) = (self.gateway.json["apiVersion"]?.string ?? "", GatewayKind.gateway.rawValue)
+            ($0.apiVersion, $0.kind) = (self.gateway.apiVersion ?? "", GatewayKind.gateway.rawValue)
             ($0.name, $0.uid, $0.controller) = (gateway.name, gateway.uid, true)
         }
         return MetaV1.ObjectMeta {

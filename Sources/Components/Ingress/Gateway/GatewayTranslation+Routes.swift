@@ -6,7 +6,9 @@ internal import Wire
 
 extension GatewayTranslation {
     /// A parent reference to one of our Gateways, and the places to which it attaches its route.
-    private typealias Attachment = (reference: DocumentField, parent: Parent, places: Result<[Place], FieldProblem>)
+    private typealias Attachment = (
+        reference: DocumentField<GatewayAPI.Reference>, parent: Parent, places: Result<[Place], FieldProblem>
+    )
     /// A listener to which a route attaches, with the hosts that the two have in common.
     private typealias Place = (listener: Int, hosts: [HostPattern])
 
@@ -14,11 +16,9 @@ extension GatewayTranslation {
     private static let parentsMax = 32
     private static let hostnamesMax = 16
 
-    var routes: [GatewayDocument] { GatewayKind.routes.flatMap { self.documents[$0] } }
-
     /// Adds the hosts and the room that the routes need.
     func askForRoutes(_ demand: inout TableDemand) {
-        for route in self.routes {
+        for route in self.documents.routes {
             let (namespace, sharing) = (route.metadata.namespace, HostRequest.Sharing(route.metadata))
             let attachments = self.attachments(of: route)
             for (_, parent, places) in attachments {
@@ -41,7 +41,7 @@ extension GatewayTranslation {
     }
 
     /// Attaches a route to its listeners, and decides its status.
-    mutating func attach(_ route: GatewayDocument, builder: inout TableBuilder) {
+    mutating func attach(_ route: GatewayAPI.Route, builder: inout TableBuilder) {
         let attachments = self.attachments(of: route)
         var reader = RouteReader(route, in: self.documents, backends: self.backends)
         var (fault, isRead): (FieldProblem?, Bool) = (nil, false)
@@ -65,15 +65,15 @@ extension GatewayTranslation {
             }
             if let refusal, !problems.contains(refusal) { problems.append(refusal) }
             let resolved: [ConditionWriter.Verdict] = isRead ? [.of("ResolvedRefs", unless: reader.badReference)] : []
-            entries.append((attachment.reference.value ?? .null, [.of("Accepted", unless: refusal)] + resolved))
+            entries.append((attachment.reference.content?.json ?? .null, [.of("Accepted", unless: refusal)] + resolved))
         }
         self.set(entries, as: "parent", of: route, problems: problems)
     }
 
     /// The references of a route to our Gateways. A listener that several of them name counts for the first.
-    private func attachments(of route: GatewayDocument) -> [Attachment] {
+    private func attachments(of route: GatewayAPI.Route) -> [Attachment] {
         var attached: Set<Int> = []
-        return route.spec["parentRefs"].elements.prefix(Self.parentsMax).compactMap { reference in
+        return DocumentField(spec: route.spec).parentRefs.elements.prefix(Self.parentsMax).compactMap { reference in
             guard let (kind, key) = Self.target(of: reference, in: route), let parent = self.parents[kind]?[key] else {
                 return nil
             }
@@ -86,7 +86,7 @@ extension GatewayTranslation {
         }
     }
 
-    private func size(of route: GatewayDocument, with attachments: [Attachment]) -> (rules: Int, bytes: Int) {
+    private func size(of route: GatewayAPI.Route, with attachments: [Attachment]) -> (rules: Int, bytes: Int) {
         let places = attachments.flatMap { (try? $0.places.get()) ?? [] }
         let verifiesClients = places.contains { self.listeners[$0.listener].clients != nil }
         let size = RouteSize(route, verified: self.backends.policies.namespaces, verifiesClients: verifiesClients)
@@ -96,17 +96,17 @@ extension GatewayTranslation {
 
     /// The listeners to which a parent reference attaches a route, each with the hosts that both have.
     private func places(
-        for route: GatewayDocument,
-        at reference: DocumentField,
+        for route: GatewayAPI.Route,
+        at reference: DocumentField<GatewayAPI.Reference>,
         of parent: Parent
     ) throws(FieldProblem) -> [Place] {
         let named = parent.listeners.filter { index in
             let listener = self.listeners[index]
-            return reference["sectionName"].string ?? listener.name == listener.name
-                && reference["port"].number ?? listener.port == listener.port
+            return reference.content?.sectionName ?? listener.name == listener.name
+                && reference.content?.port ?? listener.port == listener.port
         }
         guard !named.isEmpty else {
-            throw FieldProblem("NoMatchingParent", at: reference.path, "no listener has this sectionName and port")
+            throw FieldProblem("NoMatchingParent", at: reference.location, "no listener has this sectionName and port")
         }
         let labels = self.labels[route.metadata.namespace] ?? [:]
         let allowing = named.filter {
@@ -114,10 +114,12 @@ extension GatewayTranslation {
         }
         guard !allowing.isEmpty else {
             let text = "no accepted listener allows a \(route.kind.rawValue) of this namespace"
-            throw FieldProblem("NotAllowedByListeners", at: reference.path, text)
+            throw FieldProblem("NotAllowedByListeners", at: reference.location, text)
         }
         var hosts: [HostPattern] = []
-        for field in try route.spec["hostnames"].elements(atMost: Self.hostnamesMax) { hosts.append(try field.host()) }
+        for field in try DocumentField(spec: route.spec).hostnames.elements(atMost: Self.hostnamesMax) {
+            hosts.append(try field.asHost())
+        }
         let places = allowing.map { index in
             (index, (hosts.isEmpty ? [.any] : hosts).compactMap(self.listeners[index].host.intersection))
         }.filter { !$1.isEmpty }
@@ -128,7 +130,7 @@ extension GatewayTranslation {
     }
 
     private mutating func add(
-        _ route: GatewayDocument,
+        _ route: GatewayAPI.Route,
         by attachment: Attachment,
         reader: inout RouteReader,
         builder: inout TableBuilder

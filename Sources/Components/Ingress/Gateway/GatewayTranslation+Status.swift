@@ -14,9 +14,9 @@ extension GatewayTranslation {
     /// - Returns: our classes by name, each true if it is accepted.
     mutating func acceptClasses(features: [String]) -> [String: Bool] {
         var classes: [String: Bool] = [:]
-        for own in self.documents[.gatewayClass] where own.spec["controllerName"].string == IngressNames.controller {
-            let problem = Self.refusal(ofParameters: own.spec["parametersRef"])
-            let old = own.json["status"]?["conditions"]
+        for own in self.documents.classes where own.spec?.controllerName == IngressNames.controller {
+            let problem = Self.refusal(ofParameters: DocumentField(spec: own.spec).parametersRef)
+            let old = own.status?["conditions"]
             let conditions = self.writer(for: own).conditions([.of("Accepted", unless: problem)], replacing: old)
             var fields = ["conditions": conditions]
             if self.documents.hasListenerSets {
@@ -28,8 +28,8 @@ extension GatewayTranslation {
         return classes
     }
 
-    static func refusal(ofParameters field: DocumentField) -> FieldProblem? {
-        field.exists ? FieldProblem("InvalidParameters", at: field.path, "this controller takes none") : nil
+    static func refusal(ofParameters field: DocumentField<GatewayAPI.Reference>) -> FieldProblem? {
+        field.exists ? FieldProblem("InvalidParameters", at: field.location, "this controller takes none") : nil
     }
 
     /// Decides the statuses of a Gateway and its ListenerSets.
@@ -61,15 +61,15 @@ extension GatewayTranslation {
         let (accepted, programmed) = self.verdicts(of: site.gateway, unreachable: unreachable)
         var verdicts = [accepted, programmed]
         // A Gateway that is refused for its `addresses` can still go back to those of the nodes.
-        let gateway = site.gateway.document
+        let gateway = site.service.gateway
         if site.service.hasOwnAddress, site.gateway.refusal == nil || gateway.isTrue(GatewayService.ownAddressCondition)
         {
             verdicts.append(site.service.verdict)
         }
-        let certificate = gateway.spec["tls"]["backend"]["clientCertificateRef"]
-        let unsupported = FieldProblem("InvalidClientCertificateRef", at: certificate.path, "is not supported")
+        let certificate = DocumentField(spec: gateway.spec).tls.backend.clientCertificateRef
+        let unsupported = FieldProblem("InvalidClientCertificateRef", at: certificate.location, "is not supported")
         let unresolved = self.listeners[site.gateway.listeners].first { $0.badReference != nil }.map {
-            FieldProblem("ListenersNotResolved", at: $0.field.path, "see its conditions")
+            FieldProblem("ListenersNotResolved", at: $0.field.location, "see its conditions")
         }
         verdicts.insert(.of("ResolvedRefs", unless: certificate.exists ? unsupported : unresolved), at: 1)
         let isServed = self.listeners[site.listeners].contains { $0.isValid && $0.delay == nil }
@@ -87,7 +87,7 @@ extension GatewayTranslation {
             .of("Accepted", unless: policy.refusal ?? policy.conflict),
             .of("ResolvedRefs", unless: policy.authorities?.badReference),
         ]
-        let old = policy.document.json["status"]?["ancestors"]?.array ?? []
+        let old = policy.document.status?["ancestors"]?.array ?? []
         let room = max(Self.ancestorsMax - old.count { $0["controllerName"]?.string != IngressNames.controller }, 0)
         let entries = Set(policy.services.flatMap { self.ancestors[$0] ?? [] }).sorted().prefix(room).map { gateway in
             let reference: JSONValue = [
@@ -101,10 +101,14 @@ extension GatewayTranslation {
 
     /// Replaces our entries in a list that several controllers share.
     /// - Parameter noun: `parent` or `ancestor`, after which the list and its references are named.
-    mutating func set(_ entries: [Entry], as noun: String, of document: GatewayDocument, problems: [FieldProblem] = [])
-    {
+    mutating func set(
+        _ entries: [Entry],
+        as noun: String,
+        of document: any GatewayDocument,
+        problems: [FieldProblem] = []
+    ) {
         let controller = JSONValue.string(IngressNames.controller)
-        let old = document.json["status"]?["\(noun)s"]?.array ?? []
+        let old = document.status?["\(noun)s"]?.array ?? []
         let own = old.filter { $0["controllerName"] == controller }
         let new = entries.map { reference, verdicts -> JSONValue in
             let former = own.first { $0["\(noun)Ref"] == reference }?["conditions"]
@@ -139,7 +143,7 @@ extension GatewayTranslation {
     }
 
     private mutating func report(_ parent: Parent, verdicts: [ConditionWriter.Verdict], fields: [String: JSONValue]) {
-        let (old, writer) = (parent.document.json["status"], self.writer(for: parent.document))
+        let (old, writer) = (parent.document.status, self.writer(for: parent.document))
         let listeners = self.listeners[parent.listeners]
         let entries = listeners.map { listener in
             let former = old?["listeners"]?.array?.first { $0["name"]?.string == listener.name }
@@ -152,17 +156,17 @@ extension GatewayTranslation {
         self.set(fields, of: parent.document, problems: problems)
     }
 
-    private func writer(for document: GatewayDocument) -> ConditionWriter {
+    private func writer(for document: any GatewayDocument) -> ConditionWriter {
         ConditionWriter(generation: document.metadata.generation, now: self.now)
     }
 
     /// Sets fields of an object's status; the others stay.
     private mutating func set(
         _ fields: [String: JSONValue],
-        of document: GatewayDocument,
+        of document: any GatewayDocument,
         problems: [FieldProblem] = []
     ) {
-        let old = document.json["status"]?.object ?? JSONObject()
+        let old = document.status?.object ?? JSONObject()
         var status = old
         for (name, value) in fields.sorted(by: { $0.key < $1.key }) { status[name] = value }
         guard status != old else { return }

@@ -8,7 +8,7 @@ internal import Wire
 struct GatewayTranslation {
     /// A new status for an object.
     struct Update: Sendable {
-        var document: GatewayDocument
+        var document: any GatewayDocument
         var status: JSONValue
         /// The problems that other namespaces cause, or that no condition reports. They are recorded as events.
         var warnings: [FieldProblem]
@@ -16,7 +16,7 @@ struct GatewayTranslation {
 
     /// A Gateway of one of our classes, or a ListenerSet that names one.
     struct Parent {
-        var document: GatewayDocument
+        var document: any GatewayDocument
         var gateway: ObjectKey
         /// The reason why it is not accepted, whatever its listeners are.
         var refusal: FieldProblem?
@@ -65,23 +65,27 @@ struct GatewayTranslation {
         self.labels = Dictionary(namespaces) { first, _ in first }
         self.backends = .init(
             tcp: services,
-            udp: UDPBackends(documents[.udpRoute].isEmpty ? World() : world),
+            udp: UDPBackends(documents.routes.contains { $0.kind == .udpRoute } ? world : World()),
             policies: BackendTLSPolicies(documents, world: world)
         )
         let classes = self.acceptClasses(features: GatewayFeatures.names(with: ports.gatewayAddresses))
-        let sets = Dictionary(grouping: documents[.listenerSet]) { set in
-            Self.target(of: set.spec["parentRef"], in: set).flatMap { $0.kind == .gateway ? $0.key : nil }
+        let sets = Dictionary(grouping: documents.listenerSets) { set in
+            Self.target(of: DocumentField(spec: set.spec).parentRef, in: set).flatMap {
+                $0.kind == .gateway ? $0.key : nil
+            }
         }
-        for gateway in documents[.gateway] {
-            guard let isAccepted = classes[gateway.spec["gatewayClassName"].string ?? ""] else { continue }
+        for gateway in documents.gateways {
+            guard let isAccepted = classes[gateway.spec?.gatewayClassName ?? ""] else { continue }
             let service = GatewayService(for: gateway, supply: ports.gatewayAddresses, world: world)
             let refusal =
                 isAccepted
-                ? service.refusal ?? Self.refusal(ofParameters: gateway.spec["infrastructure"]["parametersRef"])
+                ? service.refusal
+                    ?? Self.refusal(ofParameters: DocumentField(spec: gateway.spec).infrastructure.parametersRef)
                 : FieldProblem("Invalid", at: "spec.gatewayClassName", "the class is not accepted")
-            let parent = self.read(gateway, of: gateway, refusal: refusal, world: world)
+            let parent = self.read(gateway.spec?.listeners, in: gateway, of: gateway, refusal: refusal, world: world)
             let own = (sets[gateway.key] ?? []).map {
-                self.read($0, of: gateway, refusal: self.refusal(of: $0, by: parent), world: world)
+                let refusal = self.refusal(of: $0, by: gateway, isAccepted: parent.refusal == nil)
+                return self.read($0.spec?.listeners, in: $0, of: gateway, refusal: refusal, world: world)
             }
             let all = parent.listeners.lowerBound..<self.listeners.count
             self.sites.append(Site(gateway: parent, sets: own, service: service, listeners: all))
@@ -122,7 +126,7 @@ struct GatewayTranslation {
             if site.service.hasOwnAddress { self.mark(site, against: &own) } else { self.mark(site, against: &shared) }
             self.place(site)
         }
-        for route in self.routes { self.attach(route, builder: &builder) }
+        for route in self.documents.routes { self.attach(route, builder: &builder) }
         self.program(&builder)
         for site in self.sites {
             self.report(site, sharedAddresses: addresses, hasNodes: !nodes.isEmpty)
@@ -148,25 +152,27 @@ struct GatewayTranslation {
     }
 
     /// The Gateway or ListenerSet that a parent reference names.
-    static func target(of reference: DocumentField, in source: GatewayDocument) -> (kind: GatewayKind, key: ObjectKey)?
-    {
-        guard reference["group"].string ?? GatewayKind.group == GatewayKind.group,
-            let kind = GatewayKind(rawValue: reference["kind"].string ?? "Gateway")
+    static func target(of reference: DocumentField<GatewayAPI.Reference>, in source: any GatewayDocument) -> (
+        kind: GatewayKind, key: ObjectKey
+    )? {
+        guard reference.group.content ?? GatewayKind.group == GatewayKind.group,
+            let kind = GatewayKind(rawValue: reference.kind.content ?? "Gateway")
         else { return nil }
-        let namespace = reference["namespace"].string ?? source.metadata.namespace
-        return (kind, ObjectKey(namespace: namespace, name: reference["name"].string ?? ""))
+        let namespace = reference.namespace.content ?? source.metadata.namespace
+        return (kind, ObjectKey(namespace: namespace, name: reference.name.content ?? ""))
     }
 
     private mutating func read(
-        _ document: GatewayDocument,
-        of gateway: GatewayDocument,
+        _ listeners: [GatewayAPI.Listener]?,
+        in document: any GatewayDocument,
+        of gateway: GatewayAPI.Gateway,
         refusal: FieldProblem?,
         world: World
     ) -> Parent {
         let start = self.listeners.count
         // A ListenerSet that is not allowed learns nothing about the Gateway.
         let count = document.kind == .listenerSet && refusal != nil ? 0 : Self.listenersMax
-        for field in document.spec["listeners"].elements.prefix(count) {
+        for field in DocumentField(content: listeners, location: "spec.listeners").elements.prefix(count) {
             var listener = GatewayListener(field, of: document, gateway: gateway, in: self.documents, world: world)
             listener.refusal = listener.refusal ?? refusal
             self.listeners.append(listener)
@@ -177,18 +183,19 @@ struct GatewayTranslation {
         return parent
     }
 
-    private func refusal(of set: GatewayDocument, by gateway: Parent) -> FieldProblem? {
-        let (field, namespace) = (gateway.document.spec["allowedListeners"]["namespaces"], set.key.namespace)
+    private func refusal(of set: GatewayAPI.ListenerSet, by gateway: GatewayAPI.Gateway, isAccepted: Bool)
+        -> FieldProblem?
+    {
+        let (field, namespace) = (DocumentField(spec: gateway.spec).allowedListeners.namespaces, set.key.namespace)
         do throws(FieldProblem) {
-            let isSelected = try field.namespaces(default: "None")?.matches(self.labels[namespace] ?? [:])
-            guard isSelected ?? (namespace == gateway.gateway.namespace) else {
-                throw .unsupported(field.path, "does not include the namespace \(namespace)")
+            let isSelected = try field.asSelector(default: "None")?.matches(self.labels[namespace] ?? [:])
+            guard isSelected ?? (namespace == gateway.key.namespace) else {
+                throw .unsupported(field.location, "does not include the namespace \(namespace)")
             }
         } catch {
             return FieldProblem("NotAllowed", at: "spec.parentRef", "the Gateway's \(error.message)")
         }
-        return gateway.refusal.map { _ in FieldProblem("ParentNotAccepted", at: "spec.parentRef", "see its conditions")
-        }
+        return isAccepted ? nil : FieldProblem("ParentNotAccepted", at: "spec.parentRef", "see its conditions")
     }
 
     /// Gives its own address to each new Gateway that cannot be merged with those at the nodes' addresses.
@@ -230,7 +237,7 @@ struct GatewayTranslation {
                 if ports.count < GatewayService.portsMax { ports.insert(listener.portName) }
                 guard !ports.contains(listener.portName) else { continue }
                 let text = "the Gateway has \(ports.count) other ports, which is the limit"
-                self.listeners[index].refusal = FieldProblem("PortUnavailable", at: listener.field["port"].path, text)
+                self.listeners[index].refusal = FieldProblem("PortUnavailable", at: listener.field.port.location, text)
             }
             earlier.add(self.listeners[parent.listeners])
         }

@@ -29,7 +29,7 @@ struct RouteReader {
         var clientAuthority: String?
     }
 
-    private let route: GatewayDocument
+    private let route: GatewayAPI.Route
     private let documents: GatewayDocuments
     private let backends: Backends
     /// The Services in the route's references that have a BackendTLSPolicy.
@@ -37,7 +37,7 @@ struct RouteReader {
     /// The first reference that could not be resolved.
     private(set) var badReference: FieldProblem?
 
-    init(_ route: GatewayDocument, in documents: GatewayDocuments, backends: Backends) {
+    init(_ route: GatewayAPI.Route, in documents: GatewayDocuments, backends: Backends) {
         (self.route, self.documents, self.backends) = (route, documents, backends)
     }
 
@@ -46,12 +46,12 @@ struct RouteReader {
 
     mutating func rules(at origin: Origin) throws(FieldProblem) -> [Rule] {
         var rules: [Rule] = []
-        for field in self.route.spec["rules"].elements {
-            guard self.route.kind.isHTTP || !field["matches"].exists && !field["filters"].exists else {
-                throw .unsupported(field.path, "a \(self.route.kind.rawValue) has neither matches nor filters")
+        for field in DocumentField(spec: self.route.spec).rules.elements {
+            guard self.route.kind.isHTTP || !field.matches.exists && !field.filters.exists else {
+                throw .unsupported(field.location, "a \(self.route.kind.rawValue) has neither matches nor filters")
             }
             var matches: [RouteMatch] = []
-            for match in field["matches"].elements { matches.append(try RouteMatch(match, kind: self.route.kind)) }
+            for match in field.matches.elements { matches.append(try RouteMatch(match, kind: self.route.kind)) }
             for match in matches.isEmpty ? [RouteMatch()] : matches {
                 var choices = try self.choices(of: field, path: match.path, origin: origin)
                 // The handshake alone is not enough, since it may have been for another host.
@@ -68,21 +68,21 @@ struct RouteReader {
     }
 
     private mutating func choices(
-        of rule: DocumentField,
+        of rule: DocumentField<GatewayAPI.Rule>,
         path: RoutingRule.Path,
         origin: Origin
     ) throws(FieldProblem) -> [RoutingRule.Choice] {
         guard self.route.kind.isHTTP else { return try self.connections(of: rule) }
         var common = self.failure
-        if rule["sessionPersistence"].exists { common.options.affinity = try self.affinity(rule["sessionPersistence"]) }
-        common.timeoutMilliseconds = try self.timeout(rule["timeouts"])
-        common.retry = try Self.retry(rule["retry"])
-        let isAnswered = try self.apply(rule["filters"], to: &common, matching: (path, origin))
+        if rule.sessionPersistence.exists { common.options.affinity = try self.affinity(rule.sessionPersistence) }
+        common.timeoutMilliseconds = try self.timeout(rule.timeouts)
+        common.retry = try Self.retry(rule.retry)
+        let isAnswered = try self.apply(rule.filters, to: &common, matching: (path, origin))
         var choices: [RoutingRule.Choice] = []
-        for reference in rule["backendRefs"].elements {
+        for reference in rule.backendRefs.elements {
             var action = common
-            let service = self.service(reference)
-            if try !self.apply(reference["filters"], to: &action, matching: (path, origin)), let service {
+            let service = self.service(reference.map(\.reference))
+            if try !self.apply(reference.filters, to: &action, matching: (path, origin)), let service {
                 self.forward(&action, to: service)
             }
             choices.append(.init(weight: try Self.weight(of: reference), action: action))
@@ -91,18 +91,20 @@ struct RouteReader {
     }
 
     /// Returns the choices of a rule that passes on connections or datagrams as they are.
-    private mutating func connections(of rule: DocumentField) throws(FieldProblem) -> [RoutingRule.Choice] {
+    private mutating func connections(of rule: DocumentField<GatewayAPI.Rule>) throws(FieldProblem) -> [RoutingRule
+        .Choice]
+    {
         var choices: [RoutingRule.Choice] = []
-        for reference in try rule["backendRefs"].elements(atMost: 16) {
+        for reference in try rule.backendRefs.elements(atMost: 16) {
             var action = self.failure
-            if let service = self.service(reference) { self.forward(&action, to: service) }
+            if let service = self.service(reference.map(\.reference)) { self.forward(&action, to: service) }
             choices.append(.init(weight: try Self.weight(of: reference), action: action))
         }
         return choices.allSatisfy { $0.weight == 0 } ? [.init(action: self.failure)] : choices
     }
 
-    private static func weight(of reference: DocumentField) throws(FieldProblem) -> Int {
-        try reference["weight"].number(in: 0...1_000_000, default: 1)
+    private static func weight(of reference: DocumentField<GatewayAPI.Backend>) throws(FieldProblem) -> Int {
+        try reference.weight.number(in: 0...1_000_000, default: 1)
     }
 
     /// Makes a Service the target of an action, unless its BackendTLSPolicy cannot be applied.
@@ -119,22 +121,26 @@ struct RouteReader {
         action.origin = RoutingOrigin(kind: self.route.kind.rawValue, namespace: key.namespace, name: key.name)
     }
 
-    private mutating func service(_ reference: DocumentField) -> ServiceBackend? {
+    private mutating func service(_ reference: DocumentField<GatewayAPI.Reference>) -> ServiceBackend? {
         do throws(FieldProblem) {
             let key = try self.documents.resolve(reference, to: ("Service", "InvalidKind"), from: self.route)
-            let port = reference["port"].number ?? -1
+            let port = reference.port.content ?? -1
             if self.route.kind == .udpRoute {
-                return try self.backends.udp.backend(key, port: port, at: reference.path)
+                return try self.backends.udp.backend(key, port: port, at: reference.location)
             }
-            var service = try self.backends.tcp.backend(key, port: (port, ""), at: reference.path)
+            var service = try self.backends.tcp.backend(key, port: (port, ""), at: reference.location)
             // The name could lead back to the Gateway, and only HTTP has a means to detect a loop.
             guard self.route.kind.isHTTP || service.external == nil else {
-                throw FieldProblem("BackendNotFound", at: reference.path, "the ExternalName \(key) can only get HTTP")
+                throw FieldProblem(
+                    "BackendNotFound",
+                    at: reference.location,
+                    "the ExternalName \(key) can only get HTTP"
+                )
             }
             guard key.namespace == self.route.key.namespace || service.external == nil else {
                 throw FieldProblem(
                     "BackendNotFound",
-                    at: reference.path,
+                    at: reference.location,
                     "the ExternalName \(key) must be in the route's namespace"
                 )
             }
@@ -147,162 +153,171 @@ struct RouteReader {
         }
     }
 
-    private func timeout(_ field: DocumentField) throws(FieldProblem) -> Int? {
+    private func timeout(_ field: DocumentField<GatewayAPI.Timeouts>) throws(FieldProblem) -> Int? {
         let none = RoutingAction.timeoutMillisecondsMax
         // gRPC routes have no timeout by default, because their streams are often silent for a long time.
         var shortest = self.route.kind == .grpcRoute ? none : nil
-        for field in [field["request"], field["backendRequest"]] where field.exists {
-            guard let nanoseconds = field.string.flatMap(DurationText.decode), nanoseconds >= 0 else {
-                throw .unsupported(field.path, "must be a duration")
+        for field in [field.request, field.backendRequest] where field.exists {
+            guard let nanoseconds = field.content.flatMap(DurationText.decode), nanoseconds >= 0 else {
+                throw .unsupported(field.location, "must be a duration")
             }
             shortest = min(shortest ?? none, nanoseconds == 0 ? none : max(Int(nanoseconds / 1_000_000), 1))
         }
         return shortest
     }
 
-    private func affinity(_ field: DocumentField) throws(FieldProblem) -> RoutingOptions.Affinity {
-        guard field["type"].string ?? "Cookie" == "Cookie" else {
-            throw .unsupported(field["type"].path, "must be Cookie")
+    private func affinity(_ field: DocumentField<GatewayAPI.SessionPersistence>) throws(FieldProblem)
+        -> RoutingOptions.Affinity
+    {
+        guard field.type.content ?? "Cookie" == "Cookie" else {
+            throw .unsupported(field.type.location, "must be Cookie")
         }
-        guard !field["idleTimeout"].exists else { throw .unsupported(field["idleTimeout"].path, "is not supported") }
+        guard !field.idleTimeout.exists else { throw .unsupported(field.idleTimeout.location, "is not supported") }
         // Rules must not share sessions, so each has a cookie of its own.
-        let digest = HashName.sha256("\(self.route.kind) \(self.route.key) \(field.path)").prefix(12)
-        let cookie = field["sessionName"].exists ? try field["sessionName"].name() : "session-\(digest)"
-        let timeout = field["absoluteTimeout"]
+        let digest = HashName.sha256("\(self.route.kind) \(self.route.key) \(field.location)").prefix(12)
+        let cookie = field.sessionName.exists ? try field.sessionName.asName() : "session-\(digest)"
+        let timeout = field.absoluteTimeout
         guard timeout.exists else { return .init(cookie: cookie) }
-        guard field["cookieConfig"]["lifetimeType"].string == "Permanent",
-            let nanoseconds = timeout.string.flatMap(DurationText.decode), nanoseconds >= 1_000_000_000
-        else { throw .unsupported(timeout.path, "must be 1s or more, and needs cookieConfig.lifetimeType: Permanent") }
+        guard field.cookieConfig.lifetimeType.content == "Permanent",
+            let nanoseconds = timeout.content.flatMap(DurationText.decode), nanoseconds >= 1_000_000_000
+        else {
+            throw .unsupported(timeout.location, "must be 1s or more, and needs cookieConfig.lifetimeType: Permanent")
+        }
         return .init(cookie: cookie, maxAgeSeconds: Int(Int32(clamping: nanoseconds / 1_000_000_000)))
     }
 
-    private static func cors(_ field: DocumentField) throws(FieldProblem) -> RoutingOptions.CORS {
-        func list(_ name: String) throws(FieldProblem) -> [String] {
+    private static func cors(_ field: DocumentField<GatewayAPI.CORS>) throws(FieldProblem) -> RoutingOptions.CORS {
+        func list(_ field: DocumentField<[String]>) throws(FieldProblem) -> [String] {
             var texts: [String] = []
-            for entry in try field[name].elements(atMost: 64) { texts.append(try entry.text()) }
-            try TableBuilder.check(value: texts.joined(separator: ", "), at: field[name].path)
+            for entry in try field.elements(atMost: 64) { texts.append(try entry.asText()) }
+            try TableBuilder.check(value: texts.joined(separator: ", "), at: field.location)
             return texts
         }
         return .init(
-            origins: try list("allowOrigins"),
-            methods: try list("allowMethods"),
-            headers: try list("allowHeaders"),
-            exposedHeaders: try list("exposeHeaders"),
-            allowsCredentials: field["allowCredentials"].value == .bool(true),
-            maxAgeSeconds: try field["maxAge"].number(in: 1...Int(Int32.max), default: 5)
+            origins: try list(field.allowOrigins),
+            methods: try list(field.allowMethods),
+            headers: try list(field.allowHeaders),
+            exposedHeaders: try list(field.exposeHeaders),
+            allowsCredentials: field.allowCredentials.content == true,
+            maxAgeSeconds: try field.maxAge.number(in: 1...Int(Int32.max), default: 5)
         )
     }
 
-    private static func retry(_ field: DocumentField) throws(FieldProblem) -> RoutingAction.Retry? {
+    private static func retry(_ field: DocumentField<GatewayAPI.Retry>) throws(FieldProblem) -> RoutingAction.Retry? {
         guard field.exists else { return nil }
         let possible = RoutingAction.Retry.possibleStatuses
-        let codes = try field["codes"].elements(atMost: 64)
-        if let other = codes.first(where: { !possible.contains($0.number ?? 0) }) {
-            throw .unsupported(other.path, "must be one of \(possible.sorted())")
+        let codes = try field.codes.elements(atMost: 64)
+        if let other = codes.first(where: { !possible.contains($0.content ?? 0) }) {
+            throw .unsupported(other.location, "must be one of \(possible.sorted())")
         }
-        let attempts = try field["attempts"].number(in: 0...Int.max, default: 3)
+        let attempts = try field.attempts.number(in: 0...Int.max, default: 3)
         return .init(
             attempts: min(attempts, RoutingAction.Retry.attemptsMax),
-            statuses: Set(codes.compactMap(\.number)).sorted()
+            statuses: Set(codes.compactMap(\.content)).sorted()
         )
     }
 
     /// - Returns: true if the filters answer the request themselves.
     private mutating func apply(
-        _ filters: DocumentField,
+        _ filters: DocumentField<RouteSize.List<GatewayAPI.Filter>>,
         to action: inout RoutingAction,
         matching match: (path: RoutingRule.Path, origin: Origin)
     ) throws(FieldProblem) -> Bool {
         var (isAnswered, isBroken) = (false, false)
         for filter in filters.elements {
-            switch filter["type"].string {
+            switch filter.type.content {
             case "RequestHeaderModifier":
-                action.filters += try Self.changes(filter["requestHeaderModifier"]).map { .requestHeader($0) }
+                action.filters += try Self.changes(filter.requestHeaderModifier).map { .requestHeader($0) }
             case "ResponseHeaderModifier":
-                action.filters += try Self.changes(filter["responseHeaderModifier"]).map { .responseHeader($0) }
+                action.filters += try Self.changes(filter.responseHeaderModifier).map { .responseHeader($0) }
             case "URLRewrite":
-                let host = filter["urlRewrite"]["hostname"]
-                if host.exists { action.filters.append(.requestHeader(.set(name: "host", value: try host.name()))) }
-                action.filters += try Self.rewrite(filter["urlRewrite"]["path"], of: match.path)
+                let host = filter.urlRewrite.hostname
+                if host.exists { action.filters.append(.requestHeader(.set(name: "host", value: try host.asName()))) }
+                action.filters += try Self.rewrite(filter.urlRewrite.path, of: match.path)
             case "RequestRedirect":
-                action.filters += try Self.rewrite(filter["requestRedirect"]["path"], of: match.path)
-                action.target = try Self.redirect(filter["requestRedirect"], from: match.origin)
+                action.filters += try Self.rewrite(filter.requestRedirect.path, of: match.path)
+                action.target = try Self.redirect(filter.requestRedirect, from: match.origin)
                 isAnswered = true
             case "RequestMirror" where self.route.kind == .httpRoute:
-                action.filters += try self.mirror(filter["requestMirror"])
-            case "CORS": action.options.cors = try Self.cors(filter["cors"])
+                action.filters += try self.mirror(filter.requestMirror)
+            case "CORS": action.options.cors = try Self.cors(filter.cors)
             case "ExtensionRef", "ExternalAuth":
                 // This filter may be all that protects the backend, so it must not be ignored.
                 self.badReference =
-                    self.badReference ?? FieldProblem("InvalidKind", at: filter.path, "is not supported")
+                    self.badReference ?? FieldProblem("InvalidKind", at: filter.location, "is not supported")
                 isBroken = true
-            default: throw .unsupported(filter["type"].path, "is not supported")
+            default: throw .unsupported(filter.type.location, "is not supported")
             }
         }
         if isBroken { action = self.failure }
         return isAnswered || isBroken
     }
 
-    private mutating func mirror(_ field: DocumentField) throws(FieldProblem) -> [RoutingAction.Filter] {
-        let fraction = field["fraction"]
-        let denominator = try fraction["denominator"].number(in: 1...Int(Int32.max), default: 100)
-        let share = fraction.exists ? fraction["numerator"] : field["percent"]
+    private mutating func mirror(_ field: DocumentField<GatewayAPI.RequestMirror>) throws(FieldProblem)
+        -> [RoutingAction.Filter]
+    {
+        let fraction = field.fraction
+        let denominator = try fraction.denominator.number(in: 1...Int(Int32.max), default: 100)
+        let share = fraction.exists ? fraction.numerator : field.percent
         let numerator = try share.number(in: 0...denominator, default: denominator)
-        guard let service = self.service(field["backendRef"]) else { return [] }
+        guard let service = self.service(field.backendRef) else { return [] }
         guard self.backends.policies[service] == nil else {
             let text = "requests are not mirrored to a Service that has a BackendTLSPolicy"
-            self.badReference = self.badReference ?? FieldProblem("UnsupportedProtocol", at: field.path, text)
+            self.badReference = self.badReference ?? FieldProblem("UnsupportedProtocol", at: field.location, text)
             return []
         }
         return [.mirror(service, numerator: numerator, denominator: denominator)]
     }
 
-    private static func changes(_ field: DocumentField) throws(FieldProblem) -> [RoutingAction.HeaderChange] {
-        func name(_ field: DocumentField) throws(FieldProblem) -> String {
-            let name = try field.name().lowercased()
+    private static func changes(_ field: DocumentField<GatewayAPI.HeaderModifier>) throws(FieldProblem)
+        -> [RoutingAction.HeaderChange]
+    {
+        func name(_ field: DocumentField<String>) throws(FieldProblem) -> String {
+            let name = try field.asName().lowercased()
             guard !["content-length", "transfer-encoding"].contains(name) else {
-                throw .unsupported(field.path, "the framing of a message cannot be changed")
+                throw .unsupported(field.location, "the framing of a message cannot be changed")
             }
             return name
         }
         var changes: [RoutingAction.HeaderChange] = []
-        for entry in field["set"].elements {
-            changes.append(.set(name: try name(entry["name"]), value: try entry["value"].text()))
+        for entry in field.set.elements {
+            changes.append(.set(name: try name(entry.name), value: try entry.value.asText()))
         }
-        for entry in field["add"].elements {
-            changes.append(.add(name: try name(entry["name"]), value: try entry["value"].text()))
+        for entry in field.add.elements {
+            changes.append(.add(name: try name(entry.name), value: try entry.value.asText()))
         }
-        for entry in field["remove"].elements { changes.append(.remove(name: try name(entry))) }
+        for entry in field.remove.elements { changes.append(.remove(name: try name(entry))) }
         return changes
     }
 
-    private static func rewrite(_ field: DocumentField, of path: RoutingRule.Path) throws(FieldProblem)
+    private static func rewrite(_ field: DocumentField<GatewayAPI.PathModifier>, of path: RoutingRule.Path)
+        throws(FieldProblem)
         -> [RoutingAction.Filter]
     {
         guard field.exists else { return [] }
-        switch (field["type"].string, path) {
-        case ("ReplaceFullPath", _): return [.replacePath(try field["replaceFullPath"].urlPath())]
+        switch (field.type.content, path) {
+        case ("ReplaceFullPath", _): return [.replacePath(try field.replaceFullPath.asPath())]
         case ("ReplacePrefixMatch", .prefix(let prefix)):
-            return [.replacePrefix(prefix, with: try field["replacePrefixMatch"].urlPath().withoutTrailingSlashes)]
+            return [.replacePrefix(prefix, with: try field.replacePrefixMatch.asPath().withoutTrailingSlashes)]
         default:
-            throw .unsupported(field["type"].path, "must be ReplaceFullPath, or ReplacePrefixMatch for a PathPrefix")
+            throw .unsupported(field.type.location, "must be ReplaceFullPath, or ReplacePrefixMatch for a PathPrefix")
         }
     }
 
-    private static func redirect(_ field: DocumentField, from origin: Origin) throws(FieldProblem)
+    private static func redirect(_ field: DocumentField<GatewayAPI.Redirect>, from origin: Origin) throws(FieldProblem)
         -> RoutingAction.Target
     {
-        let (scheme, status) = (field["scheme"].string, field["statusCode"].number ?? 302)
+        let (scheme, status) = (field.scheme.content, field.statusCode.content ?? 302)
         guard [nil, "http", "https"].contains(scheme) else {
-            throw .unsupported(field["scheme"].path, "must be http or https")
+            throw .unsupported(field.scheme.location, "must be http or https")
         }
         guard [301, 302, 303, 307, 308].contains(status) else {
-            throw .unsupported(field["statusCode"].path, "must be 301, 302, 303, 307 or 308")
+            throw .unsupported(field.statusCode.location, "must be 301, 302, 303, 307 or 308")
         }
         let isTLS = scheme.map { $0 == "https" } ?? origin.isTLS
         let usual = isTLS ? 443 : 80
-        let port = try field["port"].number(in: 1...65_535, default: scheme == nil ? origin.port : usual)
-        let host = field["hostname"].exists ? try field["hostname"].name() : nil
+        let port = try field.port.number(in: 1...65_535, default: scheme == nil ? origin.port : usual)
+        let host = field.hostname.exists ? try field.hostname.asName() : nil
         return .redirect(isTLS: isTLS, host: host, port: port == usual ? nil : port, status: status)
     }
 }

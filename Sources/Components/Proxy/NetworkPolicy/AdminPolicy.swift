@@ -1,31 +1,18 @@
 internal import Core
-package import Documents
-package import KubernetesAPI
+internal import KubernetesAPI
 internal import Wire
 
 /// An AdminNetworkPolicy or the BaselineAdminNetworkPolicy (`policy.networking.k8s.io/v1alpha1`), parsed.
 ///
 /// A rule that cannot be read fails closed, as the API asks: an Allow matches nothing, a Deny or Pass denies all.
-package struct AdminPolicy: Hashable, Sendable {
+struct AdminPolicy: Hashable, Sendable {
     /// The kind of a policy: its place before or after NetworkPolicies. The raw value is a part of its chains' names.
-    package enum Tier: String, CaseIterable, Sendable {
+    enum Tier: String, CaseIterable, Sendable {
         case admin, baseline
-
-        var kind: String { self == .admin ? "AdminNetworkPolicy" : "BaselineAdminNetworkPolicy" }
-
-        /// The resource that serves it.
-        package var resource: GroupVersionResource {
-            let plural = self.kind.lowercased().dropLast() + "ies"
-            return GroupVersionResource(
-                group: "policy.networking.k8s.io",
-                version: "v1alpha1",
-                resource: String(plural)
-            )
-        }
     }
 
     /// The action of a rule.
-    enum Action: String, CaseIterable, Sendable {
+    enum Action: String, CaseIterable, Codable, Sendable {
         case allow = "Allow"
         case deny = "Deny"
         /// The rest of the tier is skipped.
@@ -47,7 +34,6 @@ package struct AdminPolicy: Hashable, Sendable {
     }
 
     let name: String
-    let uid: String
     /// The policy's priority. Lower values are evaluated first.
     let priority: Int64
     /// Nil if it cannot be read: the policy then applies to no pod.
@@ -57,18 +43,16 @@ package struct AdminPolicy: Hashable, Sendable {
     private(set) var problems: [String] = []
 
     /// Parses an object of either kind.
-    package init(_ object: JSONValue) {
-        let spec = object["spec"]
-        self.name = object["metadata"]?["name"]?.string ?? ""
-        self.uid = object["metadata"]?["uid"]?.string ?? ""
-        self.priority = spec?["priority"]?.integer ?? 0
-        self.subject = spec?["subject"].flatMap(Self.pods)
+    init(name: String, spec: AdminPolicyAPI.Spec) {
+        self.name = name
+        self.priority = spec.priority ?? 0
+        self.subject = spec.subject.flatMap(Self.pods)
         if self.subject == nil { self.problems.append("spec.subject is invalid: the policy applies to no pod") }
         for direction in ParsedPolicy.Direction.allCases {
-            for (index, entry) in (spec?[direction.rawValue]?.array ?? []).enumerated() {
-                let peers = direction == .ingress ? "from" : "to"
-                let action = entry["action"]?.string.flatMap(Action.init) ?? .deny
-                if let rule = Self.rule(action, peers: entry[peers]?.array ?? [], ports: entry["ports"]?.array ?? []) {
+            let entries = direction == .ingress ? spec.ingress : spec.egress
+            for (index, entry) in (entries ?? []).enumerated() {
+                let (action, peers) = (entry.action ?? .deny, direction == .ingress ? entry.from : entry.to)
+                if let rule = Self.rule(action, peers: peers ?? [], ports: entry.ports ?? []) {
                     self.rules[direction, default: []].append(rule)
                     continue
                 }
@@ -84,19 +68,19 @@ package struct AdminPolicy: Hashable, Sendable {
         }
     }
 
-    private static func rule(_ action: Action, peers: [JSONValue], ports: [JSONValue]) -> Rule? {
+    private static func rule(_ action: Action, peers: [AdminPolicyAPI.Peer], ports: [AdminPolicyAPI.Port]) -> Rule? {
         let entries = ports.map(Self.ports)
         guard !peers.isEmpty, !entries.contains(where: \.isEmpty) else { return nil }
         var rule = Rule(action: action, ports: PolicyPorts(Array(entries.joined())))
         for peer in peers {
             if let pods = Self.pods(peer) {
                 rule.pods.append(pods)
-            } else if let nodes = Self.selector(peer["nodes"]) {
+            } else if let nodes = Self.selector(peer.nodes) {
                 rule.nodes.append(nodes)
             } else {
-                guard let networks = peer["networks"]?.array else { return nil }
+                guard let networks = peer.networks else { return nil }
                 for network in networks {
-                    guard let range = network.string.flatMap({ CIDR($0) }) else { return nil }
+                    guard let range = CIDR(network) else { return nil }
                     rule.networks.formUnion(range.policyAddresses)
                 }
             }
@@ -104,31 +88,35 @@ package struct AdminPolicy: Hashable, Sendable {
         return rule
     }
 
-    private static func pods(_ value: JSONValue) -> Pods? {
-        if let namespaces = Self.selector(value["namespaces"]) {
+    private static func pods(_ peer: AdminPolicyAPI.Peer) -> Pods? {
+        if let namespaces = Self.selector(peer.namespaces) {
             return Pods(namespaces: namespaces, pods: .everything)
         }
-        guard let namespaces = Self.selector(value["pods"]?["namespaceSelector"]),
-            let pods = Self.selector(value["pods"]?["podSelector"])
+        guard let namespaces = Self.selector(peer.pods?.namespaceSelector),
+            let pods = Self.selector(peer.pods?.podSelector)
         else { return nil }
         return Pods(namespaces: namespaces, pods: pods)
     }
 
-    private static func selector(_ value: JSONValue?) -> LabelSelector? {
-        value.flatMap { try? LabelSelector(MetaV1.LabelSelector(json: $0.encoded)) }
+    private static func selector(_ value: MetaV1.LabelSelector?) -> LabelSelector? {
+        value.flatMap { try? LabelSelector($0) }
     }
 
     /// Converts an entry of `ports` to NetworkPolicy ports; empty if it cannot be read.
-    private static func ports(_ value: JSONValue) -> [NetworkingV1.NetworkPolicyPort] {
-        var entries: [JSONValue] = []
-        if let name = value["namedPort"] {
+    private static func ports(_ entry: AdminPolicyAPI.Port) -> [NetworkingV1.NetworkPolicyPort] {
+        if let name = entry.namedPort {
             // The protocol is that of the container's port.
-            entries = PolicyPorts.Transport.allCases.map { ["port": name, "protocol": .string($0.rawValue)] }
-        } else if let range = value["portNumber"] ?? value["portRange"], let first = range["port"] ?? range["start"] {
-            let last = range["end"] ?? first
-            guard first.integer ?? 1 <= last.integer ?? 0 else { return [] }
-            entries = [["port": first, "endPort": last, "protocol": range["protocol"] ?? "TCP"]]
+            return PolicyPorts.Transport.allCases.map {
+                .init(protocol: .init(rawValue: $0.rawValue), port: .init(stringLiteral: name))
+            }
         }
-        return entries.compactMap { try? NetworkingV1.NetworkPolicyPort(json: $0.encoded) }
+        let single = entry.portNumber.map {
+            AdminPolicyAPI.PortRange(protocol: $0.protocol, start: $0.port, end: $0.port)
+        }
+        guard let range = single ?? entry.portRange, range.start <= range.end else { return [] }
+        let transport = range.protocol ?? "TCP"
+        return [
+            .init(protocol: .init(rawValue: transport), port: .init(integerLiteral: range.start), endPort: range.end)
+        ]
     }
 }

@@ -19,7 +19,7 @@ package final class PolicyEnforcer: Sendable {
         var inputs = PolicyInputs()
         /// Grows with every change that may change the rules.
         var version = 0
-        var listedTiers: Set<AdminPolicy.Tier> = []
+        var unlistedTiers: Set<AdminPolicy.Tier> = []
     }
 
     /// The time for which changes are batched before a transaction.
@@ -71,45 +71,42 @@ package final class PolicyEnforcer: Sendable {
         try informers.informer(NetworkingV1.NetworkPolicy.self).onChange { old, new in
             self.change { $0.update(from: old, to: new) }
         }
-        let tiers = self.compiler.hasAdminPolicies ? AdminPolicy.Tier.allCases : []
+        if self.compiler.hasAdminPolicies {
+            self.watch(AdminPolicyAPI.AdminNetworkPolicy.self, in: informers)
+            self.watch(AdminPolicyAPI.BaselineAdminNetworkPolicy.self, in: informers)
+        }
         try await Self.watching(informers) {
-            try await withThrowingTaskGroup(of: Void.self) { group in
-                for tier in tiers { group.addPart(tier.kind) { try await self.follow(tier, seed: seed) } }
-                group.addTask {
-                    while self.state.withLock({ $0.listedTiers.count < tiers.count }) {
-                        try Task.checkCancellation()
-                        await self.attachments.wakeup.wait()
-                    }
-                    while true {
-                        try await self.rest(nft)
-                        try await self.enforce(nft, seed: seed)
-                    }
-                }
-                try await group.next()
+            while self.state.withLock({ !$0.unlistedTiers.isEmpty }) {
+                try Task.checkCancellation()
+                await self.attachments.wakeup.wait()
+            }
+            while true {
+                try await self.rest(nft)
+                try await self.enforce(nft, seed: seed)
             }
         }
     }
 
     /// Watches the admin policies of a tier, and records events for the fields that cannot be read.
-    private func follow(_ tier: AdminPolicy.Tier, seed: UInt64) async throws {
-        let feed = ObjectFeed(of: tier.resource, client: self.client, digest: AdminPolicy.init)
-        try await feed.run(clock: self.clock, seed: seed, logger: self.logger) { change in
-            self.change { $0.update(change, in: tier) }
-            if self.state.withLock({ $0.listedTiers.insert(tier).inserted }) { self.attachments.wakeup.signal() }
-            let seen: [AdminPolicy] =
-                switch change {
-                case .replace(let all): all
-                case .upsert(let policy): [policy]
-                case .remove: []
-                }
-            for policy in seen where !policy.problems.isEmpty {
-                let reference = CoreV1.ObjectReference {
-                    $0.apiVersion = "\(tier.resource.group)/\(tier.resource.version)"
-                    ($0.kind, $0.name, $0.uid) = (tier.kind, policy.name, policy.uid)
-                }
-                let message = policy.problems.prefix(4).joined(separator: "; ")
-                self.events.record(reference, .warning, reason: "InvalidPolicy", message: message)
-            }
+    ///
+    /// A resource that is not served looks empty in the cache. Its policies stay in force until it is listed again.
+    private func watch<T: AdminPolicyObject>(_ type: T.Type, in informers: SharedInformers) {
+        self.state.withLock { _ = $0.unlistedTiers.insert(T.tier) }
+        informers.onChange(InformerScope(type)) { [unowned informers] change in
+            guard informers.world.servedResource(of: type) != nil else { return }
+            let (name, object) = (change.metadata.name, change.new(as: type))
+            let policy = object.map { AdminPolicy(name: name, spec: $0.spec) }
+            self.change { $0.update(policy, named: name, in: T.tier) }
+            guard let object, let problems = policy?.problems, !problems.isEmpty else { return }
+            let message = problems.prefix(4).joined(separator: "; ")
+            self.events.record(CoreV1.ObjectReference(to: object), .warning, reason: "InvalidPolicy", message: message)
+        }
+        informers.onAvailability(InformerScope(type)) { [unowned informers] in
+            let world = informers.world
+            guard world.servedResource(of: type) != nil else { return }
+            self.change { $0.keepAdminPolicies(named: Set(world.list(type).map(\.metadata.name)), in: T.tier) }
+            self.state.withLock { _ = $0.unlistedTiers.remove(T.tier) }
+            self.attachments.wakeup.signal()
         }
     }
 

@@ -1,6 +1,6 @@
 internal import Core
 package import KubernetesAPI
-package import KubernetesClient
+internal import KubernetesClient
 
 /// The cluster's policies, pods, namespaces and nodes, each parsed once, when it changes.
 ///
@@ -28,16 +28,18 @@ package struct PolicyInputs: Sendable {
     /// True if there is a policy of any kind.
     var hasPolicies: Bool { !self.policies.isEmpty || self.adminPolicies.values.contains { !$0.isEmpty } }
 
-    /// Notes a change of the admin policies of a tier.
+    /// Notes a change of an admin policy; nil if it is gone.
     @discardableResult
-    package mutating func update(_ change: ObjectFeed<AdminPolicy>.Change, in tier: AdminPolicy.Tier) -> Bool {
+    mutating func update(_ policy: AdminPolicy?, named name: String, in tier: AdminPolicy.Tier) -> Bool {
+        defer { self.adminPolicies[tier, default: [:]][name] = policy }
+        return self.adminPolicies[tier]?[name] != policy
+    }
+
+    /// Forgets the admin policies of a tier that do not have one of these names.
+    mutating func keepAdminPolicies(named names: Set<String>, in tier: AdminPolicy.Tier) -> Bool {
         let before = self.adminPolicies[tier] ?? [:]
-        switch change {
-        case .replace(let all): self.adminPolicies[tier] = Dictionary(all.map { ($0.name, $0) }) { $1 }
-        case .upsert(let policy): self.adminPolicies[tier, default: [:]][policy.name] = policy
-        case .remove(let policy): self.adminPolicies[tier]?[policy.name] = nil
-        }
-        return self.adminPolicies[tier] ?? [:] != before
+        self.adminPolicies[tier] = before.filter { names.contains($0.key) }
+        return self.adminPolicies[tier]?.count != before.count
     }
 
     /// Notes a change of a node.

@@ -1,0 +1,51 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+
+/// A snapshot that a driver has made, or is to make.
+struct VolumeSnapshotContent: SnapshotObject {
+    enum DeletionPolicy: String, Codable {
+        case delete = "Delete"
+        case retain = "Retain"
+    }
+
+    struct Spec: Codable {
+        var driver: String
+        var deletionPolicy: DeletionPolicy
+        var source: Source
+        var sourceVolumeMode: String?
+        var volumeSnapshotClassName: String?
+        var volumeSnapshotRef: CoreV1.ObjectReference
+    }
+
+    struct Source: Codable {
+        var volumeHandle: String?
+        var snapshotHandle: String?
+    }
+
+    struct Status: Codable, SnapshotProgress {
+        var snapshotHandle: String?
+        /// Nanoseconds since the epoch.
+        var creationTime: Int64?
+        /// Bytes.
+        var restoreSize: Int64?
+        var readyToUse: Bool?
+        var error: VolumeSnapshotError?
+    }
+
+    static let isNamespaced = false
+
+    var metadata: MetaV1.ObjectMeta
+    var spec: Spec
+    var status: Status?
+
+    var isOfLocalDriver: Bool { self.spec.driver == LocalCSIDriver.name }
+    var handle: LocalHandle? { self.status?.snapshotHandle.flatMap(LocalHandle.init(snapshotHandle:)) }
+
+    /// The snapshot that it is bound to, or meant for.
+    var referenceKey: ObjectKey {
+        ObjectKey(namespace: self.spec.volumeSnapshotRef.namespace, name: self.spec.volumeSnapshotRef.name)
+    }
+
+    /// Nil until it is bound.
+    var referenceUID: String? { self.spec.volumeSnapshotRef.uid.nonEmpty }
+}
