@@ -46,7 +46,7 @@ release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] &&
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade conformance lint format compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-cluster bench-network bench-scrape soak pause simulate fuzz up stop reset
+.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance lint format compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape soak pause simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -117,14 +117,17 @@ install: package ## Install that package: martlet, mctl, their manual pages and 
 	$(SUDO) apt-get install -y -q --no-install-recommends --reinstall --allow-downgrades ./.build/package/martlet_*.deb
 
 # The pages link to each other by file name, which works in the repository. DocC wants its own form of links.
-docs: ## Build the user guide as a static site in .build/docs.
-	rm -rf .build/Guide.docc && mkdir -p .build && cp -r Sources/Guide.docc .build
+docs: .build/headers/O0.pch ## Build the user guide and the libraries' reference as a static site in .build/docs.
+	$(SWIFT) build $(DEBUG_FLAGS) --target ControllerTesting
+	rm -rf .build/{Guide.docc,archives,docs} && mkdir .build/archives && cp -r Sources/Guide.docc .build
 	sed -i -E 's/\]\(([A-Za-z]+)\.md\)/](doc:\1)/g' .build/Guide.docc/*.md
 	sed -i -E 's|\]\(Resources/|](|' .build/Guide.docc/*.md
 	sed -i '1a\\n@Metadata {\n    @TechnologyRoot\n}' .build/Guide.docc/Martlet.md
 	docc convert .build/Guide.docc --fallback-display-name Martlet --fallback-bundle-identifier io.martlet.guide \
-	    --warnings-as-errors --output-path .build/docs
-	@echo "Serve it with python3 -m http.server -b localhost -d .build/docs, at /documentation/martlet."
+	    --warnings-as-errors --output-path .build/archives/Guide.doccarchive
+	Tests/Harness/library-docs.py reference .build/archives
+	docc merge .build/archives/* --synthesized-landing-page-name Martlet --output-path .build/docs
+	@echo "Serve it with python3 -m http.server -b localhost -d .build/docs, at /documentation/martlet and /documentation/kubernetesapi."
 
 hot-symbols: release ## Record anew which functions a cluster runs; due when `make bench` shows more resident memory.
 	$(SUDO) Tests/Benchmarks/hot-symbols.py .build/release/martlet > .build/hot-symbols.new
@@ -164,6 +167,13 @@ test-upgrade: test-deps build ## Take a busy cluster of four nodes from the mart
 	@[ -x "$(FORMER)" ] || { echo "name the martlet of an earlier build with FORMER=FILE" >&2; exit 2; }
 	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" Tests/Release/upgrade.sh '$(FORMER)' $(CURRENT_PROGRAM)
 
+LIBRARY_FOLDER ?= $(HOME)/.cache/martlet-library-test
+
+test-library: test-deps build ## Build the example operator as another package, and run it on Martlet and on the programs in KUBERNETES=directory.
+	Tests/Release/library.sh build '$(LIBRARY_FOLDER)'
+	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" \
+	    Tests/Release/library.sh run '$(LIBRARY_FOLDER)' $(CURRENT_PROGRAM) $(KUBERNETES)
+
 conformance: build ## Run Kubernetes' conformance suite, whose e2e.test is E2E, on three nodes of its own.
 	@[ -x "$(E2E)" ] || { echo "name the release's e2e.test with E2E=FILE" >&2; exit 2; }
 	$(call install,jq)
@@ -181,10 +191,11 @@ PROTOS = $(shell cd Protos && find . -name '*.proto' -not -path './martlet/*' -p
 
 generate: deps ## Make Generated/ from Protos/ again.
 	[ "$(GENERATED)" != Generated ] || $(SWIFT) build $(DEBUG_FLAGS) --product protoc-gen-martlet
-	rm -rf $(GENERATED) && mkdir -p $(GENERATED)/Descriptors $(GENERATED)/Messages
+	rm -rf $(GENERATED) && mkdir -p $(GENERATED)/Descriptors $(GENERATED)/Messages $(GENERATED)/RPCMessages
 	protoc-c -IProtos -I/usr/include --c_out=$(GENERATED)/Descriptors \
 	    google/protobuf/descriptor.proto martlet/options.proto martlet/plugin.proto
-	protoc-c -IProtos -I/usr/include --c_out=$(GENERATED)/Messages $(PROTOS)
+	protoc-c -IProtos -I/usr/include --c_out=$(GENERATED)/Messages $(filter kubernetes/%,$(PROTOS))
+	protoc-c -IProtos -I/usr/include --c_out=$(GENERATED)/RPCMessages $(filter-out kubernetes/%,$(PROTOS))
 	protoc -IProtos -I/usr/include --plugin=protoc-gen-martlet=$(PLUGIN) --martlet_out=$(GENERATED) $(PROTOS)
 
 SEED ?= 1
@@ -241,6 +252,12 @@ bench-cli: test-deps release ## Print the time and memory that mctl needs beside
 	$(call install,time)
 	$(SUDO) env QUICK=$(QUICK) Tests/Benchmarks/cli.sh .build/release/martlet .build/tools/bin/kubectl
 
+bench-client: peers release ## Print what an informer on 10,000 pods of the kube-apiserver in KUBERNETES=directory costs, beside CLIENT_GO=program (Tests/Benchmarks/informer.go), and the example operator's memory.
+	$(call install,python3 openssl)
+	for product in informer-bench WebsiteOperator; do $(SWIFT) build $(RELEASE_FLAGS) --product $$product; done
+	$(SUDO) Tests/Benchmarks/informer.py .build/release $(if $(KUBERNETES),--kubernetes $(KUBERNETES)) \
+	    $(if $(CLIENT_GO),--client-go $(CLIENT_GO)) $(if $(QUICK),--pods 1000) $(FLAGS)
+
 bench-cluster: peers release ## Print what nodes cost to start and join, the pod network's rates, and the pauses of failovers; NODES join at once.
 	$(call install,iperf3 iputils-ping)
 	$(SUDO) Tests/Benchmarks/cluster.sh .build/release/martlet $(NODES)
@@ -273,6 +290,18 @@ up: deps ## Start a cluster on this machine, with a sample Deployment and Servic
 
 # Those of UP_FLAGS that say which cluster is meant.
 LOCATION = $(shell grep -oE -- '--(data-dir|state-dir|kubeconfig)[ =]+[^ ]+' <<< '$(UP_FLAGS)' || true)
+
+EXAMPLE = Sources/Examples/$(NAME)
+
+example: ## Run the example NAME on the cluster of make up, or with REMOVE=1 remove it; without NAME, list the examples.
+	@if [ ! -x '$(EXAMPLE)/run.sh' ]; then \
+	    for script in Sources/Examples/*/run.sh; do \
+	        printf 'make example NAME=%-16s%s\n' "$$(basename "$${script%/*}")" "$$(sed -n 2p "$$script")"; done; \
+	    [ -z '$(NAME)' ] || { echo 'There is no example $(NAME).' >&2; exit 2; }; \
+	else \
+	    $(if $(REMOVE),,$(if $(wildcard $(EXAMPLE)/*.swift),$(MAKE) --no-print-directory build;)) \
+	    MARTLET_FLAGS='$(shell grep -oE -- '--data-dir[ =]+[^ ]+' <<< '$(UP_FLAGS)' || true)' \
+	        $(EXAMPLE)/run.sh $(if $(REMOVE),--remove); fi
 
 stop: ## End the cluster's processes; its pods go on, and the next make up takes them over.
 	$(SUDO) $(BUILT_PROGRAM) stop $(LOCATION)
