@@ -437,7 +437,7 @@ let package = Package(
             "KubernetesClientTests",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient",
-                "TestSupport", nio, logging,
+                "Credentials", "Logs", "ControllerTesting", "TestSupport", nio, logging,
             ]
         ),
         tests(

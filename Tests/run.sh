@@ -9,7 +9,7 @@
 # JOBS says how many parts run at a time, PROGRAMS where the build is, and LOGS a directory that keeps the output.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit
-export PATH=$PATH:/usr/sbin:/sbin PROGRAMS=${PROGRAMS:-.build/debug} time_limit=45m
+export PATH=$PATH:/usr/sbin:/sbin:/opt/swift/usr/bin PROGRAMS=${PROGRAMS:-.build/debug} time_limit=45m
 
 # The targets that are not for --unit, longest first so that none is left alone at the end. The largest are split by the
 # first letter of the suite.

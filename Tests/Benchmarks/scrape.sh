@@ -15,6 +15,8 @@ D=$(mktemp -d) address=192.0.2.1 image=martlet.local/idle:1
 export KUBECONFIG=$D/kubeconfig
 # shellcheck source=../ClusterTests/MultiNode/local-cluster.sh
 . "$(dirname "$0")/../ClusterTests/MultiNode/local-cluster.sh"
+# shellcheck source=real-kubernetes.sh
+. "$(dirname "$0")/real-kubernetes.sh"
 until_true() { for _ in $(seq 600); do "$@" >/dev/null 2>&1 && return; sleep 1; done; tail $D/*.log >&2; exit 1; }
 trap exit INT TERM
 printf '%s\n' 'link set lo up' 'link add eth0 up type bridge' "address add $address/24 dev eth0" \
@@ -32,61 +34,15 @@ start_martlet() {
     pages+=(https://127.0.0.1:{10257,10259}/metrics http://127.0.0.1:{2381,10249,9153}/metrics)
 }
 
-start_kubernetes() {
-    local file tree; cgroup=martlet-bench-$RANDOM
-    trap stop_kubernetes EXIT
-    # The kubelet and containerd write to fixed paths, and the kubelet would change the machine's kernel settings.
-    for file in $D/root /run /var/log /var/lib; do mkdir -p $file; mount -t tmpfs tmpfs $file; done
-    for file in vm/{overcommit_memory,panic_on_oom} kernel/{panic,panic_on_oops,keys/root_max{keys,bytes}}; do
-        cat /proc/sys/$file > $D/root/${file##*/}; mount --bind $D/root/${file##*/} /proc/sys/$file
-    done
-    for tree in $(findmnt -ln -t cgroup,cgroup2 -o TARGET); do mkdir $tree/$cgroup; done
-    openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=bench/O=system:masters -addext subjectAltName=IP:$address \
-        -days 1 -keyout $D/key -out $D/certificate 2>/dev/null
-    credentials="--cert $D/certificate --key $D/key" programs='kubelet|kube-apiserver'
-    cat > $KUBECONFIG <<YAML
-apiVersion: v1
-kind: Config
-current-context: bench
-clusters: [{name: bench, cluster: {server: "https://$address:6443", certificate-authority: $D/certificate}}]
-users: [{name: bench, user: {client-certificate: $D/certificate, client-key: $D/key}}]
-contexts: [{name: bench, context: {cluster: bench, user: bench}}]
-YAML
-    cat > $D/containerd.toml <<TOML
-version = 2
-[plugins."io.containerd.grpc.v1.cri"]
-sandbox_image = "$image"
-restrict_oom_score_adj = true
-cni = {bin_dir = "/usr/lib/cni", conf_dir = "$D"}
-TOML
-    jq -n '{cniVersion: "1.0.0", name: "bench", type: "bridge", ipam: {type: "host-local", subnet: "10.244.0.0/24"}}' \
-        > $D/bench.conf
-    containerd --config $D/containerd.toml > $D/containerd.log 2>&1 &
-    etcd --data-dir $D/etcd > $D/etcd.log 2>&1 &
-    $peers/kube-apiserver --etcd-servers http://localhost:2379 --tls-cert-file $D/certificate \
-        --tls-private-key-file $D/key --client-ca-file $D/certificate --service-account-key-file $D/key \
-        --service-account-signing-key-file $D/key --service-account-issuer bench --authorization-mode RBAC \
-        --disable-admission-plugins ServiceAccount > $D/apiserver.log 2>&1 &
-    until_true ctr -n k8s.io images import $D/image/image.tar
-    until_true ${M%martlet}mctl get namespace default
-    $peers/kubelet --kubeconfig $KUBECONFIG --hostname-override node --root-dir $D/root --cgroup-root /$cgroup \
-        --client-ca-file $D/certificate --anonymous-auth=false --fail-swap-on=false > $D/kubelet.log 2>&1 &
-}
-
-stop_kubernetes() {
-    # This shell is the first process of its PID namespace, so that these are all of its own making.
-    # shellcheck disable=SC2046 # One argument for each process.
-    kill -9 $(pgrep '' | grep -vx 1) 2>/dev/null; wait 2>/dev/null
-    for tree in $(findmnt -ln -t cgroup,cgroup2 -o TARGET); do until_true find $tree/$cgroup -type d -delete; done
-    umount --all-targets --recursive --lazy $D/root; rm -rf $D
-}
-
 all_run() { [ $(${M%martlet}mctl get pods | grep -c Running) = $pods ]; }
 # The CPU time of the measured programs so far, in milliseconds. /proc counts hundredths of a second.
 cpu() { for pid in $(pgrep -x "$programs"); do cat /proc/$pid/stat; done | awk '{ sum += $14 + $15 } END { print sum * 10 }'; }
 row() { printf '%-48s %8.1f ms %s\n' "$@"; }
 
-start_$SIDE
+if [ $SIDE = martlet ]; then start_martlet; else
+    start_kubernetes --disable-admission-plugins ServiceAccount
+    credentials="--cert $D/certificate --key $D/key" programs='kubelet|kube-apiserver'
+fi
 for number in $(seq $pods); do
     echo "---
 {apiVersion: v1, kind: Pod, metadata: {name: pod-$number}, spec: {nodeName: node, containers: [{name: c, image: '$image'}]}}"

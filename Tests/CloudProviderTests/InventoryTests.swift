@@ -1,5 +1,6 @@
 import Core
 import RPC
+import RPCMessages
 import Testing
 import Wire
 

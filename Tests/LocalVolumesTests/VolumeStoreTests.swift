@@ -3,6 +3,7 @@ import Foundation
 import Linux
 import Logging
 import RPC
+import RPCMessages
 import TestSupport
 import Testing
 import Wire

@@ -17,7 +17,8 @@ struct ByteWiseTextTests {
 
     /// These parse only their own arguments and our own declarations.
     private static let exempt = [
-        "Signals", "martlet", "mctl", "containerd-shim-martlet-v1", "martlet-bench", "protoc-gen-martlet",
+        "Signals", "martlet", "mctl", "containerd-shim-martlet-v1", "martlet-bench", "informer-bench",
+        "protoc-gen-martlet",
     ]
 
     private static let files = SourceTree.sources.filter { !Self.exempt.contains($0.target) }

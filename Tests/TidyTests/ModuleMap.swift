@@ -11,30 +11,29 @@ enum ModuleMap {
 
     static let layers: [[String]] = [
         [
-            "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CLinux", "CTOML",
+            "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CRPCMessages",
+            "CLinux", "CTOML",
             "CDeviceFilter",
             "CCrash", "CSystemd", "CDashboard",
         ],
-        ["Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules"],
+        ["Core", "Documents", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
-        ["Linux", "Signals", "Logs", "Systemd", "Identity", "Transport", "RPC", "Archives", "Storage"],
-        ["Store", "KubernetesClient", "ControllerRuntime"],
+        ["Linux", "Signals", "Logs", "Systemd", "Credentials", "Identity", "Transport", "RPC", "Archives", "Storage"],
+        ["Store", "KubernetesClient", "ControllerRuntime", "ControllerTesting", "DelegatedAccess"],
         [
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
             "Ingress", "CloudProvider", "Balancer", "Dashboard",
         ],
         ["Cluster", "MartletCommands", "Benchmarks", "CommandLineTool"],
-        ["martlet", "mctl", "containerd-shim-martlet-v1", "martlet-bench", "protoc-gen-martlet"],
+        ["martlet", "mctl", "containerd-shim-martlet-v1", "martlet-bench", "informer-bench", "protoc-gen-martlet"],
     ]
 
-    /// The targets that a target must not depend on, even indirectly, although they lie below it.
+    /// The targets that a target must not depend on, even indirectly, although they lie below it. `LibraryTests` has
+    /// those of the library products.
     static let independence: [String: Set<String>] = [
-        "KubernetesAPI": ["CEL"],
         "Store": ["KubernetesAPI", "APIRules"],
         "Runtime": ["KubernetesAPI", "APIRules"],
         "Shim": ["Systemd"],
-        "KubernetesClient": ["APIRules"],
-        "ControllerRuntime": ["APIRules"],
         "Proxy": ["APIRules"],
         "DNS": ["APIRules"],
         "Benchmarks": ["MartletCommands"],

@@ -19,7 +19,7 @@ enum SourceTree {
         var types: [Substring] {
             self.lines.filter { !$0.hasPrefix(" ") && !$0.hasPrefix("/") }.compactMap { line in
                 let words = SourceTree.words(in: line[...]).drop {
-                    $0 == "usableFromInline" || $0 == "package" || $0 == "final" || $0 == "indirect"
+                    ["usableFromInline", "package", "public", "final", "indirect"].contains($0)
                 }
                 let isType = ["struct", "enum", "class", "actor", "protocol"].contains(words.first)
                 return isType ? words.dropFirst().first : nil
@@ -38,7 +38,9 @@ enum SourceTree {
     static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent()
 
-    static let sources = Self.files(under: "Sources")
+    static let sources = Self.files(under: "Sources").filter { !$0.path.hasPrefix("Sources/Examples/") }
+    /// These are written as users of the libraries would write them, so that most rules do not apply.
+    static let examples = Self.files(under: "Sources/Examples")
     static let tests = Self.files(under: "Tests")
 
     /// The identifiers, keywords and numbers in a text.

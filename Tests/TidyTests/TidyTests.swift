@@ -23,10 +23,10 @@ struct TidyTests {
         func entries(of folder: String) throws -> Set<String> {
             Set(try FileManager.default.contentsOfDirectory(atPath: SourceTree.root.appending(path: folder).path))
         }
-        #expect(try entries(of: "Sources") == Set(ModuleMap.folders + ["Guide.docc", "Packaging"]))
+        #expect(try entries(of: "Sources") == Set(ModuleMap.folders + ["Examples", "Guide.docc", "Packaging"]))
         for (folder, targets) in zip(ModuleMap.folders, ModuleMap.layers) {
-            // CMessages lies in Generated/.
-            #expect(try entries(of: "Sources/\(folder)") == Set(targets).subtracting(["CMessages"]))
+            // The messages lie in Generated/.
+            #expect(try entries(of: "Sources/\(folder)") == Set(targets).subtracting(["CMessages", "CRPCMessages"]))
         }
     }
 
@@ -95,7 +95,7 @@ struct TidyTests {
     }
 
     @Test func filesAndLinesAreShort() {
-        let all = SourceTree.sources + SourceTree.tests
+        let all = SourceTree.sources + SourceTree.examples + SourceTree.tests
         let files = all.filter { $0.lines.count > 1000 }.map { "\($0.path): \($0.lines.count) lines" }
         #expect(files.isEmpty, "\(files.joined(separator: "\n"))")
         let lines = all.flatMap { file in

@@ -2,6 +2,7 @@ import Crypto
 import Foundation
 import Logging
 import RPC
+import RPCMessages
 import Synchronization
 import TestSupport
 import Testing

@@ -2,6 +2,7 @@ import Core
 import Documents
 import Foundation
 import RPC
+import RPCMessages
 import Store
 import Synchronization
 import TestSupport

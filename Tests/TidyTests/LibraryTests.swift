@@ -1,0 +1,59 @@
+import Foundation
+import Testing
+
+/// The promises of the library products to the packages that depend on them.
+struct LibraryTests {
+    /// The targets and products of other packages that each library adds to the build of the one before it.
+    private static let additions: KeyValuePairs<String, Set<String>> = [
+        "KubernetesAPI": ["CDescriptors", "CMessages", "CProtobufC", "CYAML", "Core", "Documents", "Wire"],
+        "KubernetesClient": [
+            "CLinux", "CNGHTTP2", "CZlib", "Credentials", "HTTP2", "Linux", "Logs", "Streams", "Transport", "Crypto",
+            "HashTreeCollections", "Logging", "NIOCore", "NIOHTTP1", "NIOPosix", "NIOSSL", "NIOTLS",
+        ],
+        "ControllerRuntime": ["ServiceLifecycle"],
+        "ControllerTesting": [],
+    ]
+
+    @Test func librariesBringOnlyWhatTheyNeed() throws {
+        let scratch = FileManager.default.temporaryDirectory.appending(path: "martlet-manifest-\(UUID().uuidString)")
+        defer { try? FileManager.default.removeItem(at: scratch) }
+        let dump = try SourceTree.run(
+            "sh",
+            ["-c", "swift package --scratch-path \"$0\" dump-package 2>/dev/null", scratch.path]
+        )
+        let manifest = try JSONSerialization.jsonObject(with: Data(dump.output.utf8)) as? [String: Any]
+        let targets = try #require(manifest?["targets"] as? [[String: Any]])
+        func reached(from name: String) -> Set<String> {
+            let target = targets.first { $0["name"] as? String == name } ?? [:]
+            let dependencies = target["dependencies"] as? [[String: [Any]]] ?? []
+            return Set(dependencies.compactMap { $0.values.first?.first as? String }.flatMap(reached) + [name])
+        }
+        var expected: Set<String> = []
+        for (library, added) in Self.additions {
+            expected.formUnion(added + [library])
+            #expect(reached(from: library).symmetricDifference(expected) == [], "\(library)")
+        }
+        let unsafe = targets.filter { "\($0["settings"] ?? "")".contains("unsafeFlags") }.compactMap {
+            $0["name"] as? String
+        }
+        try #require(unsafe.contains("martlet"))
+        #expect(expected.intersection(unsafe) == [])
+    }
+
+    /// The byte-wise operations in `Core/Text` would change how the strings of other packages compare.
+    @Test func onlyLibrariesHavePublicDeclarations() {
+        let exported = Self.additions.map(\.key) + ["Core", "Documents", "Wire"]
+        let found = SourceTree.sources.filter { !exported.contains($0.target) || $0.path.contains("/Core/Text/") }
+            .filter { file in
+                file.code.contains { line in
+                    line.text.contains("public ") && line.text.prefixMatch(of: /\s*(@\S+ )*public (?!import)/) != nil
+                }
+            }
+        #expect(found.map(\.path) == [])
+    }
+
+    @Test func samplesCompile() throws {
+        let result = try SourceTree.run("Tests/Harness/library-docs.py", ["samples"])
+        #expect(result.status == 0, "\(result.output)")
+    }
+}
