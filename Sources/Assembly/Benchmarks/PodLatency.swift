@@ -37,7 +37,7 @@ struct PodLatency {
         let start = clock.now
         try await self.client.create(self.pod(name))
         for try await event in events {
-            guard let pod = try Self.running(event) else { continue }
+            guard case .modified(let pod) = event, try Self.isRunning(pod) else { continue }
             return (pod, clock.now - start)
         }
         throw BenchError(message: "the watch ended before pod \(name) ran")
@@ -54,9 +54,12 @@ struct PodLatency {
             try await group.waitForAll()
         }
         var running: Set<String> = []
-        try await self.watch(from: list.resourceVersion) { event in
-            if let name = try Self.running(event)?.metadata.name, name.hasPrefix("together-") { running.insert(name) }
-            return running.count == count
+        for try await event in self.client.watch(CoreV1.Pod.self, namespace: self.namespace, after: list) {
+            let name = event.object.metadata.name
+            if event.type != .deleted, try Self.isRunning(event.object), name.hasPrefix("together-") {
+                running.insert(name)
+            }
+            if running.count == count { break }
         }
         let duration = ContinuousClock.now - begin
         try await created
@@ -71,36 +74,18 @@ struct PodLatency {
         for pod in list.items {
             try await self.client.delete(CoreV1.Pod.self, namespace: self.namespace, name: pod.metadata.name)
         }
-        try await self.watch(from: list.resourceVersion) { event in
-            if case .deleted = event { left -= 1 }
-            return left == 0
+        for try await event in self.client.watch(CoreV1.Pod.self, namespace: self.namespace, after: list) {
+            if event.type == .deleted { left -= 1 }
+            if left == 0 { return }
         }
     }
 
-    /// Follows the namespace's pods. A busy kube-apiserver ends watches that lag, so the watch is resumed.
-    private func watch(from start: String, until isDone: (WatchEvent<CoreV1.Pod>) throws -> Bool) async throws {
-        var version = start
-        for _ in 0..<100 {
-            let options = WatchOptions(resourceVersion: version)
-            let events: WatchStream<CoreV1.Pod> = try await self.client.watch(namespace: self.namespace, options)
-            for try await event in events {
-                switch event {
-                case .added(let pod), .modified(let pod), .deleted(let pod): version = pod.metadata.resourceVersion
-                case .bookmark: break
-                }
-                if try isDone(event) { return }
-            }
-        }
-        throw BenchError(message: "the watch of the pods keeps ending")
-    }
-
-    /// Returns the event's pod if it is running.
-    private static func running(_ event: WatchEvent<CoreV1.Pod>) throws -> CoreV1.Pod? {
-        guard case .modified(let pod) = event else { return nil }
+    /// Throws if the pod has failed.
+    private static func isRunning(_ pod: CoreV1.Pod) throws -> Bool {
         if pod.status.phase == .failed {
             throw BenchError(message: "pod \(pod.metadata.name) failed: \(pod.status.reason): \(pod.status.message)")
         }
-        return pod.status.phase == .running ? pod : nil
+        return pod.status.phase == .running
     }
 
     private func remove(_ pod: CoreV1.Pod) async throws {

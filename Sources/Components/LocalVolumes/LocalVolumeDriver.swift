@@ -62,7 +62,7 @@ package final class LocalVolumeDriver: Sendable {
         }
     }
 
-    var topology: CSI.Topology { CSI.Topology { $0.segments = [CSI.LocalDriver.nodeKey: self.configuration.nodeName] } }
+    var topology: CSI.Topology { CSI.Topology { $0.segments = [LocalCSIDriver.nodeKey: self.configuration.nodeName] } }
 
     func item(_ kind: VolumeStoreItem.Kind, _ id: String) throws -> VolumeStoreItem {
         try VolumeStoreItem(kind, id: id, root: self.configuration.directory)
@@ -72,7 +72,7 @@ package final class LocalVolumeDriver: Sendable {
         router.register(PluginRegistration.RegistrationService.getInfo) { _, _ in
             PluginRegistration.PluginInfo {
                 $0.type = "CSIPlugin"
-                $0.name = CSI.LocalDriver.name
+                $0.name = LocalCSIDriver.name
                 $0.supportedVersions = ["1.0.0"]
             }
         }
@@ -85,7 +85,7 @@ package final class LocalVolumeDriver: Sendable {
     private func serveIdentity(on router: GRPCRouter) {
         router.register(CSI.IdentityService.getPluginInfo) { _, _ in
             CSI.GetPluginInfoResponse {
-                $0.name = CSI.LocalDriver.name
+                $0.name = LocalCSIDriver.name
                 $0.vendorVersion = ProductVersion.kubernetes
             }
         }

@@ -178,7 +178,7 @@ package final class Scheduler: Sendable {
 
     private func observeSelectors() {
         /// Observes the part of a resource's objects that `read` returns, and ignores changes that leave it as it is.
-        func observe<Object: TypedMessage, Part: Equatable & Sendable>(
+        func observe<Object: BuiltInObject, Part: Equatable & Sendable>(
             _ resource: GroupVersionResource,
             reading read: @escaping @Sendable (Object) -> Part?,
             _ set: @escaping @Sendable (ClusterState, (key: ObjectKey, old: Part?, new: Part?)) -> Void
@@ -206,7 +206,7 @@ package final class Scheduler: Sendable {
         }
     }
 
-    private struct Change<Object: TypedMessage>: Sendable {
+    private struct Change<Object: BuiltInObject>: Sendable {
         var key: ObjectKey
         var old, new: Object?
         var now: Instant

@@ -38,9 +38,4 @@ struct LineLogHandler: LogHandler {
         let component = fields.removeValue(forKey: LogKey.component) ?? self.component
         self.sink.log(event.message.description, level: event.level, component: component, fields: fields)
     }
-
-    /// The kind of this logger's lines about an activity. Each controller has its own.
-    func topic(_ activity: StaticString) -> LogSink.Topic {
-        LogSink.Topic(component: self.component, text: "\(activity)" + (self.metadata["controller"]?.description ?? ""))
-    }
 }

@@ -4,9 +4,21 @@ package import Logging
 /// The lines for work that is tried again and again. Its loop reports the outcome of every attempt, and a
 /// `FailureLedger` chooses the few that are logged at the default level.
 ///
-/// An activity is a phrase that follows "failed to", such as "pull image". Loggers that do not write to a `LogSink`
-/// get each failure at the debug level.
+/// An activity is a phrase that follows "failed to", such as "pull image".
 extension Logger {
+    /// Holds the ledgers of loggers with other handlers than ours, as those of the libraries' users have.
+    private static let foreignSink = LogSink()
+
+    private var sink: LogSink { (self.handler as? LineLogHandler)?.sink ?? Self.foreignSink }
+
+    /// The kind of this logger's lines about an activity. Each controller has its own.
+    private func topic(_ activity: StaticString) -> LogSink.Topic {
+        LogSink.Topic(
+            component: (self.handler as? LineLogHandler)?.component ?? self.label,
+            text: "\(activity)" + (self[metadataKey: "controller"]?.description ?? "")
+        )
+    }
+
     /// Reports a failed attempt. Failures of a cancelled task do not count.
     /// - Parameters:
     ///   - object: the name of the thing that was worked on, if the activity has several.
@@ -19,11 +31,10 @@ extension Logger {
         patience: Duration = .seconds(3)
     ) {
         guard !Task.isCancelled, !(cause is CancellationError) else { return }
-        let (cause, handler) = ("\(cause)", self.handler as? LineLogHandler)
+        let cause = "\(cause)"
         var fields: Metadata = [LogKey.error: .string(cause)]
         if !object.isEmpty { fields["object"] = .string(object) }
-        guard let handler,
-            let report = handler.sink.fail(object, in: handler.topic(activity), cause: cause, patience: patience)
+        guard let report = self.sink.fail(object, in: self.topic(activity), cause: cause, patience: patience)
         else { return self.debug("attempt to \(activity) failed", metadata: fields) }
         if !report.isFirst { fields.merge(report.fields) { $1 } }
         if report.objects > 1 { fields["objects"] = "\(report.objects)" }
@@ -42,8 +53,7 @@ extension Logger {
     }
 
     private func end(_ activity: StaticString, of object: () -> String, saying words: String?) {
-        guard let handler = self.handler as? LineLogHandler,
-            let report = handler.sink.end(object, in: handler.topic(activity)), let words
+        guard let report = self.sink.end(object, in: self.topic(activity)), let words
         else { return }
         var fields = report.fields
         if !object().isEmpty { fields["object"] = .string(object()) }

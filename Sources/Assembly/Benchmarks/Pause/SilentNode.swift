@@ -30,7 +30,7 @@ struct SilentNode {
     }
 
     /// Updates an object's status, and retries after a conflict with the kubelet's update.
-    private func write<T: TypedMessage>(
+    private func write<T: BuiltInObject>(
         _ type: T.Type,
         namespace: String?,
         name: String,

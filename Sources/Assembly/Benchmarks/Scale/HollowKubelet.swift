@@ -117,7 +117,7 @@ struct HollowKubelet: Sendable {
     }
 
     private func patch(
-        _ type: (some TypedMessage).Type,
+        _ type: (some BuiltInObject).Type,
         _ key: ObjectKey,
         status: JSONValue,
         as request: ScaleRecord.Request

@@ -174,7 +174,7 @@ struct ScaleLoad: Sendable {
     }
 
     @discardableResult
-    private func create<Object: TypedMessage>(_ type: Object.Type, _ json: JSONValue) async throws -> Object {
+    private func create<Object: BuiltInObject>(_ type: Object.Type, _ json: JSONValue) async throws -> Object {
         try await self.record.measure(.create) { try await self.client.create(Object(json: json.encoded)) }
     }
 

@@ -55,7 +55,7 @@ struct HollowCluster: Sendable {
 
     /// - Returns: nil if it exists already.
     @discardableResult
-    func create<Object: TypedMessage>(_ type: Object.Type, _ json: JSONValue) async throws -> Object? {
+    func create<Object: BuiltInObject>(_ type: Object.Type, _ json: JSONValue) async throws -> Object? {
         do {
             return try await self.client.create(Object(json: json.encoded))
         } catch let error as StatusError where error.isAlreadyExists {

@@ -79,7 +79,7 @@ struct SoakApplications {
     }
 
     /// - Parameter spec: in YAML.
-    private func create<Object: TypedMessage>(_ type: Object.Type, _ name: String, spec: String) async throws {
+    private func create<Object: BuiltInObject>(_ type: Object.Type, _ name: String, spec: String) async throws {
         let json: JSONValue = [
             "metadata": ["name": .string(name), "namespace": .string(Self.namespace)],
             "spec": try YAMLReader.value(Array(spec.utf8)),

@@ -34,7 +34,7 @@ enum SnapshotDefinitions {
         let resource = GroupVersionResource(group: Self.group, version: "v1", resource: "volumesnapshotclasses")
         let classes = try await client.json(APIRequest(.list, resource))["items"]?.array ?? []
         let isThere = classes.contains {
-            $0["driver"]?.string == CSI.LocalDriver.name || $0["metadata"]?["name"]?.string == "standard"
+            $0["driver"]?.string == LocalCSIDriver.name || $0["metadata"]?["name"]?.string == "standard"
         }
         guard !isThere else { return }
         var request = APIRequest(.create, resource)
@@ -43,7 +43,7 @@ enum SnapshotDefinitions {
             "metadata": [
                 "name": "standard", "annotations": ["snapshot.storage.kubernetes.io/is-default-class": "true"],
             ],
-            "driver": .string(CSI.LocalDriver.name), "deletionPolicy": "Delete",
+            "driver": .string(LocalCSIDriver.name), "deletionPolicy": "Delete",
         ])
         _ = try await client.json(request)
     }

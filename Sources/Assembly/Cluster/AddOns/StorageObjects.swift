@@ -20,7 +20,7 @@ enum StorageObjects {
     /// Creates the missing objects, and reverts changes that would keep the driver from working.
     static func keep(_ client: KubernetesClient, caches: Caches?) async throws {
         let driver = StorageV1.CSIDriver {
-            $0.metadata.name = CSI.LocalDriver.name
+            $0.metadata.name = LocalCSIDriver.name
             $0.spec.attachRequired = false
             $0.spec.fsGroupPolicy = .file
         }
@@ -41,7 +41,7 @@ enum StorageObjects {
             if !classes.contains(where: \.isDefault) {
                 $0.metadata.annotations[VolumeAnnotation.defaultClass[0]] = "true"
             }
-            $0.provisioner = CSI.LocalDriver.name
+            $0.provisioner = LocalCSIDriver.name
             $0.volumeBindingMode = .waitForFirstConsumer
             $0.allowVolumeExpansion = true
         }

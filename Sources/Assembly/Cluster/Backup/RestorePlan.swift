@@ -71,8 +71,8 @@ struct RestorePlan: Equatable {
 extension CoreV1.PersistentVolume {
     /// The node that has the data of a local volume; nil for a volume of another driver.
     var localNode: String? {
-        guard self.spec.persistentVolumeSource.csi?.driver == CSI.LocalDriver.name else { return nil }
+        guard self.spec.persistentVolumeSource.csi?.driver == LocalCSIDriver.name else { return nil }
         let requirements = (self.spec.nodeAffinity?.required?.nodeSelectorTerms ?? []).flatMap(\.matchExpressions)
-        return requirements.first { $0.key == CSI.LocalDriver.nodeKey }?.values.first ?? ""
+        return requirements.first { $0.key == LocalCSIDriver.nodeKey }?.values.first ?? ""
     }
 }

@@ -34,7 +34,7 @@ struct JoinObjects: Sendable {
         }
     }
 
-    private static func keeper<T: TypedMessage>(
+    private static func keeper<T: BuiltInObject>(
         of objects: [T],
         _ informers: SharedInformers,
         correct: @escaping @Sendable (_ found: inout T, _ wanted: T) -> Void

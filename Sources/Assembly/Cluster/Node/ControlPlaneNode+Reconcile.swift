@@ -153,7 +153,7 @@ extension SharedInformers {
     }
 
     /// An informer of one object.
-    func informer<T: TypedMessage>(_ type: T.Type, named key: ObjectKey) throws -> Informer<T> {
+    func informer<T: BuiltInObject>(_ type: T.Type, named key: ObjectKey) throws -> Informer<T> {
         try self.informer(namespace: key.namespace.nonEmpty, fieldSelector: "metadata.name=\(key.name)")
     }
 

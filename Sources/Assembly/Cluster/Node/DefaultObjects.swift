@@ -35,7 +35,7 @@ enum DefaultObjects {
     /// already exists would fail for its cluster IP instead of with AlreadyExists.
     /// - Parameter correct: returns the corrected object, or nil if it must be deleted and created again.
     @discardableResult
-    static func keep<T: TypedMessage>(
+    static func keep<T: BuiltInObject>(
         _ wanted: T,
         _ client: KubernetesClient,
         cache: Informer<T>?,

@@ -1,4 +1,5 @@
 package import Core
+internal import DelegatedAccess
 internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient

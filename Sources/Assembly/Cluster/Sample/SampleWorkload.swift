@@ -140,7 +140,7 @@ package struct SampleWorkload {
         return text.map { String(String(buffer: $0).prefix { !$0.isNewline }) }
     }
 
-    private static func ensure<T: TypedMessage>(_ object: T, _ client: KubernetesClient) async throws {
+    private static func ensure<T: BuiltInObject>(_ object: T, _ client: KubernetesClient) async throws {
         do {
             _ = try await client.get(T.self, namespace: "default", name: object.objectMeta.name)
         } catch let error as StatusError where error.isNotFound {

@@ -1,4 +1,5 @@
 internal import Core
+internal import DelegatedAccess
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging

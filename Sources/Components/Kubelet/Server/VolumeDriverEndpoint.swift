@@ -45,7 +45,7 @@ struct VolumeDriverEndpoint: Sendable {
         _ message: [UInt8],
         to method: RPCMethod<Request, Response>
     ) async throws -> [UInt8] {
-        guard let driver = try self.drivers?.driver(CSI.LocalDriver.name) else {
+        guard let driver = try self.drivers?.driver(LocalCSIDriver.name) else {
             throw GRPCStatus(.unavailable, "this kubelet has no CSI drivers")
         }
         return try await driver.client.call(method, Request(protobuf: message), timeout: Self.timeout).protobuf()

@@ -1,4 +1,3 @@
-package import KubernetesAPI
 package import Transport
 
 extension ComponentPages {

@@ -1,5 +1,3 @@
-package import Core
-
 /// The objects that have crashed a component, and how often. Pure.
 package struct CrashLedger: Hashable, Sendable {
     /// The crashes of one component on one object.

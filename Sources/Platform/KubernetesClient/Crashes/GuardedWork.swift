@@ -1,6 +1,4 @@
 internal import Glibc
-internal import KubernetesAPI
-package import Wire
 
 /// A component's synchronous work on one object. If the process crashes meanwhile, the crash report names the object,
 /// and after the second crash the component is told to skip it: see `Quarantine`. Work that does not end becomes a

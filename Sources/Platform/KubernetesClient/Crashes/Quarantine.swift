@@ -1,9 +1,5 @@
-package import Core
-internal import Identity
-internal import KubernetesAPI
-package import Logging
+internal import Crypto
 internal import Synchronization
-internal import Wire
 
 /// Keeps the components of a process away from objects that have crashed them twice, until those objects change.
 /// A write of the status is no change. Components use it through `GuardedWork`.
@@ -116,6 +112,6 @@ package final class Quarantine: Sendable {
     }
 
     private static func fingerprint(of work: GuardedWork) -> String {
-        HashName.sha256(Hexadecimal.encode(work.content))
+        Hexadecimal.encode(SHA256.hash(data: Array(Hexadecimal.encode(work.content).utf8)))
     }
 }

@@ -165,7 +165,7 @@ struct TrialPods: Sendable {
     private func volume(_ client: KubernetesClient) async -> Trial {
         do {
             let classes = try await client.list(StorageV1.StorageClass.self).items
-            let local = classes.first { $0.provisioner == CSI.LocalDriver.name && $0.reclaimPolicy == .delete }
+            let local = classes.first { $0.provisioner == LocalCSIDriver.name && $0.reclaimPolicy == .delete }
             guard self.options.addOns.volumes.isEnabled, let className = local?.metadata.name else {
                 return Trial("volume", skipped: "no StorageClass has local volumes that are deleted with their claims")
             }
