@@ -36,6 +36,20 @@ struct OpenAPITagTests {
         }
     }
 
+    @Test func aggregatedDiscoveryIsValidUntilADefinitionIsAdded() async throws {
+        try await TestServer.run { server in
+            let form = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
+            let tag = try #require(
+                try await server.send("GET", "/apis", headers: ["accept": form]).headers.first("etag")
+            )
+            let headers: HTTPHeaders = ["accept": form, "if-none-match": tag]
+            #expect(try await server.send("GET", "/apis", headers: headers).status == 304)
+            #expect(try await server.send("GET", "/api", headers: headers).status == 200)
+            #expect(try await server.send("POST", CustomDefinition.path, CustomDefinition.cronTab()).status == 201)
+            try await eventually { try await server.send("GET", "/apis", headers: headers).status == 200 }
+        }
+    }
+
     /// The index changes with what there is to describe.
     @Test func theIndexFollowsDefinitions() async throws {
         try await TestServer.run { server in

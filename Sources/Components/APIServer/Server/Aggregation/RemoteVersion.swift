@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Wire
 
 /// A version of an API group that another server offers.
-struct RemoteVersion: Sendable {
+struct RemoteVersion: Equatable, Sendable {
     /// The discovery information reported by the aggregated API server.
     struct Offer: Hashable, Sendable {
         var resources: [APIDiscoveryV2.APIResourceDiscovery] = []

@@ -1,15 +1,35 @@
 internal import Core
 internal import Crypto
 internal import Documents
+internal import Synchronization
 internal import Transport
 internal import Wire
 
 /// Tells clients what is served: versions, groups and resources, one by one or all at once.
-struct DiscoveryEndpoint: Sendable {
-    let catalog: ResourceCatalog
-    /// The APIServices; nil if they are not served.
-    let services: APIServices?
-    let version: ServerVersion
+final class DiscoveryEndpoint: Sendable {
+    /// An encoded aggregated document, with the state that it was made from.
+    private struct Aggregate {
+        let catalogVersion: Int
+        let remote: [RemoteVersion]
+        let bytes: [UInt8]
+        let tag: String
+    }
+
+    private struct Form: Hashable {
+        let isCore: Bool
+        let encoding: Representation.Encoding
+    }
+
+    private let catalog: ResourceCatalog
+    private let services: APIServices?
+    private let version: ServerVersion
+    /// Nearly every client begins by asking for these, and they rarely change.
+    private let aggregates = Mutex<[Form: Aggregate]>([:])
+
+    /// - Parameter services: the APIServices; nil if they are not served.
+    init(catalog: ResourceCatalog, services: APIServices?, version: ServerVersion) {
+        (self.catalog, self.services, self.version) = (catalog, services, version)
+    }
 
     private var documents: DiscoveryDocuments {
         DiscoveryDocuments(DiscoveredGroups(self.catalog.resources, self.services?.remote ?? []))
@@ -21,11 +41,11 @@ struct DiscoveryEndpoint: Sendable {
         switch segments.first {
         case "version" where segments.count == 1: return self.versionResponse(request)
         case "api" where segments.count == 1:
-            return try self.aggregated(request, self.documents.core) ?? self.answer(request, self.documents.versions)
+            return self.aggregated(request, isCore: true) ?? self.answer(request, self.documents.versions)
         case "api" where segments == ["api", "v1"]:
             return self.answer(request, self.documents.resourceList(group: "", version: "v1"))
         case "apis" where segments.count == 1:
-            return try self.aggregated(request, self.documents.groups) ?? self.answer(request, self.documents.groupList)
+            return self.aggregated(request, isCore: false) ?? self.answer(request, self.documents.groupList)
         case "apis" where segments.count == 2: return self.answer(request, self.documents.group(segments[1]))
         case "apis" where segments.count == 3:
             return self.answer(request, self.documents.resourceList(group: segments[1], version: segments[2]))
@@ -44,21 +64,35 @@ struct DiscoveryEndpoint: Sendable {
     }
 
     /// Returns the aggregated discovery response; nil if the client does not ask for that form.
-    private func aggregated(_ request: ServerRequest, _ message: Message) throws -> ServerResponse? {
+    private func aggregated(_ request: ServerRequest, isCore: Bool) -> ServerResponse? {
         guard let encoding = Self.aggregatedEncoding(request) else { return nil }
         let form = ";g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
-        let bytes = MessageBytes.encode(message, Representation(encoding: encoding))
-        let tag = "\"\(Hexadecimal.encode(SHA512.hash(data: bytes).prefix(32)).uppercased())\""
-        let isKnown = request.headers.first("if-none-match") == tag
+        let aggregate = self.aggregate(Form(isCore: isCore, encoding: encoding))
+        let isKnown = request.headers.first("if-none-match") == aggregate.tag
         var response = ServerResponse(
             status: isKnown ? 304 : 200,
             contentType: encoding.rawValue + form,
-            bytes: isKnown ? [] : bytes
+            bytes: isKnown ? [] : aggregate.bytes
         )
-        response.headers.append("etag", tag)
+        response.headers.append("etag", aggregate.tag)
         response.headers.append("vary", "Accept")
         response.headers.append("cache-control", "public")
         return response
+    }
+
+    private func aggregate(_ form: Form) -> Aggregate {
+        // The version is read before the resources, so that a change between the two is not missed.
+        let (version, remote) = (self.catalog.version, self.services?.remote ?? [])
+        if let known = self.aggregates.withLock({ $0[form] }), known.catalogVersion == version, known.remote == remote {
+            return known
+        }
+        let documents = DiscoveryDocuments(DiscoveredGroups(self.catalog.resources, remote))
+        let message = form.isCore ? documents.core : documents.groups
+        let bytes = MessageBytes.encode(message, Representation(encoding: form.encoding))
+        let tag = "\"\(Hexadecimal.encode(SHA512.hash(data: bytes).prefix(32)).uppercased())\""
+        let aggregate = Aggregate(catalogVersion: version, remote: remote, bytes: bytes, tag: tag)
+        self.aggregates.withLock { $0[form] = aggregate }
+        return aggregate
     }
 
     private static func aggregatedEncoding(_ request: ServerRequest) -> Representation.Encoding? {
