@@ -47,6 +47,12 @@ struct OCIRuntimeChoiceTests {
         #expect(handlers.program(for: recursive, in: sandbox, layers: []) == "/runc")
         let nested = CRI.ContainerConfig { $0.mounts = [CRI.Mount { $0.containerPath = "/etc" }] }
         #expect(handlers.program(for: nested, in: sandbox, layers: []) == "/runc")
+        #expect(handlers.names == ["", "crun", "martlet", "other", "runc"])
+        for name in ["runc", "crun"] {
+            sandbox.runtimeHandler = name
+            #expect(handlers.program(for: plain, in: sandbox, layers: []) == "/" + name)
+            #expect(handlers.program(for: nested, in: sandbox, layers: []) == "/runc")
+        }
         sandbox.shimKnowsCrun = nil
         sandbox = try JSONFile.decode(SandboxRecord.self, from: try JSONFile.encode(sandbox), "record")
         #expect(handlers.program(for: plain, in: sandbox, layers: []) == "/runc")

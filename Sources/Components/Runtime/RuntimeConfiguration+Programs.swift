@@ -4,10 +4,9 @@ extension RuntimeConfiguration {
     /// Returns a message for each missing program that pods need, saying how to install it.
     package func missingPrograms() -> [String] {
         var missing: [String] = []
-        if (try? OCIRuntimeChoice(self)) == nil {
-            missing.append("neither runc nor crun is installed (Debian: runc)")
-        }
-        if let given = self.ociRuntime, let choice = try? OCIRuntimeChoice(self), !Files.exists(choice.usual) {
+        let choice = try? OCIRuntimeChoice(self)
+        if choice == nil { missing.append("neither runc nor crun is installed (Debian: runc)") }
+        if let given = self.ociRuntime, let choice, !Files.exists(choice.usual) {
             missing.append("the OCI runtime \(given) is not installed: install it, or change runtime.ociRuntime")
         }
         if BundledShim() == nil, (try? self.findShim()) == nil {

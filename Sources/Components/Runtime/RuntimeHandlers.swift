@@ -3,8 +3,8 @@ internal import Linux
 internal import Synchronization
 internal import Wire
 
-/// The OCI runtimes that pods can use, by RuntimeClass handler name: the default one (also under the empty name) and
-/// the configured ones. State: `Mutex`.
+/// The OCI runtimes that pods can use, by RuntimeClass handler name: the default one (also under the empty name),
+/// its two programs by their file names, and the configured ones. State: `Mutex`.
 final class RuntimeHandlers: Sendable {
     private static let usualName = "martlet"
 
@@ -15,7 +15,12 @@ final class RuntimeHandlers: Sendable {
     /// - Parameter others: further programs by name.
     init(_ choice: OCIRuntimeChoice, others: [String: String]) { (self.choice, self.others) = (choice, others) }
 
-    var names: [String] { Set(self.others.keys).union(["", Self.usualName]).sorted() }
+    var names: [String] {
+        let programs = [self.choice.usual, self.choice.fallback].map(Self.name)
+        return Set(self.others.keys).union(["", Self.usualName] + programs).sorted()
+    }
+
+    private static func name(of program: String) -> String { String(program.split(separator: "/").last ?? "") }
 
     /// Returns the program for a new container. A handler that is no longer configured counts as the default one.
     /// - Parameter layers: the directories of the image, which are read.
@@ -23,7 +28,8 @@ final class RuntimeHandlers: Sendable {
         // In a user namespace, crun 1.27 cannot reach the pod's files. crun 1.8 fails to mount a file recursively
         // read-only.
         let suitsCrun =
-            sandbox.shimKnowsCrun == true && sandbox.identities == nil
+            self.choice.usual != self.choice.fallback && sandbox.runtimeHandler != Self.name(of: self.choice.fallback)
+            && sandbox.shimKnowsCrun == true && sandbox.identities == nil
             && !container.mounts.contains { $0.recursiveReadOnly } && container.devices.isEmpty
             && MountPoints(layers: layers).arePlain(container.mounts.map(\.containerPath))
         return self.program(sandbox.runtimeHandler, suitsCrun: suitsCrun)
