@@ -79,8 +79,16 @@ struct ManifestTests {
         }
         #expect(self.read("\n\(map("a"))\n\(map("b"))\(map("c"))\n").names == ["a", "b", "c"])
         let mixed = self.read("\(map("j1"))\n---\n\(self.map("b"))")
-        #expect(mixed.names == ["j1"])
-        #expect(mixed.problems == ["error parsing f: json: offset 66: invalid character '-' in numeric literal"])
+        #expect(mixed.names == ["j1", "b"])
+        #expect(mixed.problems.isEmpty)
+        let late = self.read("\(map("a"))\(map("b"))\n---\n\(self.map("c"))")
+        #expect(late.names == ["a", "b"])
+        #expect(late.problems.first?.hasSuffix("invalid character '-' in numeric literal") == true)
+    }
+
+    @Test func yamlMayBeginWithABrace() {
+        #expect(self.read("{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}").names == ["a"])
+        #expect(self.read("{apiVersion: [}").problems.first?.hasPrefix("error parsing f: json: offset 2:") == true)
     }
 
     @Test func listsStandForWhatTheyHold() {

@@ -20,9 +20,19 @@ struct ManifestText: Sendable {
 
     private mutating func read(json bytes: [UInt8]) {
         var parser = JSONParser(bytes)
+        var end = 0
         do {
-            while let value = try parser.next() { self.append(value) }
+            while let value = try parser.next() {
+                self.append(value)
+                end = parser.position
+            }
         } catch {
+            // YAML can begin with a brace too. As for kubectl, only two values in a row rule it out.
+            let count = self.documents.count
+            if count < 2 {
+                self.read(yaml: Array(bytes[end...]))
+                if self.failure == nil || self.documents.count > count { return }
+            }
             self.failure = "json: offset \(parser.position + 1): \(error.message)"
         }
     }
