@@ -15,6 +15,7 @@ struct MctlStreamTests {
         )
         let expected = [
             "exec": "7 1 1 1 1 1 0 0 0 1 1 1 1 0 0 0 1 1 1 1 0 1 1",
+            "ended": "error: unable to upgrade connection: container not found (\"i\")",
             "attach": "1 1 1 1 1 1 1",
             "logs": "0 0 1 1",
             "kubeconfig": "0 0 0 1 0 0 0 1 0 0 0 1 0 0 0 1 0 1 1 1 0 1 1 1",

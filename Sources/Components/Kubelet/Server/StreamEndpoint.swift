@@ -127,7 +127,9 @@ struct StreamEndpoint {
     /// The runtime's id of the container that runs under a name.
     private func container(_ name: String, of pod: CoreV1.Pod) async throws -> String {
         let labels = [KubernetesLabel.podUID: pod.metadata.uid, KubernetesLabel.containerName: name]
-        let containers = try await self.context.cri.listContainers(labels: labels)
+        let containers = try await self.context.cri.listContainers(labels: labels).filter {
+            $0.state == .containerRunning
+        }
         guard let newest = containers.max(by: { $0.createdAt < $1.createdAt }) else {
             throw OperationError("container not found (\"\(name)\")")
         }

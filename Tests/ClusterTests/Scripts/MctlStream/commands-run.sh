@@ -30,6 +30,8 @@ try exec -f $D/two.yaml -- hostname
 try exec --pod-running-timeout=0s pod -- true
 try exec --pod-running-timeout=x pod -- true
 echo $tried; tried=
+echo "== ended"
+m exec two -c i -- true
 echo "== attach"
 try attach 'done'
 try attach nopod
