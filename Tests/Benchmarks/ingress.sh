@@ -4,22 +4,10 @@
 # processors the load takes them from the proxy, so that its processor time for a request is printed as well.
 # Then it prints the time until a change is served beside 5,000 Ingresses.
 # Usage: ingress.sh MARTLET. QUICK=1 for a short look.
-set -euo pipefail
-export PATH=$PATH:/usr/sbin:/sbin
-[ $$ = 1 ] || exec unshare --mount --net --pid --uts --ipc --fork --mount-proc --kill-child bash "$0" "$@"
-
-M=$(realpath "$1") D=$(mktemp -d /tmp/martlet-bench-XXXXXX) rounds=$([ -z "${QUICK:-}" ] && echo 7 || echo 1)
-F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
-export KUBECONFIG=$D/kubeconfig
+# shellcheck source=isolated-node.sh
+. "$(dirname "$0")/isolated-node.sh"
+rounds=$([ -z "${QUICK:-}" ] && echo 7 || echo 1)
 trap 'kill $(cat $D/bare.pid) || true; $M reset --force $F >/dev/null; rm -rf $D' EXIT
-ip -batch - <<END
-link set lo up
-link add up0 type veth peer name up1
-address add 192.0.2.1/24 dev up0
-link set up0 up
-link set up1 up
-route add default via 192.0.2.2
-END
 $M up $F --detach >/dev/null
 
 # plain NAME LINES: an HAProxy of our own.

@@ -1,22 +1,9 @@
 #!/bin/bash
 # Prints the time in which a sleeping workload, whose image is present, answers its first request.
 # Usage: wake.sh MARTLET. QUICK=1 for a short look.
-set -euo pipefail
-export PATH=$PATH:/usr/sbin:/sbin
-[ $$ = 1 ] || exec unshare --mount --net --pid --uts --ipc --fork --mount-proc --kill-child bash "$0" "$@"
-
-M=$(realpath "$1") D=$(mktemp -d /tmp/martlet-bench-XXXXXX) rounds=$([ -z "${QUICK:-}" ] && echo 5 || echo 1)
-F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
-export KUBECONFIG=$D/kubeconfig
-trap '$M reset --force $F >/dev/null; rm -rf $D' EXIT
-ip -batch - <<END
-link set lo up
-link add up0 type veth peer name up1
-address add 192.0.2.1/24 dev up0
-link set up0 up
-link set up1 up
-route add default via 192.0.2.2
-END
+# shellcheck source=isolated-node.sh
+. "$(dirname "$0")/isolated-node.sh"
+rounds=$([ -z "${QUICK:-}" ] && echo 5 || echo 1)
 $M up $F --detach --sample >/dev/null
 m() { $M mctl "$@" >/dev/null; }
 m create -f - <<< '---

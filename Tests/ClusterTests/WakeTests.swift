@@ -9,7 +9,10 @@ struct WakeTests {
     func theFirstRequestWakesAWorkloadAndIsAnswered() throws {
         KubectlScript.compare(
             try IsolatedMachine.run(Self.functions + ShellScript.text("Wake/one-node")),
-            ["unused": "0", "node port": "0\nhello", "ingress": "hello", "opted out": "0\nhello"]
+            [
+                "unused": "0", "node port": "0\nhello", "ingress": "hello", "status": "default/deployment/web",
+                "opted out": "0\nhello",
+            ]
         )
     }
 

@@ -37,7 +37,7 @@ struct GatewayAddressTests {
     @Test mutating func onlyNewGatewaysWaitForThePool() throws {
         try self.scene.gateway("old", Self.http)
         try self.scene.settle()
-        self.scene.ports.gatewayAddresses = .pool
+        self.scene.settings.gatewayAddresses = .pool
         try self.scene.gateway("new", "{name: ssh, port: 22, protocol: TCP}")
         let outcome = try self.scene.settle()
         #expect(GatewayStatusTests.remarks(outcome.statuses["old"]) == "")

@@ -9,7 +9,8 @@ import Testing
 /// The real HAProxy under our driver, a second one as the pods behind it, and curl before it.
 ///
 /// A pod answers with its name, the request's path and its `x-seen` fields, and with the fields `x-host`, `x-from`,
-/// `x-real`, `x-url` and `x-version`. `GET /count` gives the sum of the sizes of the bodies that it has got.
+/// `x-names`, `x-real`, `x-url` and `x-version`. `GET /count` gives the sum of the sizes of the bodies that it has got,
+/// and `/close` gets no answer.
 struct LiveProxy {
     static let isPossible = getuid() == 0 && HAProxyProcess.program != nil && Files.exists("/usr/bin/curl")
     static let (http, https) = (18_080, 18_443)
@@ -34,7 +35,7 @@ struct LiveProxy {
             scene: try Scene(),
             driver: .init(process: process, clock: SystemWallClock())
         )
-        (proxy.scene.ports.http, proxy.scene.ports.https) = (Self.http, Self.https)
+        (proxy.scene.settings.httpPort, proxy.scene.settings.httpsPort) = (Self.http, Self.https)
         do {
             let pair = try Scene.keyPair("pod")
             #expect(
@@ -70,9 +71,10 @@ struct LiveProxy {
               option accept-invalid-http-request
               http-request set-var(txn.size) req.body_len
               http-request set-var(proc.\(name)) var(proc.\(name),0),add(txn.size)
+              http-request reject if { path /close }
               \(answer) %[var(proc.\(name))] if { path /count }
               \(answer) "\(name) %[pathq] %[req.fhdr(x-seen,1)] %[req.fhdr(x-seen,2)]" \
-                hdr x-url %[url] \
+                hdr x-url %[url] hdr x-names %[req.hdr_names] \
                 hdr x-host %[req.fhdr(host)] hdr x-version %[req.ver] hdr x-real %[req.fhdr(x-real-ip)] \
                 hdr x-from "%[req.fhdr(x-forwarded-for)] %[req.fhdr(x-forwarded-proto)] %[dst]"
 

@@ -133,8 +133,8 @@ extension RoutingTests {
         try await LiveProxy.run { proxy in
             for name in ["chosen", "tenant"] { proxy.scene.secret(name, in: "other", try Scene.keyPair(name)) }
             try proxy.scene.ingress("tenant", in: "other", "tls: [{secretName: tenant}]")
-            proxy.scene.ports.defaultCertificate = ObjectKey(namespace: "other", name: "chosen")
-            proxy.scene.ports.proxy.trustedProxies = ["127.0.0.1/32"]
+            proxy.scene.settings.defaultCertificate = ObjectKey(namespace: "other", name: "chosen")
+            proxy.scene.settings.proxy.trustedProxies = ["127.0.0.1/32"]
             try proxy.scene.serve("web.test", ["force-ssl-redirect": "true"])
             try await proxy.apply()
             #expect(try proxy.certificate(of: "web.test") == "chosen")
@@ -197,6 +197,42 @@ extension RoutingTests {
                 )
             }
             #expect(allowed == ["204 https://a.ok.test", "200 https://a.ok.test", "200 "])
+        }
+    }
+
+    @Test func bodiesWithoutALengthAreLimited() async throws {
+        try await LiveProxy.run { proxy in
+            proxy.scene.secret("users", data: ["auth": "ada:{PLAIN}x"])
+            try proxy.scene.serve("small.test", ["proxy-body-size": "4", "auth-type": "basic", "auth-secret": "users"])
+            try proxy.scene.serve("large.test", by: "silent", ["proxy-body-size": "20k"])
+            try proxy.scene.serve("free.test")
+            try await proxy.apply()
+            let (chunked, h2) = ("-HTransfer-Encoding: chunked", "--http2-prior-knowledge")
+            for version in ["--http1.1", h2] {
+                for (host, size, answer) in [
+                    ("small", 4, "a /"), ("small", 6, "413"), ("large", 30_000, "413"), ("free", 6, "a /"),
+                ] {
+                    let body = String(repeating: "x", count: size)
+                    #expect(
+                        try proxy.get("ada:x@\(host).test", version, chunked, "-d", body) == answer,
+                        "\(version) \(size)"
+                    )
+                }
+            }
+            #expect(try proxy.get("small.test", chunked, "-d1") == "401")
+            #expect(try proxy.get("ada:x@small.test", h2) == "a /")
+            #expect(try proxy.get("ada:x@small.test", h2, chunked, "-XGET", "-d123456") == "411")
+        }
+    }
+
+    @Test func aPostThatHasBeenSentIsNotRetried() async throws {
+        try await LiveProxy.run { proxy in
+            try proxy.scene.serve("web.test", ["proxy-next-upstream-tries": "3"])
+            try await proxy.apply()
+            for (method, count) in [("POST", "1"), ("PUT", "4")] {
+                #expect(try proxy.get("web.test/close", "-X", method, "-d1") == "502")
+                #expect(try proxy.get("web.test/count") == count)
+            }
         }
     }
 

@@ -40,6 +40,16 @@ extension RoutingTests {
         }
     }
 
+    @Test func aRouteWithABackoffIsServedWithAWarning() throws {
+        var scene = try Scene()
+        try scene.gateway("web", Self.plainListener)
+        try scene.route("route", at: "web", rules: "retry: {backoff: 1s}, \(Self.sending(to: "a"))")
+        let outcome = scene.translate()
+        #expect(outcome.whole.statuses.flatMap(\.warnings).map(\.reason) == ["FieldIgnored"])
+        #expect(outcome.statuses["route"]?.text.contains("spec.rules[0].retry.backoff: is not") == true)
+        #expect(outcome.table.ports.flatMap(\.rules).count == 1)
+    }
+
     @Test func gatewaysPassOnConnectionsOrCloseThem() async throws {
         try await LiveProxy.run { proxy in
             try proxy.scene.gateway(

@@ -51,7 +51,7 @@ extension RoutingTests {
             let annotations = ["force-ssl-redirect": "true", "whitelist-source-range": "203.0.113.9/32"]
             let rule = Scene.rule("front.test", Scene.path("/", to: "a"))
             try proxy.scene.ingress("front", nginx: annotations, "rules: [\(rule)]")
-            proxy.scene.ports.proxy.trustedProxies = ["127.0.0.2/32", "10.0.0.0/8"]
+            proxy.scene.settings.proxy.trustedProxies = ["127.0.0.2/32", "10.0.0.0/8"]
             try await proxy.apply()
             func ask(_ host: String, from source: String, chain: String, _ option: String = "-s") throws -> String {
                 try proxy.get(
@@ -73,13 +73,21 @@ extension RoutingTests {
                 #expect(try ask("web.test", from: "127.0.0.2", chain: chain) == "200 \(client) https 127.0.0.1")
             }
             #expect(try ask("web.test", from: "127.0.0.1", chain: "203.0.113.9") == "200 127.0.0.1 http 127.0.0.1")
+            let names = try proxy.get(
+                "web.test",
+                "-HX_Forwarded_For: a",
+                "-HX-Real_IP: a",
+                "-Ha_b: c",
+                write: "%header{x-names}"
+            )
+            #expect(names.split(separator: ",").filter { $0.contains("_") } == ["a_b"] && names.contains("x-real-ip"))
             #expect(try ask("web.test", from: "127.0.0.2", chain: "\"a") == "400 ")
             #expect(try ask("front.test", from: "127.0.0.2", chain: "203.0.113.9").hasPrefix("200"))
             #expect(try ask("front.test", from: "127.0.0.2", chain: "203.0.113.9, 192.0.2.6") == "403 ")
             #expect(try ask("front.test", from: "127.0.0.1", chain: "203.0.113.9") == "308 ")
 
-            proxy.scene.ports.proxy.usesProxyProtocol = true
-            proxy.scene.ports.proxy.trustedProxies = ["127.0.0.1/32"]
+            proxy.scene.settings.proxy.usesProxyProtocol = true
+            proxy.scene.settings.proxy.trustedProxies = ["127.0.0.1/32"]
             try await proxy.apply()
             // The PROXY line goes before the method.
             let line = "-XPROXY TCP4 198.51.100.7 192.0.2.1 1234 80\r\nGET"
@@ -97,7 +105,7 @@ extension RoutingTests {
             try proxy.scene.ingress("web", Self.web)
             let rule = Scene.rule("through.test", Scene.path("/", to: "a"))
             try proxy.scene.ingress("through", nginx: ["ssl-passthrough": "true"], "rules: [\(rule)]")
-            proxy.scene.ports.proxy.logsAccess = true
+            proxy.scene.settings.proxy.logsAccess = true
             try await proxy.apply()
             let path = proxy.process.directory + "/access.log"
             try Files.write([UInt8](repeating: 10, count: AccessLog.fileBytesMax), to: path)

@@ -31,13 +31,13 @@ struct Scene {
 
     var world = World()
     var documents: [GatewayDocument] = []
-    var ports = IngressPorts()
+    var settings = IngressSettings()
     /// The record of the claims to hosts.
     var claims = CoreV1.ConfigMap()
     private var age = 0
 
     init() throws {
-        self.ports.reserved = [6443...6443]
+        self.settings.reservedPorts = [6443...6443]
         try self.add(
             CoreV1.Node.self,
             """
@@ -125,7 +125,7 @@ struct Scene {
         let whole = ClusterTranslation(
             world: self.world,
             documents: GatewayDocuments(self.documents),
-            ports: self.ports,
+            settings: self.settings,
             memory: .init(claims: HostClaim.all(in: self.claims)),
             now: now
         )

@@ -126,8 +126,14 @@ struct TableShareTests {
         var (ingresses, routes) = (TableDemand(), TableDemand())
         IngressTranslation(scene.world).ask(&ingresses)
         let (documents, services) = (GatewayDocuments(scene.documents), ServiceDirectory(scene.world))
-        GatewayTranslation(documents, world: scene.world, ports: scene.ports, services: services, now: Scene.start)
-            .ask(&routes)
+        GatewayTranslation(
+            documents,
+            world: scene.world,
+            settings: scene.settings,
+            services: services,
+            now: Scene.start
+        )
+        .ask(&routes)
         let sizes = outcome.table.ports.map { PublishedTable.size(of: $0) }
         try #require(outcome.table.ports.map(\.number) == [80, 81, 443] && sizes.allSatisfy { $0 > 100_000 })
         let charges = [ingresses, routes].map { $0.bytes[long] ?? 0 }

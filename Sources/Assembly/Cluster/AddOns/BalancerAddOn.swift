@@ -99,7 +99,7 @@ struct BalancerAddOn: AddOn {
         )
         let service = IngressAddressService(
             addresses: self.ingressAddresses,
-            ports: controlPlane.options.addOns.ingress.routing
+            settings: controlPlane.options.addOns.ingress.routing
         )
         return { try await service.keep(controlPlane.ownClient, cache: cache) }
     }

@@ -50,8 +50,8 @@ struct IngressAddOn: AddOn {
             else {
                 throw BootstrapError(.badOption, "--ingress-http-port and --ingress-https-port must be two valid ports")
             }
-            var routing = IngressPorts()
-            (routing.http, routing.https, routing.nodes) = (self.httpPort, self.httpsPort, try self.nodes())
+            var routing = IngressSettings()
+            (routing.httpPort, routing.httpsPort, routing.nodes) = (self.httpPort, self.httpsPort, try self.nodes())
             routing.gatewayClass = self.ingressGatewayClass.nonEmpty
             if let name = routing.gatewayClass, let problem = NameRules.dnsSubdomain(name).first {
                 throw BootstrapError(.badOption, "--ingress-gateway-class \(name): \(problem)")
@@ -131,13 +131,13 @@ struct IngressAddOn: AddOn {
 
     var isEnabled = true
     /// The settings of the controller.
-    var routing = IngressPorts()
+    var routing = IngressSettings()
 
     var flags: [String: String?] {
         [
             "--ingress": self.isEnabled ? nil : "false",
-            "--ingress-http-port": self.routing.http == 80 ? nil : "\(self.routing.http)",
-            "--ingress-https-port": self.routing.https == 443 ? nil : "\(self.routing.https)",
+            "--ingress-http-port": self.routing.httpPort == 80 ? nil : "\(self.routing.httpPort)",
+            "--ingress-https-port": self.routing.httpsPort == 443 ? nil : "\(self.routing.httpsPort)",
             "--ingress-gateway-class": self.routing.gatewayClass,
             "--ingress-node-selector": self.routing.nodes.isEverything ? nil : self.routing.nodes.description,
             "--ingress-default-certificate": self.routing.defaultCertificate.map { "\($0)" },
@@ -173,7 +173,7 @@ struct IngressAddOn: AddOn {
     private func runController(on controlPlane: ControlPlaneNode) async throws {
         let logger = controlPlane.logger.of("ingress-controller")
         var controller = IngressController(
-            ports: self.ports(controlPlane.options),
+            settings: self.settings(controlPlane.options),
             client: try controlPlane.client(.ingressController),
             clock: controlPlane.clock,
             logger: logger
@@ -206,19 +206,19 @@ struct IngressAddOn: AddOn {
 
     private static func cgroupName(_ options: ClusterOptions) -> String { options.cgroupName + "-ingress" }
 
-    /// Returns the ports for Ingresses. The ports of SSH and of the cluster, and the NodePort range, are reserved: no
-    /// Gateway may use them, even while they are free.
-    private func ports(_ options: ClusterOptions) -> IngressPorts {
-        var ports = self.routing
-        ports.domain = options.domain
-        if options.addOns.balancer.pool != nil { ports.gatewayAddresses = .pool }
-        if !options.addOns.balancer.isEnabled || options.hasCloudProvider { ports.gatewayAddresses = .external }
+    /// Returns the controller's settings. The ports of SSH and of the cluster, and the NodePort range, are reserved:
+    /// no Gateway may use them, even while they are free.
+    private func settings(_ options: ClusterOptions) -> IngressSettings {
+        var settings = self.routing
+        settings.domain = options.domain
+        if options.addOns.balancer.pool != nil { settings.gatewayAddresses = .pool }
+        if !options.addOns.balancer.isEnabled || options.hasCloudProvider { settings.gatewayAddresses = .external }
         let own =
             [
                 22, options.securePort, options.storePort, options.storePeerPort, options.kubeletPort,
                 options.addOns.dns.port, MetricsListener.storePort, 9153,
             ] + [options.proxyPorts.health, options.proxyPorts.metrics].compactMap { $0.map(Int.init) }
-        ports.reserved = own.map { $0...$0 } + [10_248...10_259, 30_000...32_767]
-        return ports
+        settings.reservedPorts = own.map { $0...$0 } + [10_248...10_259, 30_000...32_767]
+        return settings
     }
 }

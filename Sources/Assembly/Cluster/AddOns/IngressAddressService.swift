@@ -13,7 +13,7 @@ struct IngressAddressService {
 
     /// The addresses to ask for: empty for any, and nil if there is to be no Service.
     let addresses: [IPAddress]?
-    let ports: IngressPorts
+    let settings: IngressSettings
 
     /// Creates, corrects or deletes the Service. Annotations that somebody has added, such as a sharing key, stay.
     func keep(_ client: KubernetesClient, cache: Informer<CoreV1.Service>) async throws {
@@ -32,7 +32,7 @@ struct IngressAddressService {
             service.spec.allocateLoadBalancerNodePorts = false
             // Nothing would enforce them.
             service.spec.loadBalancerSourceRanges = []
-            let numbers = [self.ports.http, self.ports.https].map { Int32($0) }
+            let numbers = [self.settings.httpPort, self.settings.httpsPort].map { Int32($0) }
             guard service.spec.ports.map(\.port) != numbers else { return service }
             service.spec.ports = zip(["http", "https"], numbers).map { name, number in
                 CoreV1.ServicePort { ($0.name, $0.port) = (name, number) }

@@ -27,7 +27,7 @@ struct ProxyPorts: Hashable, Sendable {
                 }
                 if options.skippedPhases.contains(.proxy) { throw refusal("is of no use without the service proxy") }
                 if health == metrics { throw refusal("is the port of the proxy's other endpoint") }
-                if ingress.isEnabled, [ingress.routing.http, ingress.routing.https].contains(Int(port)) {
+                if ingress.isEnabled, [ingress.routing.httpPort, ingress.routing.httpsPort].contains(Int(port)) {
                     throw refusal("is a port of the ingress")
                 }
             }

@@ -54,6 +54,22 @@ package final class SleepController: Controller {
     /// Makes the controller.
     package init() {}
 
+    /// Lists the workloads that have been put to sleep, as `NAMESPACE/KIND/NAME`.
+    package static func sleepingWorkloads(_ client: KubernetesClient) async throws -> [String] {
+        var names: [String] = []
+        for (kind, resource) in [
+            ("deployment", AppsV1.Deployment.resource), ("statefulset", AppsV1.StatefulSet.resource),
+        ] {
+            var request = APIRequest(.list, resource)
+            request.accept = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
+            for metadata in try await client.json(request)["items"]?.array?.compactMap({ $0["metadata"] }) ?? []
+            where metadata["annotations"]?[SleepyWorkload.replicasAnnotation]?.string != nil {
+                names.append("\(metadata["namespace"]?.string ?? "")/\(kind)/\(metadata["name"]?.string ?? "")")
+            }
+        }
+        return names.sorted()
+    }
+
     package var watches: [Watch<Key>] {
         let workloads = [AppsV1.Deployment.resource, AppsV1.StatefulSet.resource].map { resource in
             Watch<Key>(resource, indexes: [SleepyWorkload.index]) { change, world in

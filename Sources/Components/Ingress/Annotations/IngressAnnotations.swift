@@ -170,7 +170,10 @@ struct IngressAnnotations {
         self.action.options.tunnelMilliseconds = reader.read("timeout-tunnel") { try $0.milliseconds() } ?? time
         self.action.options.connectMilliseconds = reader.read("proxy-connect-timeout") { try $0.milliseconds() }
         self.action.retry = reader.read("proxy-next-upstream-tries") {
-            RoutingAction.Retry(attempts: try $0.number(in: 1...RoutingAction.Retry.attemptsMax) - 1)
+            RoutingAction.Retry(
+                attempts: try $0.number(in: 1...RoutingAction.Retry.attemptsMax) - 1,
+                isOnlyIdempotent: true
+            )
         }
         reader.read("proxy-next-upstream") { value in
             let causes = try value.items().map { try $0.choice("error", "timeout", "off") }

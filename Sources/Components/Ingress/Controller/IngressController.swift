@@ -14,7 +14,7 @@ package struct IngressController: Sendable {
         var gatewayResources: [GatewayKind: GroupVersionResource]
     }
 
-    private let ports: IngressPorts
+    private let settings: IngressSettings
     private let client: KubernetesClient
     private let clock: any WallClock
     private let logger: Logger
@@ -24,8 +24,8 @@ package struct IngressController: Sendable {
     package var isOnlyCandidate: @Sendable () -> Bool = { false }
 
     /// A controller that does not run yet.
-    package init(ports: IngressPorts, client: KubernetesClient, clock: any WallClock, logger: Logger) {
-        (self.ports, self.client, self.clock, self.logger) = (ports, client, clock, logger)
+    package init(settings: IngressSettings, client: KubernetesClient, clock: any WallClock, logger: Logger) {
+        (self.settings, self.client, self.clock, self.logger) = (settings, client, clock, logger)
     }
 
     /// Runs until cancelled.
@@ -53,7 +53,7 @@ package struct IngressController: Sendable {
             guard demand.isNeeded else { return }
             try await self.lead {
                 var reconciler = RoutingReconciler(
-                    ports: self.ports,
+                    settings: self.settings,
                     gateways: GatewayCache(resources: demand.gatewayResources),
                     client: self.client,
                     clock: self.clock,

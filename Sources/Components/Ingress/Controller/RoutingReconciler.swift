@@ -26,7 +26,7 @@ struct RoutingReconciler {
         fieldSelector: "metadata.name=\(HostClaim.configMapKey.name)"
     )
 
-    private let ports: IngressPorts
+    private let settings: IngressSettings
     private let client: KubernetesClient
     private let clock: any WallClock
     private let logger: Logger
@@ -41,8 +41,16 @@ struct RoutingReconciler {
     private var refusals: [String: Instant] = [:]
     private var hasFailed = false
 
-    init(ports: IngressPorts, gateways: GatewayCache, client: KubernetesClient, clock: any WallClock, logger: Logger) {
-        (self.ports, self.gateways, self.client, self.clock, self.logger) = (ports, gateways, client, clock, logger)
+    init(
+        settings: IngressSettings,
+        gateways: GatewayCache,
+        client: KubernetesClient,
+        clock: any WallClock,
+        logger: Logger
+    ) {
+        (self.settings, self.gateways, self.client, self.clock, self.logger) = (
+            settings, gateways, client, clock, logger
+        )
         self.events = EventRecorder(client: client, component: Self.component, clock: clock, logger: logger)
     }
 
@@ -116,11 +124,11 @@ struct RoutingReconciler {
 
     private mutating func pass(_ world: World) async throws {
         let documents = try await self.gateways.read(world, client: self.client)
-        let (memory, ports, now) = (try await self.recall(), self.ports, self.clock.now())
+        let (memory, settings, now) = (try await self.recall(), self.settings, self.clock.now())
         let hasListenerSets = self.gateways.resources[.listenerSet] != nil
         let translation = try await offloaded {
             let documents = GatewayDocuments(documents, hasListenerSets: hasListenerSets)
-            return ClusterTranslation(world: world, documents: documents, ports: ports, memory: memory, now: now)
+            return ClusterTranslation(world: world, documents: documents, settings: settings, memory: memory, now: now)
         }
         self.memory = translation.memory
         if translation.needsDefaultCertificate, world.get(CoreV1.Secret.self, IngressCertificates.selfSigned) == nil {
@@ -144,7 +152,7 @@ struct RoutingReconciler {
 
     private mutating func keep(_ all: [GatewayService.Objects], in world: World) async {
         let (writer, now) = (GatewayObjectWriter(world: world, client: self.client), self.clock.steady())
-        if let name = self.ports.gatewayClass, let resource = self.gateways.resources[.gatewayClass] {
+        if let name = self.settings.gatewayClass, let resource = self.gateways.resources[.gatewayClass] {
             await self.attempt { _ in try await writer.keepClass(named: name, as: resource) }
         }
         for slice in writer.leftovers(besides: all.flatMap(\.slices)) {

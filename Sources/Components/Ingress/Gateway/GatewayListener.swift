@@ -84,27 +84,28 @@ struct GatewayListener {
 
     /// Puts the listener at the nodes' addresses, where others may have its port.
     /// - Parameter taken: the proxies' ports that belong to Gateways with their own addresses.
-    mutating func share(_ ports: IngressPorts, services: ServiceDirectory, taken: Set<Int>) {
+    mutating func share(_ settings: IngressSettings, services: ServiceDirectory, taken: Set<Int>) {
         self.isShared = true
         guard self.refusal == nil else { return }
         let (port, path) = (self.port, self.field["port"].path)
         let advice = "`addresses: [{type: IPAddress}]` gives the Gateway an address of its own"
         if self.transport == .udp {
             // At the nodes' addresses the load balancer checks the port. Any other would have another address.
-            guard ports.gatewayAddresses != .clusterIPs else { return }
+            guard settings.gatewayAddresses != .clusterIPs else { return }
             self.refusal = FieldProblem("PortUnavailable", at: path, "UDP is not served at the nodes; \(advice)")
         } else if let conflict = services.conflict(onPort: port, at: path) {
             self.refusal = conflict
         } else if taken.contains(port)
-            || (ports.reserved + [GatewayService.usualProxyPorts]).contains(where: { $0 ~= port })
+            || (settings.reservedPorts + [GatewayService.usualProxyPorts]).contains(where: { $0 ~= port })
         {
             self.refusal = FieldProblem(
                 "PortUnavailable",
                 at: path,
                 "the nodes need port \(port) themselves; \(advice)"
             )
-        } else if port == ports.http && self.transport != .http || port == ports.https && !self.isTLS {
-            let text = "port \(port) is that of Ingresses \(port == ports.http ? "without" : "with") TLS; \(advice)"
+        } else if port == settings.httpPort && self.transport != .http || port == settings.httpsPort && !self.isTLS {
+            let text =
+                "port \(port) is that of Ingresses \(port == settings.httpPort ? "without" : "with") TLS; \(advice)"
             self.conflict = FieldProblem("ProtocolConflict", at: path, text)
         }
     }

@@ -63,9 +63,13 @@ extension GatewayTranslation {
             } catch {
                 refusal = error
             }
-            if let refusal, !problems.contains(refusal) { problems.append(refusal) }
+            var accepted = ConditionWriter.Verdict.of("Accepted", unless: refusal)
+            if let problem = refusal ?? reader.ignored {
+                accepted.message = problem.message
+                if !problems.contains(problem) { problems.append(problem) }
+            }
             let resolved: [ConditionWriter.Verdict] = isRead ? [.of("ResolvedRefs", unless: reader.badReference)] : []
-            entries.append((attachment.reference.value ?? .null, [.of("Accepted", unless: refusal)] + resolved))
+            entries.append((attachment.reference.value ?? .null, [accepted] + resolved))
         }
         self.set(entries, as: "parent", of: route, problems: problems)
     }

@@ -166,7 +166,7 @@ extension GatewayTranslation {
         var status = old
         for (name, value) in fields.sorted(by: { $0.key < $1.key }) { status[name] = value }
         guard status != old else { return }
-        let reasons = [FieldProblem.hostConflict, "HostnameConflict", FieldProblem.shareExceeded]
+        let reasons = [FieldProblem.hostConflict, "HostnameConflict", FieldProblem.shareExceeded, FieldProblem.ignored]
         let sharing = [HostRequest.Sharing(document.metadata).problem].compactMap(\.self)
         let warnings = sharing + problems.filter { reasons.contains($0.reason) }
         self.statuses.append(Update(document: document, status: .object(status), warnings: warnings))

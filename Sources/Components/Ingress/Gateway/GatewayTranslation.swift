@@ -59,7 +59,13 @@ struct GatewayTranslation {
     /// For each listener that HAProxy serves: its port in the table, and the hostnames of its Gateway at that port.
     private var placements: [Int: (port: Int, hosts: Set<HostPattern>)] = [:]
 
-    init(_ documents: GatewayDocuments, world: World, ports: IngressPorts, services: ServiceDirectory, now: Instant) {
+    init(
+        _ documents: GatewayDocuments,
+        world: World,
+        settings: IngressSettings,
+        services: ServiceDirectory,
+        now: Instant
+    ) {
         (self.documents, self.now) = (documents, now)
         let namespaces = world.list(CoreV1.Namespace.self).map { ($0.metadata.name, $0.metadata.labels) }
         self.labels = Dictionary(namespaces) { first, _ in first }
@@ -68,13 +74,13 @@ struct GatewayTranslation {
             udp: UDPBackends(documents[.udpRoute].isEmpty ? World() : world),
             policies: BackendTLSPolicies(documents, world: world)
         )
-        let classes = self.acceptClasses(features: GatewayFeatures.names(with: ports.gatewayAddresses))
+        let classes = self.acceptClasses(features: GatewayFeatures.names(with: settings.gatewayAddresses))
         let sets = Dictionary(grouping: documents[.listenerSet]) { set in
             Self.target(of: set.spec["parentRef"], in: set).flatMap { $0.kind == .gateway ? $0.key : nil }
         }
         for gateway in documents[.gateway] {
             guard let isAccepted = classes[gateway.spec["gatewayClassName"].string ?? ""] else { continue }
-            let service = GatewayService(for: gateway, supply: ports.gatewayAddresses, world: world)
+            let service = GatewayService(for: gateway, supply: settings.gatewayAddresses, world: world)
             let refusal =
                 isAccepted
                 ? service.refusal ?? Self.refusal(ofParameters: gateway.spec["infrastructure"]["parametersRef"])
@@ -86,7 +92,7 @@ struct GatewayTranslation {
             let all = parent.listeners.lowerBound..<self.listeners.count
             self.sites.append(Site(gateway: parent, sets: own, service: service, listeners: all))
         }
-        self.chooseAddresses(ports, services: services)
+        self.chooseAddresses(settings, services: services)
     }
 
     /// Adds the hosts, the Secrets and the room that the listeners, the routes and the policies need.
@@ -192,23 +198,23 @@ struct GatewayTranslation {
     }
 
     /// Gives its own address to each new Gateway that cannot be merged with those at the nodes' addresses.
-    private mutating func chooseAddresses(_ ports: IngressPorts, services: ServiceDirectory) {
-        var taken: Set = [ports.http, ports.https]
+    private mutating func chooseAddresses(_ settings: IngressSettings, services: ServiceDirectory) {
+        var taken: Set = [settings.httpPort, settings.httpsPort]
         for index in self.sites.indices { self.sites[index].service.claimPorts(besides: &taken) }
-        taken.subtract([ports.http, ports.https])
+        taken.subtract([settings.httpPort, settings.httpsPort])
         var shared = ListenerConflicts()
         for isSettled in [true, false] {
             for (index, site) in self.sites.enumerated()
             where site.service.isSettled == isSettled && !site.service.hasOwnAddress {
                 let mustMove = self.listeners[site.gateway.listeners].contains { listener in
-                    let needsBalancer = listener.transport == .udp && ports.gatewayAddresses != .clusterIPs
+                    let needsBalancer = listener.transport == .udp && settings.gatewayAddresses != .clusterIPs
                     return listener.isAccepted && (needsBalancer || shared.conflict(of: listener) != nil)
                 }
                 guard isSettled || !mustMove else {
                     self.sites[index].service.hasOwnAddress = true
                     continue
                 }
-                for own in site.listeners { self.listeners[own].share(ports, services: services, taken: taken) }
+                for own in site.listeners { self.listeners[own].share(settings, services: services, taken: taken) }
                 shared.add(self.listeners[site.listeners])
             }
         }

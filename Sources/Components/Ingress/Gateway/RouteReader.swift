@@ -36,6 +36,8 @@ struct RouteReader {
     private(set) var verifiedServices: Set<ObjectKey> = []
     /// The first reference that could not be resolved.
     private(set) var badReference: FieldProblem?
+    /// The first field that has no effect, but is no reason to refuse the route.
+    private(set) var ignored: FieldProblem?
 
     init(_ route: GatewayDocument, in documents: GatewayDocuments, backends: Backends) {
         (self.route, self.documents, self.backends) = (route, documents, backends)
@@ -77,6 +79,11 @@ struct RouteReader {
         if rule["sessionPersistence"].exists { common.options.affinity = try self.affinity(rule["sessionPersistence"]) }
         common.timeoutMilliseconds = try self.timeout(rule["timeouts"])
         common.retry = try Self.retry(rule["retry"])
+        let backoff = rule["retry"]["backoff"]
+        if self.ignored == nil, backoff.exists, backoff.string.flatMap(DurationText.decode) != 0 {
+            let text = "is not supported, so that requests are retried at once; remove it, or all of retry"
+            self.ignored = FieldProblem(FieldProblem.ignored, at: backoff.path, text)
+        }
         let isAnswered = try self.apply(rule["filters"], to: &common, matching: (path, origin))
         var choices: [RoutingRule.Choice] = []
         for reference in rule["backendRefs"].elements {

@@ -30,7 +30,7 @@ struct ActionRules {
         if let redirect = self.options.redirect { self.redirect(to: redirect.location, status: redirect.status) }
         if let limits = self.options.limits { self.add(limits) }
         if let size = self.options.bodyBytesMax {
-            self.request("deny deny_status 413 if { req.hdr_val(content-length) gt \(min(size, 1 << 60)) }")
+            for rule in BodyLimit.rules(bytesMax: size) { self.request(rule) }
         }
         swap(&self.early, &self.lines)
         self.addAuthentication(of: action, secrets: secrets, subrequest: subrequest)

@@ -2,7 +2,7 @@ internal import Core
 
 /// A `backend` of HAProxy's configuration, which carries out one action, without its servers.
 struct BackendSection: Hashable, Sendable {
-    let name: String
+    private(set) var name: String
     private(set) var lines: [String] = []
     /// The Service whose endpoints are its servers.
     private(set) var service: ServiceBackend?
@@ -31,6 +31,14 @@ struct BackendSection: Hashable, Sendable {
         if let options = rules.serverOptions { self.lines.append("default-server ssl \(options)") }
     }
 
+    /// The copy for the requests whose bodies `BodyLimit` must count.
+    var countingCopy: BackendSection {
+        var copy = self
+        copy.name += "_counting"
+        copy.lines += BodyLimit.counting
+        return copy
+    }
+
     private static func lines(forwarding action: RoutingAction, to service: ServiceBackend) -> [String] {
         let scheme = service.scheme
         guard scheme != .tcp else { return ["mode tcp"] }
@@ -53,6 +61,9 @@ struct BackendSection: Hashable, Sendable {
             // A terminating pod may close a connection while a request is in flight. To be able to retry, HAProxy
             // copies the request's whole buffer, which would halve the throughput of a busy backend.
             return lines + [causes, "http-request disable-l7-retry unless { be_sess_rate lt 1000 } METH_GET"]
+        }
+        if retry.isOnlyIdempotent == true {
+            lines.append("http-request disable-l7-retry if { method POST PATCH LOCK }")
         }
         return lines + ["retries \(retry.attempts)", causes + retry.statuses.map { " \($0)" }.joined()]
     }

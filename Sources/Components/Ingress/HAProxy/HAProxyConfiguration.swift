@@ -72,7 +72,9 @@ struct HAProxyConfiguration: Sendable {
 
     private var directory: String { HAProxyText.literal(self.host.directory).replacing("%%", with: "%") }
 
-    private var scripts: [String] { ["mirror.lua", RequestScript.file].filter { self.files[$0] != nil } }
+    private var scripts: [String] {
+        [MirrorScript.file, RequestScript.file, BodyLimit.scriptFile].filter { self.files[$0] != nil }
+    }
 
     private var global: String {
         let directory = self.directory
@@ -188,7 +190,8 @@ struct HAProxyConfiguration: Sendable {
             return "closed"
         }
         self.files.merge(matcher.maps) { old, _ in old }
-        return matcher.lines + ["use_backend %[var(txn.route)]"]
+        let diversion = isHTTP && self.files[BodyLimit.mapFile] != nil ? [BodyLimit.diversion] : []
+        return matcher.lines + diversion + ["use_backend %[var(txn.route)]"]
     }
 
     private mutating func tlsOptions(
@@ -226,10 +229,16 @@ struct HAProxyConfiguration: Sendable {
         self.files.merge(rules.files) { old, _ in old }
         self.sharedSections.merge(rules.sections) { old, _ in old }
         let section = BackendSection(name: name, action: action, rules: rules) { mirrored in
-            self.files["mirror.lua"] = MirrorScript.text
+            self.files[MirrorScript.file] = MirrorScript.text
             return "\(Self.innerAddress("mirror")) \(self.backend(for: RoutingAction(target: .service(mirrored))))"
         }
         self.backends.append(section)
+        if action.storedOptions?.bodyBytesMax != nil, section.service != nil {
+            let copy = section.countingCopy
+            self.backends.append(copy)
+            self.files[BodyLimit.mapFile, default: ""] += "\(name) \(copy.name)\n"
+            self.files[BodyLimit.scriptFile] = BodyLimit.script
+        }
         return name
     }
 }

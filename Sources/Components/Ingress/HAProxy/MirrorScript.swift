@@ -3,6 +3,7 @@
 /// It sends a copy to a frontend of the same process, which takes the backend from a header field. The request does not
 /// wait for it. No copy is made of a body that does not fit into HAProxy's buffer, nor while too many are under way.
 enum MirrorScript {
+    static let file = "mirror.lua"
     static let header = "x-martlet-mirror"
 
     static let text = #"""

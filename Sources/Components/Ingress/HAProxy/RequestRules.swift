@@ -37,6 +37,8 @@ struct RequestRules {
             + "{ req.fhdr(host),lower,strcmp(txn.authority) eq 0 }",
         "deny deny_status 400 unless { req.ver 1.1 2.0 1.0 }",
         #"deny deny_status 400 if { req.hdr_names(:) -m reg '[^-\w:!#$%&\x27*+.^`|~]' }"#,
+        // Many frameworks read an underscore in a name as a hyphen.
+        "del-header '^(?=.*_)x[-_](forwarded[-_]|real[-_]ip$)' -m reg if { req.hdr_names -m sub _ }",
         // An endpoint may lead back here (RFC 8586).
         "return status 508 if { req.hdr_cnt(cdn-loop) gt 8 }", "add-header cdn-loop martlet",
     ]

@@ -27,7 +27,7 @@ struct RoutingAction: Hashable, Codable, Sendable {
         case remove(name: String)
     }
 
-    /// Retries of requests of any method, beyond those that all actions get.
+    /// Retries beyond those that all actions get.
     struct Retry: Hashable, Codable, Sendable {
         /// The response codes on which HAProxy can retry.
         static let possibleStatuses: Set = [401, 403, 404, 408, 425, 500, 501, 502, 503, 504]
@@ -35,6 +35,8 @@ struct RoutingAction: Hashable, Codable, Sendable {
 
         var attempts: Int
         var statuses: [Int] = []
+        /// True if, as in nginx, a POST, PATCH or LOCK is not repeated once it has been sent.
+        var isOnlyIdempotent: Bool?
     }
 
     /// The longest timeout that HAProxy accepts, nearly 25 days. It stands for no timeout.

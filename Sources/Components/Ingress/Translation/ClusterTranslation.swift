@@ -26,17 +26,17 @@ struct ClusterTranslation: Sendable {
     let needsDefaultCertificate: Bool
 
     /// Translates the cluster. The time is proportional to the objects and the table, and can be seconds.
-    init(world: World, documents: GatewayDocuments, ports: IngressPorts, memory: Memory, now: Instant) {
-        let services = ServiceDirectory(world, domain: ports.domain)
-        var gateways = GatewayTranslation(documents, world: world, ports: ports, services: services, now: now)
+    init(world: World, documents: GatewayDocuments, settings: IngressSettings, memory: Memory, now: Instant) {
+        let services = ServiceDirectory(world, domain: settings.domain)
+        var gateways = GatewayTranslation(documents, world: world, settings: settings, services: services, now: now)
         var ingresses = IngressTranslation(world)
         var demand = TableDemand()
         gateways.ask(&demand)
         ingresses.ask(&demand)
-        demand.keyPairs[""] = Set(ports.defaultSecrets)
-        var builder = TableBuilder(world: world, ports: ports, services: services, demand: demand, memory: memory)
+        demand.keyPairs[""] = Set(settings.defaultSecrets)
+        var builder = TableBuilder(world: world, settings: settings, services: services, demand: demand, memory: memory)
         let nodes = world.list(CoreV1.Node.self).filter { node in
-            ports.nodes.matches(node.metadata.labels)
+            settings.nodes.matches(node.metadata.labels)
                 && node.status.conditions.contains { $0.type == .ready && $0.status == .true }
         }
         self.addresses = Self.poolAddresses(in: world) ?? Self.addresses(of: nodes)
@@ -46,7 +46,7 @@ struct ClusterTranslation: Sendable {
         gateways.isolateListeners(in: &builder.table)
         self.table = builder.table
         self.needsDefaultCertificate = ingresses.certificates.isWanted
-        let unserved = Self.problem(withNodes: ports.nodes, in: world).map { [$0] } ?? []
+        let unserved = Self.problem(withNodes: settings.nodes, in: world).map { [$0] } ?? []
         self.problems = ingresses.problems.mapValues { unserved + $0 }
         (self.statuses, self.gatewayObjects) = (gateways.statuses, gateways.objects)
         self.memory = Memory(claims: builder.owners.claims, checks: builder.checks)

@@ -4,6 +4,8 @@ struct FieldProblem: Error, Hashable, Sendable {
     static let hostConflict = "HostConflict"
     /// The reason for an object that exceeds its namespace's share.
     static let shareExceeded = "NamespaceShareExceeded"
+    /// The reason for a field without effect, in an object that is served all the same.
+    static let ignored = "FieldIgnored"
 
     /// The one-word reason, taken from the Gateway API if it defines one.
     var reason: String

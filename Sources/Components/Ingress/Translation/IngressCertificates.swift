@@ -90,20 +90,20 @@ struct IngressCertificates {
     ) {
         guard self.served[host] == nil else { return }
         self.served[host] = (source.key, pair.secret, pair.pem)
-        builder.serve(pair, for: host, port: builder.ports.https, scopes: source.scopes)
+        builder.serve(pair, for: host, port: builder.settings.httpsPort, scopes: source.scopes)
     }
 
     /// Serves the default certificate. Returns the problem if the one that the settings name cannot be used.
     func addDefault(to builder: inout TableBuilder) -> FieldProblem? {
-        guard self.isWanted || builder.ports.defaultCertificate != nil else { return nil }
+        guard self.isWanted || builder.settings.defaultCertificate != nil else { return nil }
         var problem: FieldProblem?
-        for key in builder.ports.defaultSecrets {
+        for key in builder.settings.defaultSecrets {
             do {
                 let pem = try builder.keyPair(key, for: "", at: "--ingress-default-certificate")
-                builder.serve((key, pem), for: .any, port: builder.ports.https, scopes: [])
+                builder.serve((key, pem), for: .any, port: builder.settings.httpsPort, scopes: [])
                 guard key != Self.selfSigned else { break }
                 // The administrator's choice goes before the certificates without a host, which anybody can add.
-                builder.table.edit(port: builder.ports.https, isTLS: true) { port in
+                builder.table.edit(port: builder.settings.httpsPort, isTLS: true) { port in
                     let place = self.served[.any].flatMap { _ in
                         port.certificates.dropLast().lastIndex { $0.host == .any }
                     }
@@ -137,7 +137,7 @@ struct IngressCertificates {
     }
 }
 
-extension IngressPorts {
+extension IngressSettings {
     /// The Secrets that can be the default certificate, the preferred one first. No namespace is charged for them.
     var defaultSecrets: [ObjectKey] { [self.defaultCertificate, IngressCertificates.selfSigned].compactMap(\.self) }
 }

@@ -30,12 +30,12 @@ struct IngressEntry {
     }
 
     /// Returns its rules for the HTTP or the HTTPS port.
-    func rules(isTLS: Bool, settings: IngressPorts) -> [RoutingRule] {
+    func rules(isTLS: Bool, settings: IngressSettings) -> [RoutingRule] {
         guard isTLS ? self.isOnHTTPS : self.isOnHTTP else { return [] }
         var main = self.action
         if !isTLS, self.redirectsToHTTPS {
             guard settings.proxy.trustsForwardedHeaders else {
-                let port = settings.https == 443 ? nil : settings.https
+                let port = settings.httpsPort == 443 ? nil : settings.httpsPort
                 return [
                     self.rule([.init(action: .init(target: .redirect(isTLS: true, host: nil, port: port, status: 308)))]
                     )
@@ -43,8 +43,8 @@ struct IngressEntry {
             }
             // A proxy in front may have ended TLS, and would be redirected for ever.
             let others = main.guards ?? []
-            main.require(.https(port: settings.https))
-            main.guards = [.https(port: settings.https)] + others
+            main.require(.https(port: settings.httpsPort))
+            main.guards = [.https(port: settings.httpsPort)] + others
         }
         guard let (share, own) = self.canary else { return [self.rule([.init(action: main)])] }
         // As in ingress-nginx, a canary takes everything but its backend from the main Ingress.

@@ -104,14 +104,14 @@ struct IngressTranslation {
         }
         let defaults = [self.standard].compactMap(\.self) + self.fallbacks
         let entries = self.authenticated(self.rootsAndRanked + defaults, services: builder.services)
-        let ports = builder.ports
-        defer { for port in [ports.http, ports.https] { self.yield(port, in: &builder) } }
-        builder.table.edit(port: ports.http, isTLS: false) { port in
-            port.rules += entries.flatMap { $0.rules(isTLS: false, settings: ports) }
+        let settings = builder.settings
+        defer { for port in [settings.httpPort, settings.httpsPort] { self.yield(port, in: &builder) } }
+        builder.table.edit(port: settings.httpPort, isTLS: false) { port in
+            port.rules += entries.flatMap { $0.rules(isTLS: false, settings: settings) }
         }
-        guard builder.table.ports.contains(where: { $0.number == ports.https }) else { return }
-        builder.table.edit(port: ports.https, isTLS: true) { port in
-            port.rules += entries.flatMap { $0.rules(isTLS: true, settings: ports) }
+        guard builder.table.ports.contains(where: { $0.number == settings.httpsPort }) else { return }
+        builder.table.edit(port: settings.httpsPort, isTLS: true) { port in
+            port.rules += entries.flatMap { $0.rules(isTLS: true, settings: settings) }
             IngressCertificates.verify(verified, on: &port)
         }
     }
@@ -338,7 +338,7 @@ struct IngressTranslation {
         guard case .service(var service) = entry.action.target else { return }
         service.scheme = .tcp
         self.passedThrough[entry.host] = entry.owner
-        builder.table.edit(port: builder.ports.https, isTLS: true) { port in
+        builder.table.edit(port: builder.settings.httpsPort, isTLS: true) { port in
             let choice = RoutingRule.Choice(action: .init(target: .service(service), origin: entry.action.origin))
             let scopes = [RoutingScope(namespace: entry.owner.namespace)]
             port.passthrough.append(RoutingRule(host: entry.host, choices: [choice], scopes: scopes))

@@ -22,7 +22,7 @@ struct ServiceDirectory {
     private(set) var externalNamespaces: Set<String> = []
     private let domain: String
 
-    init(_ world: World, domain: String = IngressPorts().domain) {
+    init(_ world: World, domain: String = IngressSettings().domain) {
         self.domain = domain
         for service in world.list(CoreV1.Service.self) {
             let (key, isAtNodes) = (ObjectKey(service.metadata), BalancerAddressSource(of: service) == .nodes)

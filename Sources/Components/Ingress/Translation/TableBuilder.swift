@@ -21,7 +21,7 @@ struct TableBuilder {
     /// The charge for a key pair is its size, within this range. A larger one is refused.
     private static let keyPairBytes = 2500...(64 << 10)
 
-    let ports: IngressPorts
+    let settings: IngressSettings
     let services: ServiceDirectory
     let owners: HostOwners
     var table = RoutingTable()
@@ -35,14 +35,14 @@ struct TableBuilder {
 
     init(
         world: World,
-        ports: IngressPorts,
+        settings: IngressSettings,
         services: ServiceDirectory,
         demand: TableDemand,
         memory: ClusterTranslation.Memory
     ) {
-        (self.ports, self.services, self.checks) = (ports, services, memory.checks)
+        (self.settings, self.services, self.checks) = (settings, services, memory.checks)
         self.checks.beginPass()
-        self.table.settings = ports.proxy
+        self.table.settings = settings.proxy
         let addresses = world.list(CoreV1.Node.self).flatMap { $0.status.addresses.prefix(8) }
         self.table.nodeAddresses = addresses.compactMap { IPAddress($0.address)?.description }.sorted()
         self.owners = HostOwners(demand.hosts, after: memory.claims)

@@ -5,6 +5,8 @@ internal import KubernetesClient
 extension NodeStatus {
     /// The number of nodes that are listed. Those that need attention are named in any case.
     private static let nodesMax = 10
+    /// The number of sleeping workloads that are listed.
+    private static let sleepingMax = 5
 
     var lines: [String] {
         let uptime = self.startedAt.map { " for \(TextColumns.age(max(0, self.time &- $0)))" } ?? ""
@@ -41,6 +43,7 @@ extension NodeStatus {
             ("dashboard", self.dashboard.map { [$0] } ?? []),
             ("OCI runtime", self.ociRuntime.map { [$0] } ?? []),
             ("nodes", TextColumns(rows: nodes).lines + (self.nodes.count > Self.nodesMax ? [total] : [])),
+            ("sleeping", self.sleepingLines),
             ("published", TextColumns(rows: ports).lines),
             ("certificates", [false, true].compactMap(self.firstExpiry)),
             ("manifests", TextColumns(rows: manifests).lines),
@@ -51,6 +54,12 @@ extension NodeStatus {
             ("HTTP proxy", [self.host.httpProxy ?? "none"]),
             ("pods", self.pods.map { $0.isEmpty ? ["none"] : TextColumns(rows: $0.map(Self.row)).lines } ?? []),
         ]
+    }
+
+    private var sleepingLines: [String] {
+        let names = self.sleeping ?? []
+        let rest = names.count - Self.sleepingMax
+        return Array(names.prefix(Self.sleepingMax)) + (rest > 0 ? ["and \(rest) more"] : [])
     }
 
     private static func row(_ member: Member) -> [String] {

@@ -94,6 +94,8 @@ struct NodeStatus: Codable, Sendable {
     /// The path of the built-in runtime's OCI runtime.
     var ociRuntime: String?
     var nodes: [Node] = []
+    /// The workloads that sleep until a client connects, as `NAMESPACE/KIND/NAME`; nil if they are not known.
+    var sleeping: [String]?
     var certificates: [Certificate] = []
     /// True if the kubelet has requested its serving certificate, and has none so far. It does not listen until then.
     var awaitsServingCertificate = false

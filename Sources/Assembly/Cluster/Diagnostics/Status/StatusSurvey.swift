@@ -1,4 +1,5 @@
 internal import APIServer
+internal import Controllers
 internal import Core
 internal import Documents
 internal import Identity
@@ -104,6 +105,8 @@ package struct StatusSurvey: Sendable {
         async let inventory = try? self.node.inventory()
         async let ociRuntime = try? self.node.ociRuntime()
         async let nodes = try? self.node.askAPI { [options] in try await Self.nodes($0, options: options) }
+        async let sleeping =
+            self.options.isWorker ? nil : try? self.node.askAPI { try await SleepController.sleepingWorkloads($0) }
         async let failure = self.apiFailure()
         async let history = try? self.node.askAPI {
             do {
@@ -113,7 +116,7 @@ package struct StatusSurvey: Sendable {
             }
         }
         (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, nodes ?? [])
-        status.apiFailure = await failure
+        (status.apiFailure, status.sleeping) = await (failure, sleeping)
         if !self.options.isWorker {
             status.storeQuotaBytes = self.options.builtInStoreQuotaBytes
             status.history = await history

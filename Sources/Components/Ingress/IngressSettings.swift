@@ -1,14 +1,14 @@
 package import KubernetesAPI
 package import KubernetesClient
 
-/// The ports at which the ingress controller serves, and the nodes that open them.
-package struct IngressPorts: Hashable, Sendable {
+/// The cluster's settings for Ingresses and Gateways.
+package struct IngressSettings: Hashable, Sendable {
     /// The port for Ingresses without TLS.
-    package var http = 80
+    package var httpPort = 80
     /// The port for Ingresses with TLS.
-    package var https = 443
+    package var httpsPort = 443
     /// Ports that no Gateway may take.
-    package var reserved: [ClosedRange<Int>] = []
+    package var reservedPorts: [ClosedRange<Int>] = []
     /// The nodes that serve ingress.
     package var nodes = LabelSelector.everything
     /// The source of addresses for Gateways that have their own.
@@ -22,6 +22,6 @@ package struct IngressPorts: Hashable, Sendable {
     /// The settings that are passed on to the nodes.
     package var proxy = HAProxySettings()
 
-    /// The usual ports, on all nodes.
+    /// Makes the defaults: the usual ports, on all nodes.
     package init() {}
 }
