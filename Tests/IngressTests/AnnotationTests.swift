@@ -20,7 +20,9 @@ struct AnnotationTests {
         ["router.middlewares": "default-redirect-https@kubernetescrd,default-login-redirect@kubernetescrd"],
         ["server-snippet": "location /x{deny all;}"], ["configuration-snippet": "return  '444';"],
         ["configuration-snippet": "if ($cookie_id = '') { return 302 /login; }"],
-        ["configuration-snippet": "add_header a 'b"],
+        ["configuration-snippet": "add_header a 'b"], ["configuration-snippet": "include login.conf;"],
+        ["server-snippet": "location /metrics { return 301 /; }"], ["whitlist-source-range": "10.0.0.0/8"],
+        ["whitelist-source-range": "10.0.0.0/8", "allowlist-source-range": "0.0.0.0/0"],
     ])
     func aGuardThatCannotBeCarriedOutClosesTheIngress(nginx: [String: String]) {
         let annotations = Self.read(nginx)
@@ -45,6 +47,15 @@ struct AnnotationTests {
     @Test func onlyAmbiguousRepetitionsAreWarnedOf() {
         let texts = ["(a+)+", "(a|aa)*", "(.*a){9}", "(/[^/]+)*", "/a(/|$)(.*)", "(/.*)?"]
         #expect(texts.filter { RoutingPattern(rawValue: $0)?.isAmbiguous != false } == Array(texts.prefix(3)))
+    }
+
+    @Test func aRefusalNamesWhatIsMissing() throws {
+        #expect(Self.read(["auth-secret": "users"]).verdicts.first?.reason.contains("needs a valid auth-type") == true)
+        #expect(IngressAnnotations(["nginx.org/basic-auth-secret": "users"], namespace: "default").isClosed)
+        var scene = try Scene()
+        scene.secret("users", data: ["htpasswd": "a:{PLAIN}b"])
+        try scene.serve("web.test", ["auth-type": "basic", "auth-secret": "users"])
+        #expect(scene.translate().whole.problems.values.joined().first?.message.contains("has no key auth") == true)
     }
 
     @Test func slowHashesAreLeftOut() {

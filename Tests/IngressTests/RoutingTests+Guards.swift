@@ -64,10 +64,13 @@ extension RoutingTests {
 
     @Test func externalAuthenticationPassesLargeCookiesAndFailsClosed() async throws {
         let value = String(repeating: "x", count: 4000)
+        // Another rule ends each interim response.
+        let interim = "http-request early-hint a b if { req.cook(slow) -m found }\nhttp-request del-header a\n"
         let cookies = (0..<4).map { "hdr set-cookie s\($0)=\(value)" }.joined(separator: " ")
         let server = """
             bind 127.0.0.1:18030
             http-request return status 302 hdr location %[urlp(rd),url_dec] \(cookies) if { path /oauth2/start }
+            \(String(repeating: interim, count: 3))
             http-request return status 403 if { req.hdr(x-original-method) DELETE }
             http-request return status 202 if { req.cook(guest) -m found }
             http-request return status 401 unless { req.cook(s0) -m len 4000 } { req.cook(s3) -m len 4000 }
@@ -107,6 +110,38 @@ extension RoutingTests {
             let messages = try await failures.take().map { "\($0.ingress.name) \($0.message.prefix { $0 != ":" })" }
             #expect(messages == ["hung.test-2 metadata.annotations[nginx.ingress.kubernetes.io/auth-url]"])
             #expect(try await failures.take().isEmpty)
+            #expect(try proxy.get("web.test", "-b", "guest=1; slow=1") == "500")
+            let names = try proxy.get("web.test", "-b", "guest=1", "-HX.Seen: a", write: "%header{x-names}")
+            #expect(names.contains("cookie") && !names.contains("seen"))
+        }
+    }
+
+    @Test func aGuardedPathNeverFallsToAnOpenOne() async throws {
+        try await LiveProxy.run { proxy in
+            let closed = ["whitelist-source-range": "10.0.0.0/8"]
+            for host in ["web.test", "large.test"] { try proxy.scene.serve(host) }
+            for path in ["a@b", "c%3ad", "x%41", "%c3%a9", "v%2b.+"] {
+                try proxy.scene.serve("web.test/" + path, closed)
+            }
+            try proxy.scene.serve("web.test/through", closed.merging(["ssl-passthrough": "true"]) { $1 })
+            try proxy.scene.serve("large.test/other", by: "b")
+            // With its aliases, this one has too many rules.
+            let paths = (0..<70).map { Scene.path("/p\($0)", to: "a") }.joined(separator: ", ")
+            let aliases = ["server-alias": (0..<30).map { "h\($0).test" }.joined(separator: ",")]
+            try proxy.scene.ingress(
+                "large",
+                nginx: closed.merging(aliases) { $1 },
+                "rules: [\(Scene.rule("large.test", paths))]"
+            )
+            try await proxy.apply()
+            try proxy.expect([
+                "web.test/a%40b": "403", "web.test/c:d": "403", "web.test/xA": "403", "web.test/%C3%a9": "403",
+                "web.test/v+1": "403", "web.test/a%2540b%40%3F": "a /a%2540b%40%3F", "web.test/through": "308",
+                "large.test/p1": "503", "large.test/other": "b /other",
+            ])
+            #expect(try proxy.get("web.test/" + String(repeating: "%20", count: 12_000)) == "414")
+            #expect(try proxy.get("web.test", "-XCONNECT") == "405")
+            #expect(proxy.scene.translate().problems["large.test-1"] == ["GuardNotServed spec.rules"])
         }
     }
 

@@ -45,6 +45,39 @@ extension RoutingTests {
         }
     }
 
+    @Test func misleadingFieldsAreRemoved() async throws {
+        try await LiveProxy.run { proxy in
+            try proxy.scene.serve("web.test")
+            try proxy.scene.serve("nginx.test", spec: "ingressClassName: nginx,")
+            try await proxy.apply()
+            func names(_ field: String, _ other: String = "Accept: */*", at host: String = "web.test") throws -> Set<
+                Substring
+            > {
+                Set(try proxy.get(host, "-H", field, "-H", other, write: "%header{x-names}").split(separator: ","))
+            }
+            let usual = try names("Accept: */*")
+            for name in ["X_Forwarded_For", "X-Real.IP", "Forwarded", "Proxy", "X-Scheme", "Connection"] {
+                #expect(try names("\(name): a") == usual, "\(name)")
+            }
+            #expect(try names("Upgrade: h2c", "Connection: Upgrade") == usual)
+            #expect(try names("Upgrade: other", "Connection: Upgrade") == usual.union(["connection", "upgrade"]))
+            let added = try names("a_b: c", at: "nginx.test").subtracting(usual)
+            #expect(added == ["a_b", "x-request-id", "x-scheme", "x-forwarded-scheme"])
+        }
+    }
+
+    @Test(arguments: [(10, false), (500, true)])
+    func aLargeTableGetsFewerThreads(backends: Int, isLimited: Bool) {
+        var table = RoutingTable()
+        table.edit(port: 80, isTLS: false) { port in
+            port.rules = (1...backends).map {
+                RoutingRule(path: .exact("/\($0)"), choices: [.init(action: .init(target: .status($0)))])
+            }
+        }
+        let configuration = HAProxyConfiguration(table, host: .init(directory: "/", hasIPv6: false, processors: 48))
+        #expect(configuration.text { _ in [] }.contains("nbthread 40") == isLimited)
+    }
+
     @Test func onlyTrustedProxiesNameTheClient() async throws {
         try await LiveProxy.run { proxy in
             try proxy.scene.ingress("web", Self.web)
@@ -73,14 +106,6 @@ extension RoutingTests {
                 #expect(try ask("web.test", from: "127.0.0.2", chain: chain) == "200 \(client) https 127.0.0.1")
             }
             #expect(try ask("web.test", from: "127.0.0.1", chain: "203.0.113.9") == "200 127.0.0.1 http 127.0.0.1")
-            let names = try proxy.get(
-                "web.test",
-                "-HX_Forwarded_For: a",
-                "-HX-Real_IP: a",
-                "-Ha_b: c",
-                write: "%header{x-names}"
-            )
-            #expect(names.split(separator: ",").filter { $0.contains("_") } == ["a_b"] && names.contains("x-real-ip"))
             #expect(try ask("web.test", from: "127.0.0.2", chain: "\"a") == "400 ")
             #expect(try ask("front.test", from: "127.0.0.2", chain: "203.0.113.9").hasPrefix("200"))
             #expect(try ask("front.test", from: "127.0.0.2", chain: "203.0.113.9, 192.0.2.6") == "403 ")

@@ -60,6 +60,10 @@ struct AnnotationObjects {
     ) {
         if let known = self.passwords[isMap]?[reference.key] { return known }
         let data = try self.secret(reference).mapValues { String(decoding: $0, as: UTF8.self) }
+        guard isMap || data["auth"] != nil else {
+            let advice = "create it with --from-file auth=FILE"
+            throw .unsupported(reference.field, "the Secret \(reference.key) has no key auth; \(advice)")
+        }
         let text = isMap ? data.map { "\($0):\($1)\n" }.sorted().joined() : data["auth"] ?? ""
         guard (1...TableAttachment.bytesMax).contains(text.utf8.count) else {
             let place = isMap ? "its values" : "the key auth"

@@ -5,7 +5,7 @@ final class AnnotationReader {
     /// If an annotation is given with several prefixes, the first counts.
     private static let prefixes = [
         "nginx.ingress.kubernetes.io/", "haproxy.org/", "haproxy-ingress.github.io/", "ingress.kubernetes.io/",
-        "traefik.ingress.kubernetes.io/",
+        "traefik.ingress.kubernetes.io/", "nginx.org/", "nginx.com/",
     ]
     private static let synonyms: TextMap<String> = [
         "allowlist-source-range": "whitelist-source-range", "allow-list": "whitelist-source-range",
@@ -17,7 +17,18 @@ final class AnnotationReader {
     /// The prefixes of the annotations without which an Ingress would be open to more clients than intended.
     private static let guards = [
         "auth-", "denylist-", "client-ca", "oauth", "router.middlewares", "router.tls.options", "router.entrypoints",
-        "proxy-ssl-secret", "proxy-ssl-verify", "proxy-ssl-name", "rewrite-target",
+        "proxy-ssl-secret", "proxy-ssl-verify", "proxy-ssl-name", "rewrite-target", "basic-auth", "jwt-", "policies",
+    ]
+    /// The prefixes of the annotations that are read only beside another, by that one's name.
+    private static let dependents: KeyValuePairs = [
+        "auth-type": ["auth-secret", "auth-realm"], "auth-tls-secret": ["auth-tls-"],
+        "auth-url": [
+            "auth-signin", "auth-method", "auth-response-", "auth-request-", "auth-snippet", "auth-proxy-",
+            "auth-always-",
+        ],
+        "default-backend": ["custom-http-errors"], "canary-by-header": ["canary-by-header-value"], "hsts": ["hsts-"],
+        "permanent-redirect": ["permanent-redirect-"], "temporal-redirect": ["temporal-redirect-"],
+        "proxy-redirect-from": ["proxy-redirect-to"],
     ]
     /// The prefixes of annotations that need no effect, by the reason.
     private static let harmless: KeyValuePairs = [
@@ -65,7 +76,9 @@ final class AnnotationReader {
         guard let first = self.unread.first(where: { $0.name == name })?.value else { return nil }
         let all = self.unread.filter { $0.name == name }.map(\.value)
         self.unread.removeAll { $0.name == name }
-        for other in all where other.text != first.text { self.refuse(other, name: name, "contradicts \(first.key)") }
+        for other in all where other.text != first.text {
+            self.refuse(other, name: name, "contradicts \(first.key)", closes: Self.listsSources(name))
+        }
         let equal = all.filter { $0.text == first.text }
         do {
             let result = try parse(first)
@@ -97,17 +110,23 @@ final class AnnotationReader {
     func finish() {
         for (reason, prefixes) in Self.harmless { self.skip(prefixes, because: reason) }
         for (name, value) in self.unread {
-            let isSnippet = name.hasSuffix("-snippet") || name.hasPrefix("config-")
+            let main = Self.dependents.first { $0.value.contains(where: name.hasPrefix) }?.key
+            let isSnippet = name.contains("-snippet") || name.hasPrefix("config-")
             let guards =
                 isSnippet && ["deny", "auth", "reject", "SecRuleEngine On"].contains(where: value.text.contains)
             self.refuse(
                 value,
                 name: name,
-                "is not supported, or lacks the annotation that it depends on",
-                closes: guards
+                main.map { "is misspelled, or needs a valid \($0) beside it" } ?? "is misspelled or not supported",
+                closes: guards || Self.listsSources(name)
             )
         }
         self.verdicts.sort { $0.key < $1.key }
+    }
+
+    /// True for a list of sources, even a misspelled one. It closes an Ingress if none of its entries is applied.
+    private static func listsSources(_ name: String) -> Bool {
+        ["whitelist", "allowlist"].contains(where: name.hasPrefix) || name.contains("source-range")
     }
 
     private func refuse(_ value: AnnotationValue, name: String, _ reason: String, closes: Bool = false) {

@@ -45,10 +45,13 @@ struct IngressAnnotations {
         }
     }
 
-    /// - Parameter isForNginx: true for ingress-nginx's defaults, which are the redirect to HTTPS and HSTS.
+    /// - Parameter isForNginx: true for ingress-nginx's defaults: the redirect to HTTPS, HSTS and three headers.
     init(_ annotations: [String: String], namespace: String, isForNginx: Bool = false) {
         self.redirectsWithTLS = isForNginx
-        if isForNginx { self.action.options.strictTransport = "max-age=\(Self.hstsSeconds); includeSubDomains" }
+        if isForNginx {
+            self.action.options.strictTransport = "max-age=\(Self.hstsSeconds); includeSubDomains"
+            self.action.options.sendsNginxHeaders = true
+        }
         guard let reader = AnnotationReader(annotations) else { return }
         self.readCanary(reader)
         self.access = AccessAnnotations(reader, namespace: namespace)

@@ -11,9 +11,9 @@ struct NginxSnippet {
         "chunked_transfer_encoding", "large_client_header_buffers", "client_header_buffer_size",
     ]
     private static let guarding = [
-        "allow", "internal", "limit_except", "valid_referers", "secure_link", "ssl_verify_client",
+        "allow", "include", "internal", "limit_except", "valid_referers", "secure_link", "ssl_verify_client",
     ]
-    private static let identifying = ["cookie", "remote_addr", "auth", "ssl_client", "$http_x_", "$arg_"]
+    private static let identifying = ["cookie", "remote_addr", "auth", "ssl_client", "$http_x_", "$arg_", "referer"]
 
     private(set) var requestHeaders: [RequestTemplate.Header] = []
     private(set) var responseHeaders: [RequestTemplate.Header] = []
@@ -39,6 +39,7 @@ struct NginxSnippet {
     private static func guards(_ words: [String], diverts: Bool) -> Bool {
         switch words[0] {
         case "return": Int(words.dropFirst().first ?? "") ?? 0 >= 400
+        case "location": diverts && !["well-known", "robots.txt"].contains(where: words.joined().contains)
         case "if": diverts && Self.identifying.contains(where: words.joined().contains)
         default:
             Self.guarding.contains(words[0]) || ["deny", "auth", "_by_lua"].contains(where: words[0].contains)

@@ -11,7 +11,7 @@ internal import Wire
 /// all of them, and writes what differs.
 struct RoutingReconciler {
     /// The time for which changes are batched into one pass, and so into one reload.
-    private static let gatheringTime = Duration.milliseconds(100)
+    private static let gatheringTime = Duration.milliseconds(50)
     private static let retryInterval = Duration.seconds(2)
     /// The interval at which events are repeated. They expire after an hour, and nothing else shows an Ingress's
     /// problems.

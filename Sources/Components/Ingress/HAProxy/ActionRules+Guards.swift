@@ -92,8 +92,9 @@ extension ActionRules {
         self.request("set-map(\(map)) \(HAProxyText.literal(check.subject)) %[var(txn.verdict,504)] \(hasFailed)")
         self.request("deny deny_status 500 \(hasFailed)")
         for (number, name) in names.enumerated().dropFirst() {
-            // Many frameworks read an underscore in a name as a hyphen.
-            self.request("del-header '^\(name.replacing("-", with: "[-_]"))$' -m reg")
+            // Many frameworks read an underscore or a dot in a name as a hyphen.
+            let spellings = name.map { "-_.".contains($0) ? "[-_.]" : "\($0)" }.joined()
+            self.request("del-header '^\(spellings)$' -m reg")
             self.request("set-header \(name) %[var(txn.copied\(number))] if { var(txn.copied\(number)) -m found }")
         }
         for cookie in (1...RequestScript.cookiesMax).map({ "var(txn.cookie\($0))" }) {
@@ -117,7 +118,7 @@ extension ActionRules {
             let expression = PatternMaps.limited("^.*?(?:\(pattern.expression))", steps: PatternMaps.stepsMax)
             self.request("deny unless { \(subject) -m len :1024 } { \(subject) -m reg '\(expression)' }")
         }
-        self.request("del-header ^ssl[-_]client[-_] -m reg")
+        self.request("del-header ^ssl[-_.]client[-_.] -m reg")
         self.request("set-header ssl-client-verify %[ssl_c_used,iif(SUCCESS,NONE)] if { ssl_fc }")
         self.request("set-header ssl-client-verify FAILED:%[ssl_c_verify] if unverified")
         let body = #"%[ssl_c_der,base64,regsub(\'(.{1,64})\',\'\\1!\',g),url_enc,regsub(%21,%0A,g)]"#

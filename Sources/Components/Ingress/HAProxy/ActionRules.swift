@@ -199,6 +199,13 @@ struct ActionRules {
     }
 
     private mutating func addHeaders() {
+        if self.options.sendsNginxHeaders == true {
+            let id = self.kept(Self.sample(for: .id))
+            self.request("set-header x-request-id %[\(id)] unless { req.fhdr(x-request-id) -m found }")
+            for name in ["x-scheme", "x-forwarded-scheme"] {
+                self.request("set-header \(name) %[\(Self.sample(for: .scheme))]")
+            }
+        }
         for header in self.options.requestHeaders ?? [] {
             let name = HAProxyText.name(header.name)
             self.request("set-header \(name) \(self.format(header.value))")

@@ -8,6 +8,7 @@ struct HAProxyConfiguration: Sendable {
         /// The directory of the files.
         var directory: String
         var hasIPv6: Bool
+        var processors = 1
     }
 
     /// The directory to which the workers are confined. It holds only the internal sockets.
@@ -62,7 +63,7 @@ struct HAProxyConfiguration: Sendable {
     /// The configuration file.
     func text(endpoints: (ServiceBackend) -> [ServerAddress]) -> String {
         // Servers take most of the time of a large reload.
-        let spare = self.backends.count > 1000 ? 1 : 4
+        let spare = self.backends.count > 1000 ? 0 : 4
         let backends = self.backends.map { backend in
             let servers = backend.service.map { ServerSlots.lines(for: endpoints($0), spare: spare) } ?? []
             return Self.section("backend \(backend.name)", backend.lines + servers)
@@ -93,7 +94,10 @@ struct HAProxyConfiguration: Sendable {
         ]
         // The path is absolute, because threads load the script after the default path no longer applies.
         let script = self.scripts.map { "lua-load-per-thread \(directory)/\($0)" }
-        return Self.section("global", lines + script)
+        // Each thread gets Lua objects for all backends, which take 0.1 s of a reload and 15 MB for 5,000 of them.
+        let threadsMax = min(max(20_000 / max(self.backends.count, 1), 4), 64)
+        let threads = threadsMax < self.host.processors ? ["nbthread \(threadsMax)"] : []
+        return Self.section("global", lines + threads + script)
     }
 
     private static let defaults = Self.section(
@@ -233,7 +237,7 @@ struct HAProxyConfiguration: Sendable {
             return "\(Self.innerAddress("mirror")) \(self.backend(for: RoutingAction(target: .service(mirrored))))"
         }
         self.backends.append(section)
-        if action.storedOptions?.bodyBytesMax != nil, section.service != nil {
+        if action.options.bodyBytesMax != nil, section.service != nil {
             let copy = section.countingCopy
             self.backends.append(copy)
             self.files[BodyLimit.mapFile, default: ""] += "\(name) \(copy.name)\n"

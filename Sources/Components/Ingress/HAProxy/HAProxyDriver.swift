@@ -1,5 +1,6 @@
 internal import Core
 internal import Linux
+internal import NIOCore
 
 /// Makes HAProxy serve a routing table and its endpoints, whatever state it is in.
 struct HAProxyDriver {
@@ -31,6 +32,7 @@ struct HAProxyDriver {
     /// HAProxy names one bad certificate per check of its configuration. After this many from one namespace, the rest
     /// of that namespace's new certificates wait for the next pass, so that they do not delay everybody's changes.
     private static let refusalsPerPassMax = 4
+    private static let processors = System.coreCount
 
     private let process: HAProxyProcess
     private let clock: any WallClock
@@ -232,7 +234,11 @@ struct HAProxyDriver {
             table.ports.removeAll { $0.number == port }
             self.omissions.append("\(problem)")
         }
-        let host = HAProxyConfiguration.Host(directory: self.process.directory, hasIPv6: hasIPv6)
+        let host = HAProxyConfiguration.Host(
+            directory: self.process.directory,
+            hasIPv6: hasIPv6,
+            processors: Self.processors
+        )
         let configuration = try await offloaded { [table, rendered = self.rendered] in
             guard let rendered, rendered.table == table else { return HAProxyConfiguration(table, host: host) }
             return rendered.configuration

@@ -3,6 +3,9 @@ internal import Core
 /// The escaping of HAProxy's configuration. Every string of a routing table goes through one of these functions, so
 /// that no table, whoever wrote it, can add a word or a line.
 enum HAProxyText {
+    /// The punctuation that clients send in a path either as it is or percent-encoded.
+    static let pathDelimiters = "/!$&'()*+,;=:@[]|^"
+
     /// Sanitizes the name of a host, a header field or a Service for use anywhere. Valid names are unchanged.
     static func name(_ text: String) -> String {
         let kept = text.utf8.map { Self.isPlain($0) ? $0 : UInt8(ascii: "_") }
@@ -14,7 +17,24 @@ enum HAProxyText {
 
     /// Percent-encodes a path as clients send it. The result has no white space, so it can be a key of a map file.
     static func path(_ text: String) -> String {
-        PercentEncoding.encode(text, keeping: "/%!$&'()*+,;=:@[]|^")
+        PercentEncoding.encode(text, keeping: Self.pathDelimiters + "%")
+    }
+
+    /// Returns a rule's path in the form that `txn.path` has.
+    static func matchedPath(_ text: String) -> String { Self.normalizingEscapes(in: Self.path(text)) }
+
+    /// Decodes the percent-escapes that `txn.path` never has, and writes the others in upper case.
+    /// - Parameter spell: returns the text for a decoded character.
+    static func normalizingEscapes(in text: String, spell: (String) -> String = { $0 }) -> String {
+        guard text.contains("%") else { return text }
+        let pieces = text.split(separator: "%", omittingEmptySubsequences: false)
+        return pieces.dropFirst().reduce(into: String(pieces[0])) { result, piece in
+            let digits = piece.prefix(2).filter(\.isHexDigit)
+            guard digits.count == 2, let byte = UInt8(digits, radix: 16) else { return result += "%\(piece)" }
+            let isDecoded = Self.isPlain(byte) || (Self.pathDelimiters + "~").utf8.contains(byte)
+            result += isDecoded ? spell("\(Unicode.Scalar(byte))") : "%" + digits.uppercased()
+            result += piece.dropFirst(2)
+        }
     }
 
     /// Escapes text as one word that expands to the text itself in a log format, which is the syntax of rules' values.

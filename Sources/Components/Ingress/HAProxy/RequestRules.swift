@@ -1,3 +1,5 @@
+internal import Core
+
 /// The rules of a frontend that come before routing: they check a request, find its client, and set `txn.host` and
 /// `txn.path`. Every request pays for each of them, so a setting that is off adds none.
 struct RequestRules {
@@ -5,6 +7,8 @@ struct RequestRules {
     static let trustedFile = "trusted.list"
     /// The number of addresses at the end of `X-Forwarded-For` among which the client is sought.
     private static let hopsMax = 5
+    /// The limit on a path that needs normalizing, during which it grows and must still fit into a buffer.
+    private static let oddPathBytesMax = 32 << 10
 
     let port: RoutingTable.Port
     let settings: HAProxySettings
@@ -18,7 +22,9 @@ struct RequestRules {
     /// The rules for the port's HTTP frontend.
     var lines: [String] {
         let rules =
-            self.forwarding + Self.checks + ["set-var(txn.host) req.fhdr(host),field(1,:/),rtrim(.),lower"]
+            Self.removals + self.forwarding + Self.checks + [
+                "set-var(txn.host) req.fhdr(host),field(1,:/),rtrim(.),lower"
+            ]
             + Self.pathNormalization
         // The address is formatted once for a connection, and not twice for each request.
         let opening = ["option accept-invalid-http-request", "tcp-request session set-var-fmt(sess.client) %[src]"]
@@ -37,17 +43,27 @@ struct RequestRules {
             + "{ req.fhdr(host),lower,strcmp(txn.authority) eq 0 }",
         "deny deny_status 400 unless { req.ver 1.1 2.0 1.0 }",
         #"deny deny_status 400 if { req.hdr_names(:) -m reg '[^-\w:!#$%&\x27*+.^`|~]' }"#,
-        // Many frameworks read an underscore in a name as a hyphen.
-        "del-header '^(?=.*_)x[-_](forwarded[-_]|real[-_]ip$)' -m reg if { req.hdr_names -m sub _ }",
+        // The requests within a tunnel would pass no rule.
+        "deny deny_status 405 if METH_CONNECT",
         // An endpoint may lead back here (RFC 8586).
         "return status 508 if { req.hdr_cnt(cdn-loop) gt 8 }", "add-header cdn-loop martlet",
+    ]
+
+    /// Removes the fields by which a client could mislead a backend.
+    private static let removals = [
+        // Many frameworks read an underscore or a dot in a name as a hyphen, and CGI reads `Proxy` as `HTTP_PROXY`.
+        "del-header '^(forwarded|proxy|x.(forwarded.)?scheme|(?=.*[_.])x.(forwarded.+|real.ip))$' -m reg "
+            + "if { req.hdr_names -m reg '[_.]|forwarded|proxy|scheme' }",
+        // An upgrade to HTTP/2 would be a tunnel, and a proxy behind us removes the fields that `Connection` names.
+        "del-header upgrade if { req.fhdr(upgrade) -i -m sub h2 }",
+        "del-header connection unless { req.fhdr(upgrade) -m found }", "replace-header connection .* upgrade",
     ]
 
     /// Leaves one trustworthy value in each `X-Forwarded-*` field.
     private var forwarding: [String] {
         let (scheme, number) = (self.port.isTLS ? "https" : "http", self.port.publicNumber ?? self.port.number)
         let source = self.settings.trustsForwardedHeaders ? "%[src]" : "%[var(sess.client)]"
-        let client = ["set-header x-forwarded-for \(source)", "set-header x-real-ip \(source)", "del-header forwarded"]
+        let client = ["set-header x-forwarded-for \(source)", "set-header x-real-ip \(source)"]
         let host = "set-header x-forwarded-host %[req.fhdr(host)]"
         guard self.settings.trustsForwardedHeaders else {
             return client + ["set-header x-forwarded-proto \(scheme)", "set-header x-forwarded-port \(number)", host]
@@ -85,20 +101,24 @@ struct RequestRules {
 
     /// Sets `txn.path`, by which rules match, so that no other spelling of a path gets around the rule that guards it.
     ///
-    /// The backend gets the path in the normal form of RFC 3986 §6.2.2. Repeated and encoded slashes count as one slash
-    /// for matching alone, as in nginx: some backends tell them apart. Most paths have nothing to normalize.
+    /// The backend gets the path in the normal form of RFC 3986 §6.2.2. Repeated slashes are merged, and delimiters
+    /// are decoded, for matching alone, as in nginx: some backends tell them apart. Most paths need none of this.
     private static let pathNormalization: [String] = {
         let dots = ["normalize-uri path-strip-dot", "normalize-uri path-strip-dotdot full"]
         // The query is put aside, or it would be decoded too. Without `strict`, HAProxy 2.6 takes a `percent-` step
         // that has a condition for `path-merge-slashes`.
         let sent = ["set-pathq %[path]", "normalize-uri percent-decode-unreserved strict"] + dots
+        // All other escapes are encoded once more, and so survive the decoding.
+        let delimiters = HAProxyText.pathDelimiters.utf8.map { Hexadecimal.encode([$0]) }.joined(separator: "|")
+        let decoding = #"set-path %[path,regsub(\'%(?!\#(delimiters))\',%25,gi),url_dec]"#
         let matched =
-            ["set-path %[path,regsub(%2f,/,gi)]", "normalize-uri percent-to-uppercase strict"]
+            [decoding, "normalize-uri percent-to-uppercase strict"]
             + ["normalize-uri path-merge-slashes"] + dots
         let (isOdd, invalid) = (" if { var(txn.query) -m found }", "[^!-~]|#")
         return [
             "set-var(txn.query) pathq,regsub(^[^?]*,) if { path -m reg '/[/.]|%|\(invalid)' }",
             "deny deny_status 400\(isOdd) { path -m reg '\(invalid)' }",
+            "return status 414\(isOdd) { path_len gt \(Self.oddPathBytesMax) }",
         ] + (sent + ["set-var(txn.sent) path"] + matched).map { $0 + isOdd }
             + ["set-var(txn.path) path", "set-pathq %[var(txn.sent)]%[var(txn.query)]" + isOdd]
     }()

@@ -38,15 +38,15 @@ enum RequestScript {
 
         local function exchange(socket, head, wants_body)
             assert(socket:send(head))
-            local status, fields
-            repeat
-                status, fields = math.tointeger(tonumber(socket:receive():match("^%S+ (%d+)"))), {}
+            -- Interim responses restart the timeout, so only two are accepted.
+            for _ = 1, 3 do
+                local status, fields = math.tointeger(tonumber(socket:receive():match("^%S+ (%d+)"))), {}
                 for name, value in function() return socket:receive():match("^([^:]+): ?(.*)") end do
                     fields[name] = fields[name] or {}
                     table.insert(fields[name], value)
                 end
-            until status >= 200
-            return status, fields, wants_body and read_body(socket, fields)
+                if status >= 200 then return status, fields, wants_body and read_body(socket, fields) end
+            end
         end
 
         local function ask(txn, address, backend, inherited, wants_body)
@@ -57,7 +57,7 @@ enum RequestScript {
                 if value ~= "" and not framing[name] then lines[#lines + 1] = name .. ": " .. value end
             end
             for line, name in inherited:gmatch("(([^:\r\n]+):[^\r]*)") do
-                if not framing[name] and not replaced[name:gsub("_", "-")] then lines[#lines + 1] = line end
+                if not framing[name] and not replaced[name:gsub("[_.]", "-")] then lines[#lines + 1] = line end
             end
             lines[#lines + 1] = "connection: close\r\n\r\n"
             local socket = core.tcp()

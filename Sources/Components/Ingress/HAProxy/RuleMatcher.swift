@@ -137,7 +137,7 @@ struct RuleMatcher {
     }
 
     private static func point(_ rule: RoutingRule, host: String) -> Point {
-        let key = host + HAProxyText.path(rule.path.text) + "/"
+        let key = host + HAProxyText.matchedPath(rule.path.text) + "/"
         return Point(key: key, isExact: rule.path == .exact(rule.path.text))
     }
 

@@ -18,10 +18,10 @@ struct ServerSlots {
 
     private var backends: [String: [Slot]] = [:]
 
-    /// The `server` lines of a backend: two for each endpoint, and `spare` more.
+    /// The `server` lines of a backend: two for each endpoint, and `spare` more, but at least two.
     static func lines(for endpoints: [ServerAddress], spare: Int) -> [String] {
         let used = endpoints.enumerated().map { "server s\($0) \($1.address):\($1.port)" }
-        return used + (used.count..<2 * used.count + spare).map { "server s\($0) 127.0.0.1:1 disabled" }
+        return used + (used.count..<max(2 * used.count + spare, 2)).map { "server s\($0) 127.0.0.1:1 disabled" }
     }
 
     /// Reads the answer to `show servers state`.

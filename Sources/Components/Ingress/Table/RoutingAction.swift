@@ -39,6 +39,18 @@ struct RoutingAction: Hashable, Codable, Sendable {
         var isOnlyIdempotent: Bool?
     }
 
+    /// Options on the heap, where they do not enlarge every action.
+    final class StoredOptions: Hashable, Codable, Sendable {
+        let value: RoutingOptions
+
+        init(_ value: RoutingOptions) { self.value = value }
+        init(from decoder: any Decoder) throws { self.value = try RoutingOptions(from: decoder) }
+
+        static func == (left: StoredOptions, right: StoredOptions) -> Bool { left.value == right.value }
+        func hash(into hasher: inout Hasher) { hasher.combine(self.value) }
+        func encode(to encoder: any Encoder) throws { try self.value.encode(to: encoder) }
+    }
+
     /// The longest timeout that HAProxy accepts, nearly 25 days. It stands for no timeout.
     static let timeoutMillisecondsMax = Int(Int32.max)
 
@@ -51,11 +63,11 @@ struct RoutingAction: Hashable, Codable, Sendable {
     /// The guards, which are added with `require(_:)`.
     var guards: [RoutingGuard]?
     /// The storage of `options`; nil while none is set, so that they take no room in the table.
-    var storedOptions: RoutingOptions?
+    var storedOptions: StoredOptions?
 
     var options: RoutingOptions {
-        get { self.storedOptions ?? RoutingOptions() }
-        set { self.storedOptions = newValue == RoutingOptions() ? nil : newValue }
+        get { self.storedOptions?.value ?? RoutingOptions() }
+        set { self.storedOptions = newValue == RoutingOptions() ? nil : StoredOptions(newValue) }
     }
 
     /// The filter that accompanies guards. To a node of an earlier release, which does not see the guards, it is a list

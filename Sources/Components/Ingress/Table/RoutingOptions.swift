@@ -79,6 +79,8 @@ struct RoutingOptions: Hashable, Codable, Sendable {
     var redirect: Redirect?
     var errorPages: ErrorPages?
     var requestHeaders: [RequestTemplate.Header]?
+    /// True to send `X-Request-ID`, `X-Scheme` and `X-Forwarded-Scheme`, as ingress-nginx does.
+    var sendsNginxHeaders: Bool?
     var responseHeaders: [RequestTemplate.Header]?
     var replacements: [Replacement]?
     /// The value of `Strict-Transport-Security`, which is sent over HTTPS only.

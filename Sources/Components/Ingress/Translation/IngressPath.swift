@@ -83,8 +83,9 @@ struct IngressPath {
             )
         }
         // Requests are matched in their percent-encoded form.
+        let encoded = PercentEncoding.encode(text, keeping: Self.metacharacters + "/%!&',;=:@<>")
         let pattern = try RoutingPattern(
-            PercentEncoding.encode(text, keeping: Self.metacharacters + "/%!&',;=:@<>"),
+            HAProxyText.normalizingEscapes(in: encoded, spell: RoutingPattern.escape),
             at: field
         )
         if !isLiteral || path.pathType != .exact && !self.claim.text.isEmpty { self.pattern = pattern }
@@ -110,13 +111,19 @@ struct IngressPath {
     /// Makes a path that cannot be read match everything that it could have meant.
     mutating func widen() {
         let hasAlternative = self.claim.text.contains("|/")
-        let start = hasAlternative ? "" : HAProxyText.path(String(self.literalStart))
+        let start =
+            hasAlternative
+            ? ""
+            : HAProxyText.normalizingEscapes(
+                in: HAProxyText.path(String(self.literalStart)),
+                spell: RoutingPattern.escape
+            )
         (self.match, self.pattern) = (.prefix(self.enclosing), RoutingPattern(rawValue: start))
     }
 
     /// Returns the pattern by which a path that has none can take its place among others.
     func equivalentPattern(ignoringCase: Bool) -> RoutingPattern? {
-        let text = (ignoringCase ? "" : "(?-i)") + RoutingPattern.escape(HAProxyText.path(self.match.text))
+        let text = (ignoringCase ? "" : "(?-i)") + RoutingPattern.escape(HAProxyText.matchedPath(self.match.text))
         return RoutingPattern(rawValue: text + (self.match == .exact(self.match.text) ? "$" : "(/|$)"))
     }
 }

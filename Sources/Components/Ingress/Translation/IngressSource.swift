@@ -2,8 +2,8 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// One Ingress while it is translated.
-struct IngressSource {
+/// One Ingress while it is translated. It is a class because copies of its kilobytes would dominate a pass.
+final class IngressSource {
     /// One of `spec.rules`, or its copy for an alias.
     struct Rule {
         var host: HostPattern
@@ -52,7 +52,7 @@ struct IngressSource {
     func claim(to host: HostPattern) -> HostClaim { HostClaim(host: host, namespace: self.key.namespace) }
 
     /// Copies its rules for the aliases of their hosts.
-    mutating func add(_ aliases: [HostClaim: (hosts: [String], field: String)]) {
+    func add(_ aliases: [HostClaim: (hosts: [String], field: String)]) {
         guard !aliases.isEmpty, self.rules.count <= TableBuilder.rulesPerObjectMax else { return }
         let named = Set(self.rules.map(\.host))
         for var rule in self.rules {
@@ -65,7 +65,7 @@ struct IngressSource {
     }
 
     /// Finds an upper bound on its size in the table. Each rule repeats its policy, and is on two ports.
-    mutating func measure(policyBytes: Int) {
+    func measure(policyBytes: Int) {
         let (spec, annotations) = (self.ingress.spec, self.annotations)
         let extras = [spec.defaultBackend != nil, annotations.applicationRoot != nil, annotations.wwwField != nil].count
         { $0 }

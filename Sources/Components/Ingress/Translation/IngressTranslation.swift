@@ -17,7 +17,7 @@ struct IngressTranslation {
     private(set) var certificates = IngressCertificates()
     private let classes: IngressClasses
     private let attachments: [TableAttachment]
-    private var sources: [IngressSource]
+    private let sources: [IngressSource]
     /// The guards for client certificates. As in nginx, one holds for all paths that a namespace has on a host.
     private var clients: [HostClaim: RoutingGuard.ClientCertificate] = [:]
     private var entries: [IngressEntry] = []
@@ -30,12 +30,15 @@ struct IngressTranslation {
     /// The default backend of an Ingress without rules, which is meant for all hosts and comes before the others.
     private var standard: IngressEntry?
     private var passedThrough: [HostPattern: ObjectKey] = [:]
+    private var omitted = OmittedGuards()
 
     init(_ world: World) {
         self.classes = IngressClasses(world)
         var objects = AnnotationObjects(world)
         let ours = world.list(NetworkingV1.Ingress.self).filter(self.classes.serves)
-        let all = ours.sorted { $0.metadata.precedes($1.metadata) }.compactMap { ingress -> IngressSource? in
+        // The list is sorted by namespace and name, and this sort is stable.
+        let byAge = ours.map { ($0.metadata.creationTimestamp.seconds, $0) }.sorted { $0.0 < $1.0 }
+        let all = byAge.compactMap { _, ingress -> IngressSource? in
             let work = GuardedWork(translating: ingress)
             return work.isSkipped ? nil : work.run { IngressSource(ingress, objects: &objects) }
         }
@@ -55,14 +58,14 @@ struct IngressTranslation {
                 100 + PublishedTable.size(of: check)
             )
         }
-        for (index, source) in self.sources.enumerated() {
+        for source in self.sources {
             let namespace = source.key.namespace
             let own = source.policy.bytes + (clientBytes[namespace] ?? 0)
             let largest = max(policyBytes[namespace] ?? 0, own + source.key.name.utf8.count)
             policyBytes[namespace] = largest
-            self.sources[index].add(aliases)
+            source.add(aliases)
             // A canary takes its policy from another Ingress of its namespace.
-            self.sources[index].measure(policyBytes: source.annotations.canary == nil ? own : largest)
+            source.measure(policyBytes: source.annotations.canary == nil ? own : largest)
         }
     }
 
@@ -89,10 +92,11 @@ struct IngressTranslation {
     mutating func add(to builder: inout TableBuilder) {
         guard !self.sources.isEmpty else { return }
         // The certificates go first, because one Ingress's decides whether another's paths redirect.
-        let admitted = self.sources.compactMap { source in
+        let admitted = self.sources.filter { source in
             GuardedWork(translating: source.ingress).run { self.admit(source, to: &builder) }
         }
         let defaultProblem = self.certificates.addDefault(to: &builder)
+        self.entries.reserveCapacity(admitted.count)
         var verified: [(claim: HostClaim, authority: String)] = []
         for source in admitted {
             if let defaultProblem, !source.ingress.spec.tls.isEmpty {
@@ -103,7 +107,8 @@ struct IngressTranslation {
             verified += self.verification(of: rules, source: source)
         }
         let defaults = [self.standard].compactMap(\.self) + self.fallbacks
-        let entries = self.authenticated(self.rootsAndRanked + defaults, services: builder.services)
+        var entries = self.authenticated(self.rootsAndRanked + defaults, services: builder.services)
+        for (key, problem) in self.omitted.close(&entries) { self.report(problem, of: key) }
         let settings = builder.settings
         defer { for port in [settings.httpPort, settings.httpsPort] { self.yield(port, in: &builder) } }
         builder.table.edit(port: settings.httpPort, isTLS: false) { port in
@@ -123,12 +128,12 @@ struct IngressTranslation {
             if patterned.contains(root.host) { root.pattern = root.path.equivalentPattern(ignoringCase: false) }
             return root
         }
-        return roots + IngressEntry.ranked(self.entries)
+        let ranked = IngressEntry.ranked(self.entries)
+        return roots.isEmpty ? ranked : roots + ranked
     }
 
-    /// Reserves an Ingress's room and publishes its Secrets; returns nil if there is no room.
-    private mutating func admit(_ source: IngressSource, to builder: inout TableBuilder) -> IngressSource? {
-        var source = source
+    /// Reserves an Ingress's room and publishes its Secrets; returns false if there is no room.
+    private mutating func admit(_ source: IngressSource, to builder: inout TableBuilder) -> Bool {
         let notices = [
             HostRequest.Sharing(source.ingress.metadata).problem, self.classes.substitution(for: source.ingress),
         ]
@@ -138,11 +143,12 @@ struct IngressTranslation {
             try builder.reserve(source.size, for: source.key.namespace)
         } catch {
             others.append(error)
-            return nil
+            self.omitted.add(source)
+            return false
         }
         source.policy.publish(to: &builder)
         others += self.certificates.add(source, to: &builder)
-        return source
+        return true
     }
 
     /// Leaves a port to the LoadBalancer that has it, such as that of another ingress controller.
@@ -271,13 +277,20 @@ struct IngressTranslation {
             )
         }
         let service = self.service(written.backend, of: source.key, among: builder.services, at: "\(field).backend")
-        let entry = self.entry(
+        var entry = self.entry(
             path,
             of: rule,
             action: source.policy.action(for: path, service: service),
             source: source
         )
-        if source.annotations.isPassthrough, !path.isChallenge { try self.passThrough(entry, to: &builder, at: field) }
+        do {
+            if source.annotations.isPassthrough, !path.isChallenge {
+                try self.passThrough(entry, to: &builder, at: field)
+            }
+        } catch  where entry.isGuarded {
+            self.report(error.closing, of: source.key)
+            entry.action = RoutingAction(target: .status(503))
+        }
         try self.claim(entry, annotations: source.annotations, at: field)
     }
 
