@@ -24,6 +24,7 @@ struct MctlWhyTests {
                 """,
                 "lost driver": "  > FailedPrepareDynamicResources\n  > FailedKillPod",
                 "former warning": "Nothing is wrong with ingress/late.",
+                "foreign class": "ingress/old: its class old belongs to a.io/b, which has given it no address",
                 "chain": """
                 ingress/chain: a backend does not answer
                   └ service/typo: no pod has the labels of its selector, app=helo (did you mean app=hello?)

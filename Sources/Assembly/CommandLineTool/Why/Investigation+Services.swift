@@ -1,4 +1,5 @@
 internal import Documents
+internal import Ingress
 internal import KubernetesClient
 
 extension Investigation {
@@ -191,14 +192,33 @@ extension Investigation {
                 fix: edit
             )
         }
-        if let name = ingress.json[at: "spec.ingressClassName"]?.string,
-            await self.evidence.lacks("ingressclasses", name)
+        return await self.lackOfAddress(of: ingress)
+    }
+
+    private func lackOfAddress(of ingress: Manifest) async -> Cause {
+        let name = ingress.json[at: "spec.ingressClassName"]?.string
+        let advice = "for Martlet to serve it, create the class with spec.controller: \(IngressNames.controller)"
+        if let name, let controller = await self.evidence.object("ingressclasses", name)?.json.text("spec.controller"),
+            controller != IngressNames.controller
         {
-            let other = await self.evidence.list("ingressclasses")?.first?.name
+            return Cause(
+                ingress,
+                "NoAddress",
+                message: "its class \(name) belongs to \(controller), which has given it no address",
+                details: [
+                    await self.evidence.event(about: ingress) ?? "if that controller is gone, delete the class; "
+                        + advice
+                ]
+            )
+        }
+        if let name, await self.evidence.lacks("ingressclasses", name) {
+            // With another class, it would lose ingress-nginx's defaults.
+            let other = name.contains("nginx") ? nil : await self.evidence.list("ingressclasses")?.first?.name
             return Cause(
                 ingress,
                 "IngressClassMissing",
                 message: "there is no IngressClass \(name)",
+                details: [advice],
                 fix: other.map { ingress.setting("/spec/ingressClassName", to: .string($0)) }
             )
         }

@@ -257,7 +257,8 @@ struct RoutingReconciler {
         }
         if last.map({ $0.problems != problems || now - $0.time >= Self.reminderInterval }) ?? true {
             for problem in problems.prefix(Self.eventsPerObjectMax) {
-                self.events.record(ingress, .warning, reason: problem.reason, message: problem.message)
+                let type: EventType = problem.reason == FieldProblem.classSubstituted ? .normal : .warning
+                self.events.record(ingress, type, reason: problem.reason, message: problem.message)
             }
             self.reported[uid] = (problems, now)
         }

@@ -35,7 +35,12 @@ struct AuthenticationFailures {
                 ($0.apiVersion, $0.kind) = ("networking.k8s.io/v1", "Ingress")
                 ($0.namespace, $0.name, $0.uid) = (names[0], names[1], names[2])
             }
-            let cause = words[2] == "504" ? "has not answered in time" : "has failed with status \(words[2])"
+            let cause =
+                switch words[2] {
+                case "503": "is unavailable or cannot be found (name a Service as NAME.NAMESPACE.svc)"
+                case "504": "has not answered in time"
+                default: "has failed with status \(words[2])"
+                }
             return (ingress, "metadata.annotations[\(names[3])]: the service \(cause), so that requests get 500")
         }
     }

@@ -6,6 +6,8 @@ struct FieldProblem: Error, Hashable, Sendable {
     static let shareExceeded = "NamespaceShareExceeded"
     /// The reason for a field without effect, in an object that is served all the same.
     static let ignored = "FieldIgnored"
+    /// The reason for an Ingress of a class that is not installed. It is no fault, so its event is not a warning.
+    static let classSubstituted = "IngressClassSubstituted"
 
     /// The one-word reason, taken from the Gateway API if it defines one.
     var reason: String

@@ -33,7 +33,7 @@ struct IngressClasses {
     func substitution(for ingress: NetworkingV1.Ingress) -> FieldProblem? {
         guard let name = Self.name(in: ingress), self.substituted.contains(name) else { return nil }
         let text = "there is no IngressClass \"\(name)\", so Martlet serves this Ingress until one is installed"
-        return FieldProblem("IngressClassSubstituted", at: "spec.ingressClassName", text)
+        return FieldProblem(FieldProblem.classSubstituted, at: "spec.ingressClassName", text)
     }
 
     /// True if the Ingress was written for ingress-nginx, as the name of its class tells.

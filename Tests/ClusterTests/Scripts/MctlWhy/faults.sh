@@ -121,6 +121,9 @@ k patch ingress late --subresource status -p '{"status":{"loadBalancer":{"ingres
 object v1/Event late "type: Warning, message: the Service default/hello does not exist,
     involvedObject: {kind: Ingress, namespace: default, name: late, uid: $uid}" | k create -f - >/dev/null
 mctl why ingress/late
+echo "== foreign class"
+{ object networking.k8s.io/v1/IngressClass old 'spec: {controller: a.io/b}'; ingress old hello 80 | sed s/none/old/; } > $D/old
+k create -f $D/old >/dev/null; mctl why ingress/old | grep belongs; k delete -f $D/old >/dev/null
 echo "== chain"; mctl why ingress/chain; echo $?
 echo "== without rights"; mctl why --as nobody | cut -d , -f 1
 echo "== not mended"
