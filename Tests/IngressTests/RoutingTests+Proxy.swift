@@ -45,13 +45,46 @@ extension RoutingTests {
         }
     }
 
+    @Test func misleadingFieldsAreRemoved() async throws {
+        try await LiveProxy.run { proxy in
+            try proxy.scene.serve("web.test")
+            try proxy.scene.serve("nginx.test", spec: "ingressClassName: nginx,")
+            try await proxy.apply()
+            func names(_ field: String, _ other: String = "Accept: */*", at host: String = "web.test") throws -> Set<
+                Substring
+            > {
+                Set(try proxy.get(host, "-H", field, "-H", other, write: "%header{x-names}").split(separator: ","))
+            }
+            let usual = try names("Accept: */*")
+            for name in ["X_Forwarded_For", "X-Real.IP", "Forwarded", "Proxy", "X-Scheme", "Connection"] {
+                #expect(try names("\(name): a") == usual, "\(name)")
+            }
+            #expect(try names("Upgrade: h2c", "Connection: Upgrade") == usual)
+            #expect(try names("Upgrade: other", "Connection: Upgrade") == usual.union(["connection", "upgrade"]))
+            let added = try names("a_b: c", at: "nginx.test").subtracting(usual)
+            #expect(added == ["a_b", "x-request-id", "x-scheme", "x-forwarded-scheme"])
+        }
+    }
+
+    @Test(arguments: [(10, false), (500, true)])
+    func aLargeTableGetsFewerThreads(backends: Int, isLimited: Bool) {
+        var table = RoutingTable()
+        table.edit(port: 80, isTLS: false) { port in
+            port.rules = (1...backends).map {
+                RoutingRule(path: .exact("/\($0)"), choices: [.init(action: .init(target: .status($0)))])
+            }
+        }
+        let configuration = HAProxyConfiguration(table, host: .init(directory: "/", hasIPv6: false, processors: 48))
+        #expect(configuration.text { _ in [] }.contains("nbthread 40") == isLimited)
+    }
+
     @Test func onlyTrustedProxiesNameTheClient() async throws {
         try await LiveProxy.run { proxy in
             try proxy.scene.ingress("web", Self.web)
             let annotations = ["force-ssl-redirect": "true", "whitelist-source-range": "203.0.113.9/32"]
             let rule = Scene.rule("front.test", Scene.path("/", to: "a"))
             try proxy.scene.ingress("front", nginx: annotations, "rules: [\(rule)]")
-            proxy.scene.ports.proxy.trustedProxies = ["127.0.0.2/32", "10.0.0.0/8"]
+            proxy.scene.settings.proxy.trustedProxies = ["127.0.0.2/32", "10.0.0.0/8"]
             try await proxy.apply()
             func ask(_ host: String, from source: String, chain: String, _ option: String = "-s") throws -> String {
                 try proxy.get(
@@ -78,8 +111,8 @@ extension RoutingTests {
             #expect(try ask("front.test", from: "127.0.0.2", chain: "203.0.113.9, 192.0.2.6") == "403 ")
             #expect(try ask("front.test", from: "127.0.0.1", chain: "203.0.113.9") == "308 ")
 
-            proxy.scene.ports.proxy.usesProxyProtocol = true
-            proxy.scene.ports.proxy.trustedProxies = ["127.0.0.1/32"]
+            proxy.scene.settings.proxy.usesProxyProtocol = true
+            proxy.scene.settings.proxy.trustedProxies = ["127.0.0.1/32"]
             try await proxy.apply()
             // The PROXY line goes before the method.
             let line = "-XPROXY TCP4 198.51.100.7 192.0.2.1 1234 80\r\nGET"
@@ -97,7 +130,7 @@ extension RoutingTests {
             try proxy.scene.ingress("web", Self.web)
             let rule = Scene.rule("through.test", Scene.path("/", to: "a"))
             try proxy.scene.ingress("through", nginx: ["ssl-passthrough": "true"], "rules: [\(rule)]")
-            proxy.scene.ports.proxy.logsAccess = true
+            proxy.scene.settings.proxy.logsAccess = true
             try await proxy.apply()
             let path = proxy.process.directory + "/access.log"
             try Files.write([UInt8](repeating: 10, count: AccessLog.fileBytesMax), to: path)

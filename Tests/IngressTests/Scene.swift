@@ -32,13 +32,13 @@ struct Scene {
     var world = World()
     /// The objects of the Gateway API, which `translate` decodes as an informer does.
     var documents: [Document] = []
-    var ports = IngressPorts()
+    var settings = IngressSettings()
     /// The record of the claims to hosts.
     var claims = CoreV1.ConfigMap()
     private var age = 0
 
     init() throws {
-        self.ports.reserved = [6443...6443]
+        self.settings.reservedPorts = [6443...6443]
         try self.add(
             CoreV1.Node.self,
             """
@@ -127,7 +127,7 @@ struct Scene {
         let whole = ClusterTranslation(
             world: world,
             documents: GatewayDocuments(world),
-            ports: self.ports,
+            settings: self.settings,
             memory: .init(claims: HostClaim.all(in: self.claims)),
             now: now
         )

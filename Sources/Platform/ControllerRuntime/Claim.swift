@@ -1,10 +1,5 @@
-internal import Documents
-package import KubernetesAPI
-package import KubernetesClient
-package import Wire
-
 /// Classifies the objects that an owner controls or selects into those to keep, to adopt and to release.
-package struct Claim<Dependent: TypedMessage> {
+package struct Claim<Dependent: BuiltInObject> {
     /// The objects that match the selector and are owned, including those being adopted.
     package var owned: [Dependent] = []
     /// The writes that adopt orphans matching the selector and release objects that no longer match.
@@ -19,7 +14,7 @@ package struct Claim<Dependent: TypedMessage> {
     ///   - finalizer: the finalizer that keeps the owner's objects until it has recorded their end.
     ///   - isEligible: a condition, besides the selector, for an object to belong to the owner.
     package init(
-        by owner: some TypedMessage,
+        by owner: some BuiltInObject,
         selector: LabelSelector,
         canAdopt: Bool,
         finalizer: String? = nil,

@@ -1,34 +1,43 @@
-package import Core
-package import KubernetesClient
-
-/// Reconciles one kind of object with its spec. A controller only decides and has no side effects: the runner calls
-/// `reconcile` when a watched object changes, and carries out the actions that it returns.
-package protocol Controller: Sendable {
-    /// The work queue key, usually that of an object.
+/// Brings a cluster in line with the objects that describe it.
+///
+/// A controller only decides. An ``Operator`` calls ``reconcile(_:_:now:)`` when a watched object changes, carries out
+/// the writes that it returns, and calls it again with backoff if one of them fails.
+public protocol Controller: Sendable {
+    /// The unit of work, usually the namespace and name of an object.
     associatedtype Key: Hashable & Comparable & Sendable = ObjectKey
 
-    /// The controller's name in logs: `replicaset-controller`.
+    /// The controller's name in logs, metrics and managed fields, such as `replicaset-controller`.
     static var name: String { get }
 
-    /// The component that its events come from; the controller's name unless it says otherwise.
+    /// The component that the controller's events come from. The default is ``name``.
     static var eventSource: String { get }
 
-    /// The controller's watches, which map changes to work keys.
+    /// The kinds that the controller reads, and the keys that their changes affect. The first is the kind that it
+    /// reconciles. A kind that no controller watches looks empty.
     var watches: [Watch<Key>] { get }
 
-    /// Reconciles `key` and returns the actions to take. Called after every change that a watch maps to it, and
-    /// possibly more often, so the result must follow from `world` and `now` alone. The world reflects all earlier
-    /// writes of this process.
+    /// Returns the actions that bring one key up to date.
+    ///
+    /// It is called after every change that a watch maps to the key, and possibly more often, so the result must follow
+    /// from `world` and `now` alone. It must not block: see ``Reconciliation/performing(timeout:_:)`` for I/O.
+    ///
+    /// - Parameters:
+    ///   - key: The key to reconcile. Its object may have been deleted.
+    ///   - world: A snapshot of the watched objects. It reflects all earlier writes that the controllers returned.
+    ///   - now: The current time.
     func reconcile(_ key: Key, _ world: borrowing World, now: Instant) -> Reconciliation
 
-    /// Runs `decide`, which takes a snapshot and reconciles one key. By default keys are reconciled concurrently. A
-    /// controller that keeps state across keys takes a lock here, so that it never sees an older snapshot after a newer
-    /// one.
+    /// Runs `decide`, which takes a snapshot and reconciles one key.
+    ///
+    /// By default up to eight different keys are reconciled concurrently. A controller that keeps state across keys
+    /// takes a lock here, so that it never sees an older snapshot after a newer one.
     func withTurn(_ decide: () -> Reconciliation) -> Reconciliation
 }
 
 extension Controller {
-    package static var eventSource: String { self.name }
+    /// The controller's name.
+    public static var eventSource: String { self.name }
 
-    package func withTurn(_ decide: () -> Reconciliation) -> Reconciliation { decide() }
+    /// Runs `decide` without a lock.
+    public func withTurn(_ decide: () -> Reconciliation) -> Reconciliation { decide() }
 }

@@ -1,52 +1,45 @@
-internal import Core
-internal import KubernetesAPI
-package import KubernetesClient
-package import Logging
 internal import Logs
 internal import Synchronization
-internal import Wire
 
 /// Runs one controller: queues its work, carries out its writes, records its events, and tries again what failed.
 ///
 /// State: `Mutex`. Work on one key is never done twice at a time.
-package final class ControllerRunner<C: Controller>: Sendable {
+final class ControllerRunner<C: Controller>: Sendable {
     /// The maximum number of keys that are reconciled concurrently.
     static var workersMax: Int { 8 }
     /// The maximum sleep, which bounds how late a clock change or a machine suspend is noticed.
     private static var sleepMax: Duration { .seconds(60) }
 
     private let controller: C
-    /// The resource of the first watch, whose objects an `ObjectKey` stands for.
-    private let resource: GroupVersionResource?
+    /// The scope of the first watch, whose objects an `ObjectKey` stands for.
+    private let scope: InformerScope?
     private let informers: SharedInformers
     private let executor: WriteExecutor
     private let recorder: EventRecorder
-    private let provider: ProviderClient?
     private let clock: any WallClock
     private let logger: Logger
     private let loop: ReconcileLoop
     private let queue = Mutex(WorkQueue<C.Key>())
 
     /// Registers with the informers, which must not run yet.
-    package init(
+    init(
         _ controller: C,
+        namespace: String? = nil,
         client: KubernetesClient,
         informers: SharedInformers,
         recorder: EventRecorder,
-        provider: ProviderClient? = nil,
         clock: any WallClock,
         logger: Logger
     ) {
         self.controller = controller
         self.informers = informers
-        self.executor = WriteExecutor(client: client, informers: informers)
+        self.executor = WriteExecutor(client: client, informers: informers, fieldManager: C.name)
         self.recorder = recorder
-        self.provider = provider
         self.clock = clock
         self.logger = logger
         self.loop = ReconcileLoop(clock: clock)
         let watches = controller.watches
-        self.resource = watches.first?.resource
+        self.scope = watches.first?.scope(in: namespace)
         for watch in watches {
             let handler: SharedInformers.CustomHandler = { [unowned self] resource, change in
                 guard let work = change.latest.map({ GuardedWork(C.name, on: $0) }) else { return }
@@ -54,24 +47,24 @@ package final class ControllerRunner<C: Controller>: Sendable {
                 let keys = self.informers.withWorld { world in work.run { watch.keys(resource, change, world) } }
                 self.enqueue(keys)
             }
-            guard let resource = watch.resource else {
+            guard let scope = watch.scope(in: namespace) else {
                 informers.onCustomChange(indexes: watch.indexes, handler)
                 continue
             }
-            let scope = InformerScope(resource)
             informers.require(scope, indexes: watch.indexes)
-            informers.onChange(scope) { handler(resource, $0) }
+            informers.onChange(scope) { handler(scope.resource, $0) }
+            if !watch.versions.isEmpty { informers.serve(scope, inAnyOf: watch.versions) }
         }
     }
 
     /// The metrics of the controller's work queue.
-    package var statistics: WorkQueueStatistics {
+    var statistics: WorkQueueStatistics {
         let now = self.clock.now()
         return self.queue.withLock { $0.statistics(now: now) }
     }
 
     /// Works until cancelled.
-    package func run() async {
+    func run() async {
         await self.informers.waitForSync()
         await withTaskGroup(of: Void.self) { group in
             var workers = 0
@@ -139,6 +132,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
                     skip.requeue(at: now + Quarantine.retryInterval)
                     return skip
                 }
+                if let refusal = self.refusal(of: key, in: world) { return refusal }
                 return work.run {
                     work.passFailPoint()
                     return controller.reconcile(key, world, now: now)
@@ -147,41 +141,50 @@ package final class ControllerRunner<C: Controller>: Sendable {
         }
         while let inquiry = decision.inquiry {
             self.report(decision, on: key)
-            decision = await self.answer(inquiry, as: work)
+            switch inquiry {
+            case .api(let requests, let decide):
+                let answers = await self.answers(to: requests)
+                decision = work.run { decide(answers) }
+            case .effect(let effect):
+                let client = self.executor.client
+                decision = await decision.resumed(after: effect, client: client, clock: self.clock, as: work)
+            }
         }
         return decision
     }
 
+    /// Skips an object that does not decode, which the controller would take for deleted.
+    private func refusal(of key: C.Key, in world: borrowing World) -> Reconciliation? {
+        guard let scope, let key = key as? ObjectKey, let error = world.decodingError(of: key, in: scope),
+            let object = world[scope][key]
+        else { return nil }
+        var refusal = Reconciliation()
+        let reference = CoreV1.ObjectReference(to: object)
+        refusal.events = [EventNote(object: reference, type: .warning, reason: "DecodingFailed", message: error.reason)]
+        return refusal
+    }
+
     private func guardedWork(on key: C.Key, in world: borrowing World) -> GuardedWork {
-        let subject: (resource: GroupVersionResource, key: ObjectKey)? =
-            if let key = key as? ObjectKey { self.resource.map { ($0, key) } } else {
-                (key as? any ResourceKey)?.subject
+        let subject: (scope: InformerScope, key: ObjectKey)? =
+            if let key = key as? ObjectKey { self.scope.map { ($0, key) } } else {
+                (key as? any ResourceKey)?.subject.map { (InformerScope($0.resource), $0.key) }
             }
-        guard let subject, let object = world[subject.resource][subject.key] else {
+        guard let subject, let object = world[subject.scope][subject.key] else {
             return GuardedWork(C.name, key: "\(key)")
         }
         return GuardedWork(C.name, on: object)
     }
 
-    private func answer(_ inquiry: Inquiry, as work: GuardedWork) async -> Reconciliation {
-        switch inquiry {
-        case .api(let requests, let decide):
-            var answers: [Inquiry.Answer] = []
-            for request in requests {
-                do {
-                    answers.append(.success(try await self.executor.client.json(request)))
-                } catch {
-                    answers.append(.failure(error))
-                }
+    private func answers(to requests: [APIRequest]) async -> [Inquiry.Answer] {
+        var answers: [Inquiry.Answer] = []
+        for request in requests {
+            do {
+                answers.append(.success(try await self.executor.client.json(request)))
+            } catch {
+                answers.append(.failure(error))
             }
-            return work.run { decide(answers) }
-        case .provider(let calls, let decide):
-            // A call that was cancelled says nothing of the provider.
-            guard let answers = await self.provider?.answers(to: calls), !Task.isCancelled else {
-                return Reconciliation()
-            }
-            return work.run { decide(answers) }
         }
+        return answers
     }
 
     private func report(_ decision: Reconciliation, on key: C.Key) {
@@ -204,7 +207,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
 
     private func execute(_ write: Write) async throws {
         do {
-            let name = try await self.executor.execute(write.action)
+            let name = try await self.executor.perform(write)
             if let event = write.onSuccess { self.record(event, name: name) }
         } catch let error as StatusError where write.tolerates(error) {
             return
@@ -226,12 +229,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
     }
 
     private func record(_ event: EventNote, name: String = "", error: (any Error)? = nil) {
-        let message =
-            switch event.suffix {
-            case .nothing: event.message
-            case .name: event.message + name
-            case .error: event.message + (error.map { "\($0)" } ?? "")
-            }
+        let message = event.completed(name: name, error: error).message
         self.recorder.record(event.object, event.type, reason: event.reason, message: message)
     }
 }

@@ -1,11 +1,11 @@
-package import KubernetesAPI
-package import KubernetesClient
-package import Wire
-
-/// An event to be recorded.
-package struct EventNote: Hashable, Sendable {
+/// An event to be recorded, which `kubectl describe` shows with its object.
+///
+/// Events are written in the background. Repeated ones are counted in one Event, and those that come too fast are
+/// dropped.
+public struct EventNote: Hashable, Sendable {
     /// A message suffix that is known only once the write is done.
-    package enum Suffix: Hashable, Sendable {
+    public enum Suffix: Hashable, Sendable {
+        /// No suffix.
         case nothing
         /// The name of the object that was written.
         case name
@@ -14,26 +14,26 @@ package struct EventNote: Hashable, Sendable {
     }
 
     /// The event's involved object.
-    package var object: CoreV1.ObjectReference
+    public var object: CoreV1.ObjectReference
     /// The event type: `Normal` or `Warning`.
-    package var type: EventType
+    public var type: EventType
     /// The event's machine-readable reason, a single word.
-    package var reason: String
+    public var reason: String
     /// The event's human-readable message.
-    package var message: String
+    public var message: String
     /// The suffix appended to the message once it is known.
-    package var suffix: Suffix
+    public var suffix: Suffix
 
     /// Describes an event about an object.
-    package init(
-        object: some TypedMessage,
-        type: EventType,
+    public init(
+        object: some KubernetesObject,
+        type: EventType = .normal,
         reason: String,
         message: String,
         suffix: Suffix = .nothing
     ) {
         self.init(
-            object: CoreV1.ObjectReference(to: object.underlying),
+            object: CoreV1.ObjectReference(to: object),
             type: type,
             reason: reason,
             message: message,
@@ -42,9 +42,9 @@ package struct EventNote: Hashable, Sendable {
     }
 
     /// Describes an event about the referenced object.
-    package init(
+    public init(
         object: CoreV1.ObjectReference,
-        type: EventType,
+        type: EventType = .normal,
         reason: String,
         message: String,
         suffix: Suffix = .nothing
@@ -54,5 +54,17 @@ package struct EventNote: Hashable, Sendable {
         self.reason = reason
         self.message = message
         self.suffix = suffix
+    }
+
+    /// Returns the event with its suffix in its message.
+    package func completed(name: String = "", error: (any Error)? = nil) -> EventNote {
+        var event = self
+        switch self.suffix {
+        case .nothing: break
+        case .name: event.message += name
+        case .error: event.message += error.map { "\($0)" } ?? ""
+        }
+        event.suffix = .nothing
+        return event
     }
 }

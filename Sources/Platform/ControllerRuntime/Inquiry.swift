@@ -1,18 +1,13 @@
-package import Documents
-package import KubernetesAPI
-package import KubernetesClient
-internal import Wire
-
-/// Requests for data that no informer caches, which must be answered before a decision. Each case's `decide` gets the
-/// answers in request order and returns the reconciliation, which may inquire again.
+/// I/O that must precede a decision. The reconciliation that follows from it may inquire again.
 package enum Inquiry: Sendable {
     /// The JSON of an answer, or the reason why there is none.
     package typealias Answer = Result<JSONValue, any Error>
 
-    /// Reads from the API server: scales, metrics and access reviews.
+    /// Reads from the API server: scales, metrics and access reviews. `decide` gets the answers in request order, and
+    /// its result replaces all but the events and the warning.
     case api([APIRequest], decide: @Sendable ([Answer]) -> Reconciliation)
-    /// Calls to the cloud provider, made concurrently.
-    case provider([ProviderCall], decide: @Sendable ([ProviderCall.Answer]) -> Reconciliation)
+    /// Any other I/O.
+    case effect(any Effect)
 }
 
 extension Reconciliation {

@@ -1,7 +1,3 @@
-internal import KubernetesAPI
-package import KubernetesClient
-package import Wire
-
 /// Watches that ask for a pass. Register them before the informers run.
 extension ReconcileLoop {
     /// Asks for a pass after every change in a scope.
@@ -11,7 +7,7 @@ extension ReconcileLoop {
 
     /// Watches a resource, caching only its objects' names and the fields that `keep` copies. Asks for a pass when an
     /// object is added or deleted, or when those fields change.
-    package func watch<T: TypedMessage>(
+    package func watch<T: BuiltInObject>(
         _ type: T.Type,
         in informers: SharedInformers,
         keep: @escaping @Sendable (_ whole: T, _ kept: inout T) -> Void

@@ -1,6 +1,3 @@
-package import Core
-package import KubernetesClient
-
 /// Runs a pass at the start, after every change, and at the time that the last pass asked for. It is a work queue with
 /// a single key: passes never overlap, and all changes during one pass lead to one more.
 ///

@@ -1,9 +1,28 @@
-package import Documents
-package import KubernetesAPI
-internal import KubernetesClient
-internal import Wire
-
 extension Write {
+    /// Adds a finalizer, which keeps a deleted object until the controller has cleaned up after it.
+    ///
+    /// Return this write alone, before creating anything that needs cleaning up. It changes the object, which is then
+    /// reconciled again.
+    ///
+    /// - Parameters:
+    ///   - finalizer: A name with a domain, such as `example.com/bucket`.
+    ///   - object: The object. The write fails if it has changed since it was read.
+    public static func addFinalizer<T: KubernetesObject>(_ finalizer: String, to object: T) -> Write {
+        var all = object.metadata.finalizers
+        if !all.contains(finalizer) { all.append(finalizer) }
+        return .patchFinalizers(all, of: object.metadata, in: T.resource).typed(T.self)
+    }
+
+    /// Removes a finalizer. A deleted object disappears with its last one.
+    ///
+    /// - Parameters:
+    ///   - finalizer: The finalizer's name.
+    ///   - object: The object. The write fails if it has changed since it was read.
+    public static func removeFinalizer<T: KubernetesObject>(_ finalizer: String, from object: T) -> Write {
+        let rest = object.metadata.finalizers.filter { $0 != finalizer }
+        return .patchFinalizers(rest, of: object.metadata, in: T.resource).typed(T.self)
+    }
+
     /// Patches an object's metadata, provided that the object is unchanged since it was read. It is a patch because the
     /// RBAC roles of controllers usually allow updates only of their own kind.
     package static func patchMetadata(

@@ -1,10 +1,7 @@
-package import Documents
-package import KubernetesAPI
-package import KubernetesClient
-package import Wire
-
 /// One API write, with the events to record for it.
-package struct Write: Hashable, Sendable {
+///
+/// The server's response enters the operator's cache at once, so the next reconcile sees the write.
+public struct Write: Hashable, Sendable {
     /// The change.
     package enum Action: Hashable, Sendable {
         case create(Message)
@@ -18,12 +15,12 @@ package struct Write: Hashable, Sendable {
         case patch(GroupVersionResource, ObjectKey, JSONValue)
         /// Changes an object's status by a strategic merge patch.
         case patchStatus(GroupVersionResource, ObjectKey, JSONValue)
-        /// Sets fields by a forced server-side apply, as the given field manager.
-        case apply(GroupVersionResource, ObjectKey, JSONValue, subresource: String?, manager: String)
-        /// Makes a cluster-scoped object of a custom resource.
-        case createCustom(GroupVersionResource, JSONValue)
-        /// Changes the status of an object of a custom resource by a JSON merge patch.
-        case patchCustomStatus(GroupVersionResource, ObjectKey, JSONValue)
+        /// Changes a subresource of an object of any kind by a JSON merge patch.
+        case patchSubresource(GroupVersionResource, ObjectKey, JSONValue, String)
+        /// Sets fields by a forced server-side apply, as the given field manager or else as the controller.
+        case apply(GroupVersionResource, ObjectKey, JSONValue, subresource: String?, manager: String?)
+        /// Fails, because the object to write could not be encoded.
+        case fail(ObjectCodingError)
         case delete(GroupVersionResource, ObjectKey, DeleteOptions)
         /// Deletes all objects of a resource in a namespace.
         case deleteAll(GroupVersionResource, namespace: String)
@@ -37,10 +34,12 @@ package struct Write: Hashable, Sendable {
 
     /// The action to perform.
     package var action: Action
+    /// The resource of an object of a `CustomResource` type, which travels as JSON.
+    package var customResource: GroupVersionResource?
     /// The event to record on success.
-    package var onSuccess: EventNote?
+    public var onSuccess: EventNote?
     /// The event to record if the write is rejected.
-    package var onFailure: EventNote?
+    public var onFailure: EventNote?
     /// The error reasons that count as success, because nothing is left to do.
     package var tolerated: Set<MetaV1.StatusReason> = []
 
@@ -51,30 +50,84 @@ package struct Write: Hashable, Sendable {
         self.onFailure = onFailure
     }
 
-    /// Makes an object.
-    package static func create(
-        _ object: some TypedMessage,
+    private init<T: KubernetesObject>(encoding object: T, _ action: (Message) -> Action) {
+        do {
+            self = Write(action(try object.encoded())).typed(T.self)
+        } catch {
+            self.init(.fail(error))
+        }
+    }
+
+    /// Returns this write for an object of a type.
+    func typed<T: KubernetesObject>(_ type: T.Type) -> Write {
+        var write = self
+        if T.messageSchema == Unstructured.Object.schema { write.customResource = T.resource }
+        return write
+    }
+
+    /// Creates an object. The write fails if the name is taken.
+    ///
+    /// - Parameters:
+    ///   - object: The object, with its namespace.
+    ///   - onSuccess: The event to record on success.
+    ///   - onFailure: The event to record if the write is rejected.
+    public static func create(
+        _ object: some KubernetesObject,
         onSuccess: EventNote? = nil,
         onFailure: EventNote? = nil
     ) -> Write {
-        Write(.create(object.underlying), onSuccess: onSuccess, onFailure: onFailure)
+        var write = Write(encoding: object, Action.create)
+        (write.onSuccess, write.onFailure) = (onSuccess, onFailure)
+        return write
     }
 
-    /// Replaces an object as it was read.
-    package static func update(_ object: some TypedMessage) -> Write { Write(.update(object.underlying)) }
+    /// Replaces an object, except for its status. The write fails if the object has changed since it was read.
+    public static func update(_ object: some KubernetesObject) -> Write { Write(encoding: object, Action.update) }
 
-    /// Replaces the status of an object as it was read.
-    package static func updateStatus(_ object: some TypedMessage) -> Write { Write(.updateStatus(object.underlying)) }
+    /// Replaces an object's status. The write fails if the object has changed since it was read.
+    ///
+    /// Writing an unchanged status costs a request, but causes no further reconcile.
+    public static func updateStatus(_ object: some KubernetesObject) -> Write {
+        Write(encoding: object, Action.updateStatus)
+    }
+
+    /// Creates an object, or sets its fields, by a server-side apply with the controller as the field manager.
+    ///
+    /// Fields that the controller applied before and now leaves out are removed, and those that only others set stay.
+    /// The controller wins all conflicts, so it takes over an existing object of that name.
+    ///
+    /// - Parameter object: A new value with just the fields that the controller cares about, not one that was read.
+    public static func apply<T: KubernetesObject>(_ object: T) -> Write {
+        Write(encoding: object) {
+            .apply(T.resource, ObjectKey(object.metadata), $0.applyConfiguration, subresource: nil, manager: nil)
+        }
+    }
+
+    /// Changes an object by a JSON merge patch, even if it has changed since it was read.
+    ///
+    /// - Parameters:
+    ///   - object: The object, of which only the kind, namespace and name count.
+    ///   - changes: The members to set. A null removes a member, and an array replaces the whole array.
+    ///   - subresource: The subresource to patch, such as `status`.
+    public static func patch<T: KubernetesObject>(
+        _ object: T,
+        merging changes: JSONValue,
+        subresource: String? = nil
+    ) -> Write {
+        let key = ObjectKey(object.metadata)
+        guard let subresource else { return Write(.patch(T.resource, key, changes)).typed(T.self) }
+        return Write(.patchSubresource(T.resource, key, changes, subresource)).typed(T.self)
+    }
 
     /// Applies fields to an object, if it is still the one that was read. Those that the manager applied before and
     /// now leaves out are removed.
-    package static func apply<T: TypedMessage>(
+    package static func apply<T: BuiltInObject>(
         _ fields: JSONObject,
         to object: T,
         subresource: String? = nil,
         manager: String
     ) -> Write {
-        let (metadata, schema) = (object.objectMeta, object.underlying.schema)
+        let (metadata, schema) = (object.metadata, object.underlying.schema)
         var body = fields
         let version = [schema.group?.nonEmpty, schema.version].compactMap { $0 }.joined(separator: "/")
         body["apiVersion"] = .string(version)
@@ -84,15 +137,22 @@ package struct Write: Hashable, Sendable {
             .tolerating(.notFound)
     }
 
-    /// Deletes an object, if it is still the one that was read.
-    package static func delete<T: TypedMessage>(
+    /// Deletes an object, if it is still the one that was read. An object that is gone counts as deleted.
+    ///
+    /// - Parameters:
+    ///   - object: The object.
+    ///   - propagation: The fate of the object's dependents, or nil for the default of its kind.
+    ///   - gracePeriodSeconds: The time that a pod may take to stop, or nil for its own grace period.
+    ///   - onSuccess: The event to record on success.
+    ///   - onFailure: The event to record if the write is rejected.
+    public static func delete<T: KubernetesObject>(
         _ object: T,
         propagation: MetaV1.DeletionPropagation? = nil,
         gracePeriodSeconds: Int64? = nil,
         onSuccess: EventNote? = nil,
         onFailure: EventNote? = nil
     ) -> Write {
-        let metadata = object.objectMeta
+        let metadata = object.metadata
         let options = DeleteOptions(
             propagation: propagation,
             uid: metadata.uid,
@@ -104,18 +164,18 @@ package struct Write: Hashable, Sendable {
             onFailure: onFailure
         )
         write.tolerated = [.notFound]
-        return write
+        return write.typed(T.self)
     }
 
     /// True if the error means that there is nothing left to do. An object rejected by a terminating namespace would be
     /// deleted with it.
-    func tolerates(_ error: StatusError) -> Bool {
+    package func tolerates(_ error: StatusError) -> Bool {
         self.tolerated.contains(error.reason) || (self.tolerated.contains(.notFound) && error.isOfFormerObject)
             || error.isNamespaceTerminating
     }
 
-    /// Returns this write with additional tolerated error reasons.
-    package func tolerating(_ reasons: MetaV1.StatusReason...) -> Write {
+    /// Returns this write with rejections that count as success, such as `.alreadyExists` or `.notFound`.
+    public func tolerating(_ reasons: MetaV1.StatusReason...) -> Write {
         var write = self
         write.tolerated.formUnion(reasons)
         return write

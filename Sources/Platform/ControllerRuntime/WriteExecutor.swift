@@ -1,23 +1,30 @@
-internal import Documents
-internal import KubernetesAPI
-internal import KubernetesClient
-internal import Wire
-
 /// Carries out writes and updates the informers' caches with the results.
 struct WriteExecutor: Sendable {
-    let client: KubernetesClient
+    var client: KubernetesClient
     let informers: SharedInformers
+    /// The field manager of server-side applies that name none.
+    var fieldManager = ""
+    /// The served version of the custom resource that is being written.
+    var served: GroupVersionResource?
 
     /// A precondition of the writes after it does not hold yet.
     struct NotYet: Error, CustomStringConvertible {
         var description: String
     }
 
+    /// Makes a write and returns the name of the object that was written.
+    func perform(_ write: Write) async throws -> String {
+        guard let resource = write.customResource else { return try await self.execute(write.action) }
+        var custom = self
+        (custom.client, custom.served) = (self.client.inJSON, self.informers.servedResource(for: resource))
+        return try await custom.execute(write.action)
+    }
+
     /// Performs an action and returns the name of the object that was written.
     func execute(_ action: Write.Action) async throws -> String {
         switch action {
         case .create(let object):
-            let (resource, key) = try Self.place(of: object)
+            let (resource, key) = try self.place(of: object)
             let created = try await self.client.create(object, in: resource, namespace: key.namespace.nonEmpty)
             return self.observe(created, resource)
         case .update(let object):
@@ -33,47 +40,19 @@ struct WriteExecutor: Sendable {
             _ = try await self.client.json(request)
             return scale.metadata.name
         case .patch(let resource, let key, let patch):
-            let namespace = key.namespace.nonEmpty
-            let bytes = patch.encoded
-            let patched = try await self.client.patch(
-                resource,
-                namespace: namespace,
-                name: key.name,
-                type: .merge,
-                bytes: bytes
-            )
-            return self.observe(patched, resource)
+            return try await self.patch(resource, key, by: (.merge, patch), subresource: nil)
         case .patchStatus(let resource, let key, let patch):
-            let patched = try await self.client.patch(
-                resource,
-                namespace: key.namespace.nonEmpty,
-                name: key.name,
-                type: .strategicMerge,
-                bytes: patch.encoded,
-                subresource: "status"
-            )
-            return self.observe(patched, resource)
+            return try await self.patch(resource, key, by: (.strategicMerge, patch), subresource: "status")
+        case .patchSubresource(let resource, let key, let patch, let subresource):
+            return try await self.patch(resource, key, by: (.merge, patch), subresource: subresource)
         case .apply(let resource, let key, let fields, let subresource, let manager):
             var options = WriteOptions()
-            (options.fieldManager, options.force) = (manager, true)
-            let applied = try await self.client.patch(
-                resource,
-                namespace: key.namespace.nonEmpty,
-                name: key.name,
-                type: .apply,
-                bytes: fields.encoded,
-                subresource: subresource,
-                options: options
-            )
-            return self.observe(applied, resource)
-        case .createCustom(let resource, let object):
-            return try await self.send(object, by: APIRequest(.create, resource))
-        case .patchCustomStatus(let resource, let key, let patch):
-            var request = APIRequest(.patch(.merge), resource, namespace: key.namespace.nonEmpty, name: key.name)
-            request.subresource = "status"
-            return try await self.send(patch, by: request)
+            (options.fieldManager, options.force) = (manager ?? self.fieldManager, true)
+            return try await self.patch(resource, key, by: (.apply, fields), subresource: subresource, options: options)
+        case .fail(let error):
+            throw error
         case .delete(let resource, let key, let options):
-            try await self.delete(resource, key: key, options: options)
+            try await self.delete(self.served ?? resource, key: key, options: options)
             return key.name
         case .deleteAll(let resource, let namespace):
             try await self.client.deleteCollection(resource, namespace: namespace)
@@ -90,14 +69,29 @@ struct WriteExecutor: Sendable {
         }
     }
 
-    private func send(_ body: JSONValue, by request: APIRequest) async throws -> String {
-        var request = request
-        request.setBody(json: body)
-        return try await self.client.json(request)["metadata"]?["name"]?.string ?? ""
+    private func patch(
+        _ resource: GroupVersionResource,
+        _ key: ObjectKey,
+        by patch: (type: PatchType, body: JSONValue),
+        subresource: String?,
+        options: WriteOptions = WriteOptions()
+    ) async throws -> String {
+        let resource = self.served ?? resource
+        let patched = try await self.client.patch(
+            resource,
+            namespace: key.namespace.nonEmpty,
+            name: key.name,
+            type: patch.type,
+            bytes: patch.body.encoded,
+            subresource: subresource,
+            options: options
+        )
+        // The response for this subresource is a Scale, not the object.
+        return subresource == "scale" ? key.name : self.observe(patched, resource)
     }
 
     private func update(_ object: Message, subresource: String?) async throws -> String {
-        let (resource, key) = try Self.place(of: object)
+        let (resource, key) = try self.place(of: object)
         let updated = try await self.client.update(
             object,
             in: resource,
@@ -120,7 +114,7 @@ struct WriteExecutor: Sendable {
             self.informers.observe(deleted: key, uid: uid, in: resource)
             throw error
         }
-        guard answer.schema.metadata == "object" else {
+        guard answer.schema.metadata == "object" || answer.unstructured != nil else {
             return self.informers.observe(deleted: key, uid: uid, in: resource)
         }
         let metadata: MetaV1.ObjectMeta = answer[1]
@@ -173,7 +167,9 @@ struct WriteExecutor: Sendable {
         return metadata.name
     }
 
-    private static func place(of object: Message) throws -> (GroupVersionResource, ObjectKey) {
+    private func place(of object: Message) throws -> (GroupVersionResource, ObjectKey) {
+        let metadata: MetaV1.ObjectMeta = object[1]
+        if let served { return (served, ObjectKey(metadata)) }
         let kind = GroupVersionKind(
             group: object.schema.group ?? "",
             version: object.schema.version ?? "",
@@ -182,7 +178,6 @@ struct WriteExecutor: Sendable {
         guard let definition = ResourceRegistry.known(kind) else {
             throw ClientError(.unknownResource, "no resource serves \(kind)")
         }
-        let metadata: MetaV1.ObjectMeta = object[1]
         return (definition.groupVersionResource, ObjectKey(metadata))
     }
 }

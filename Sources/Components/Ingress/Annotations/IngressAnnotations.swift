@@ -45,10 +45,13 @@ struct IngressAnnotations {
         }
     }
 
-    /// - Parameter isForNginx: true for ingress-nginx's defaults, which are the redirect to HTTPS and HSTS.
+    /// - Parameter isForNginx: true for ingress-nginx's defaults: the redirect to HTTPS, HSTS and three headers.
     init(_ annotations: [String: String], namespace: String, isForNginx: Bool = false) {
         self.redirectsWithTLS = isForNginx
-        if isForNginx { self.action.options.strictTransport = "max-age=\(Self.hstsSeconds); includeSubDomains" }
+        if isForNginx {
+            self.action.options.strictTransport = "max-age=\(Self.hstsSeconds); includeSubDomains"
+            self.action.options.sendsNginxHeaders = true
+        }
         guard let reader = AnnotationReader(annotations) else { return }
         self.readCanary(reader)
         self.access = AccessAnnotations(reader, namespace: namespace)
@@ -170,7 +173,10 @@ struct IngressAnnotations {
         self.action.options.tunnelMilliseconds = reader.read("timeout-tunnel") { try $0.milliseconds() } ?? time
         self.action.options.connectMilliseconds = reader.read("proxy-connect-timeout") { try $0.milliseconds() }
         self.action.retry = reader.read("proxy-next-upstream-tries") {
-            RoutingAction.Retry(attempts: try $0.number(in: 1...RoutingAction.Retry.attemptsMax) - 1)
+            RoutingAction.Retry(
+                attempts: try $0.number(in: 1...RoutingAction.Retry.attemptsMax) - 1,
+                isOnlyIdempotent: true
+            )
         }
         reader.read("proxy-next-upstream") { value in
             let causes = try value.items().map { try $0.choice("error", "timeout", "off") }

@@ -11,7 +11,7 @@ internal import Wire
 /// all of them, and writes what differs.
 struct RoutingReconciler {
     /// The time for which changes are batched into one pass, and so into one reload.
-    private static let gatheringTime = Duration.milliseconds(100)
+    private static let gatheringTime = Duration.milliseconds(50)
     private static let retryInterval = Duration.seconds(2)
     /// The interval at which events are repeated. They expire after an hour, and nothing else shows an Ingress's
     /// problems.
@@ -26,7 +26,7 @@ struct RoutingReconciler {
         fieldSelector: "metadata.name=\(HostClaim.configMapKey.name)"
     )
 
-    private let ports: IngressPorts
+    private let settings: IngressSettings
     private let client: KubernetesClient
     private let clock: any WallClock
     private let logger: Logger
@@ -43,13 +43,15 @@ struct RoutingReconciler {
     private var hasFailed = false
 
     init(
-        ports: IngressPorts,
+        settings: IngressSettings,
         gateways: [GatewayKind: GroupVersionResource],
         client: KubernetesClient,
         clock: any WallClock,
         logger: Logger
     ) {
-        (self.ports, self.gateways, self.client, self.clock, self.logger) = (ports, gateways, client, clock, logger)
+        (self.settings, self.gateways, self.client, self.clock, self.logger) = (
+            settings, gateways, client, clock, logger
+        )
         self.events = EventRecorder(client: client, component: Self.component, clock: clock, logger: logger)
     }
 
@@ -127,11 +129,11 @@ struct RoutingReconciler {
         for (kind, resource) in self.gateways where world.servedResource(of: kind.type) == nil {
             throw StatusError(.notFound, "\(resource.groupResource) have not been listed yet")
         }
-        let (memory, ports, now) = (try await self.recall(), self.ports, self.clock.now())
+        let (memory, settings, now) = (try await self.recall(), self.settings, self.clock.now())
         let hasListenerSets = self.gateways[.listenerSet] != nil
         let translation = try await offloaded {
             let documents = GatewayDocuments(world, hasListenerSets: hasListenerSets)
-            return ClusterTranslation(world: world, documents: documents, ports: ports, memory: memory, now: now)
+            return ClusterTranslation(world: world, documents: documents, settings: settings, memory: memory, now: now)
         }
         self.memory = translation.memory
         if translation.needsDefaultCertificate, world.get(CoreV1.Secret.self, IngressCertificates.selfSigned) == nil {
@@ -155,7 +157,7 @@ struct RoutingReconciler {
 
     private mutating func keep(_ all: [GatewayService.Objects], in world: World) async {
         let (writer, now) = (GatewayObjectWriter(world: world, client: self.client), self.clock.steady())
-        if let name = self.ports.gatewayClass, let resource = self.gateways[.gatewayClass] {
+        if let name = self.settings.gatewayClass, let resource = self.gateways[.gatewayClass] {
             await self.attempt { _ in try await writer.keepClass(named: name, as: resource) }
         }
         for slice in writer.leftovers(besides: all.flatMap(\.slices)) {
@@ -269,7 +271,8 @@ struct RoutingReconciler {
         }
         if last.map({ $0.problems != problems || now - $0.time >= Self.reminderInterval }) ?? true {
             for problem in problems.prefix(Self.eventsPerObjectMax) {
-                self.events.record(ingress, .warning, reason: problem.reason, message: problem.message)
+                let type: EventType = problem.reason == FieldProblem.classSubstituted ? .normal : .warning
+                self.events.record(ingress, type, reason: problem.reason, message: problem.message)
             }
             self.reported[uid] = (problems, now)
         }

@@ -2,7 +2,7 @@ internal import Core
 
 /// A `backend` of HAProxy's configuration, which carries out one action, without its servers.
 struct BackendSection: Hashable, Sendable {
-    let name: String
+    private(set) var name: String
     private(set) var lines: [String] = []
     /// The Service whose endpoints are its servers.
     private(set) var service: ServiceBackend?
@@ -31,6 +31,14 @@ struct BackendSection: Hashable, Sendable {
         if let options = rules.serverOptions { self.lines.append("default-server ssl \(options)") }
     }
 
+    /// The copy for the requests whose bodies `BodyLimit` must count.
+    var countingCopy: BackendSection {
+        var copy = self
+        copy.name += "_counting"
+        copy.lines += BodyLimit.counting
+        return copy
+    }
+
     private static func lines(forwarding action: RoutingAction, to service: ServiceBackend) -> [String] {
         let scheme = service.scheme
         guard scheme != .tcp else { return ["mode tcp"] }
@@ -54,6 +62,9 @@ struct BackendSection: Hashable, Sendable {
             // copies the request's whole buffer, which would halve the throughput of a busy backend.
             return lines + [causes, "http-request disable-l7-retry unless { be_sess_rate lt 1000 } METH_GET"]
         }
+        if retry.isOnlyIdempotent == true {
+            lines.append("http-request disable-l7-retry if { method POST PATCH LOCK }")
+        }
         return lines + ["retries \(retry.attempts)", causes + retry.statuses.map { " \($0)" }.joined()]
     }
 
@@ -69,11 +80,11 @@ struct BackendSection: Hashable, Sendable {
         case .replacePath(let path):
             return ["http-request set-path " + HAProxyText.literal(HAProxyText.path(path.isEmpty ? "/" : path))]
         case .replacePrefix(let old, let new):
-            let length = HAProxyText.path(old).utf8.count + (new.isEmpty ? 1 : 0)
+            let length = HAProxyText.matchedPath(old).utf8.count + (new.isEmpty ? 1 : 0)
             let start = new.isEmpty ? "/" : HAProxyText.literal(HAProxyText.path(new))
             // The rest is kept as it was sent. The matched form takes its place if the prefix is spelled otherwise, or
             // if a backend that decodes `%2F` would find a `..` that leads out of the new prefix.
-            let prefix = HAProxyText.pattern(matching: HAProxyText.path(old))
+            let prefix = HAProxyText.pattern(matching: HAProxyText.matchedPath(old))
             let isLiteral = "{ path -m reg '^\(prefix)/' } !{ path -i -m reg '(/|%2f)[.][.](/|%2f|$)' }"
             return [
                 "http-request set-path %[var(txn.path)] unless \(isLiteral)",

@@ -27,7 +27,7 @@ struct RoutingAction: Hashable, Codable, Sendable {
         case remove(name: String)
     }
 
-    /// Retries of requests of any method, beyond those that all actions get.
+    /// Retries beyond those that all actions get.
     struct Retry: Hashable, Codable, Sendable {
         /// The response codes on which HAProxy can retry.
         static let possibleStatuses: Set = [401, 403, 404, 408, 425, 500, 501, 502, 503, 504]
@@ -35,6 +35,20 @@ struct RoutingAction: Hashable, Codable, Sendable {
 
         var attempts: Int
         var statuses: [Int] = []
+        /// True if, as in nginx, a POST, PATCH or LOCK is not repeated once it has been sent.
+        var isOnlyIdempotent: Bool?
+    }
+
+    /// Options on the heap, where they do not enlarge every action.
+    final class StoredOptions: Hashable, Codable, Sendable {
+        let value: RoutingOptions
+
+        init(_ value: RoutingOptions) { self.value = value }
+        init(from decoder: any Decoder) throws { self.value = try RoutingOptions(from: decoder) }
+
+        static func == (left: StoredOptions, right: StoredOptions) -> Bool { left.value == right.value }
+        func hash(into hasher: inout Hasher) { hasher.combine(self.value) }
+        func encode(to encoder: any Encoder) throws { try self.value.encode(to: encoder) }
     }
 
     /// The longest timeout that HAProxy accepts, nearly 25 days. It stands for no timeout.
@@ -49,11 +63,11 @@ struct RoutingAction: Hashable, Codable, Sendable {
     /// The guards, which are added with `require(_:)`.
     var guards: [RoutingGuard]?
     /// The storage of `options`; nil while none is set, so that they take no room in the table.
-    var storedOptions: RoutingOptions?
+    var storedOptions: StoredOptions?
 
     var options: RoutingOptions {
-        get { self.storedOptions ?? RoutingOptions() }
-        set { self.storedOptions = newValue == RoutingOptions() ? nil : newValue }
+        get { self.storedOptions?.value ?? RoutingOptions() }
+        set { self.storedOptions = newValue == RoutingOptions() ? nil : StoredOptions(newValue) }
     }
 
     /// The filter that accompanies guards. To a node of an earlier release, which does not see the guards, it is a list

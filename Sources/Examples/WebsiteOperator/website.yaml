@@ -1,0 +1,5 @@
+apiVersion: example.com/v1
+kind: Website
+metadata: {name: hello}
+spec:
+  text: Hello from Swift

@@ -1,0 +1,63 @@
+import ControllerRuntime
+
+struct Bucket: CustomResource {
+    static let group = "example.com"
+
+    struct Spec: Codable { var copies: UInt8 }
+    struct Status: Codable { var address: String }
+    var metadata: MetaV1.ObjectMeta
+    var spec: Spec
+    var status: Status?
+}
+
+/// Stands for a service outside the cluster.
+actor Cloud {
+    struct Outage: Error {}
+
+    private(set) var buckets: Set<String> = []
+    private var isDown = false
+
+    func setDown(_ isDown: Bool) { self.isDown = isDown }
+
+    func ensureBucket(_ name: String) throws -> String {
+        if self.isDown { throw Outage() }
+        self.buckets.insert(name)
+        return "https://\(name).example.com"
+    }
+
+    func deleteBucket(_ name: String) throws {
+        if self.isDown { throw Outage() }
+        self.buckets.remove(name)
+    }
+}
+
+struct BucketController: Controller {
+    static let name = "bucket-controller"
+    static let finalizer = "example.com/bucket"
+    let watches: [Watch<ObjectKey>] = [.objects(Bucket.self)]
+    let cloud: Cloud
+
+    func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        guard let bucket = world.get(Bucket.self, key) else { return Reconciliation() }
+        if bucket.metadata.isDeleting {
+            return .performing { _ in
+                try await self.cloud.deleteBucket(bucket.metadata.uid)
+                return Reconciliation([.removeFinalizer(Self.finalizer, from: bucket)])
+            }
+        }
+        guard bucket.metadata.finalizers.contains(Self.finalizer) else {
+            return Reconciliation([.addFinalizer(Self.finalizer, to: bucket)])
+        }
+        return .performing { _ in
+            var updated = bucket
+            updated.status = Bucket.Status(address: try await self.cloud.ensureBucket(bucket.metadata.uid))
+            var result = Reconciliation([.updateStatus(updated)])
+            if bucket.status == nil {
+                result.events = [EventNote(object: bucket, reason: "Created", message: "Created the bucket")]
+            }
+            // No watch reports a change in the cloud.
+            result.requeue(at: now + .seconds(600))
+            return result
+        }
+    }
+}
