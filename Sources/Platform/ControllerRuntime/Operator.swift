@@ -62,7 +62,7 @@ public struct Operator: Service {
     ///
     /// An API server that is away, a missing permission and a missing CRD are logged and waited for.
     ///
-    /// - Throws: `ClientError` if the configuration is invalid, `LeaderElector.LeadershipLost` if the Lease could not be
+    /// - Throws: `ClientError` for an invalid configuration, `LeaderElector.LeadershipLost` if the Lease could not be
     ///   renewed for ten seconds, and `CancellationError`.
     public func run() async throws {
         try self.validate()

@@ -2,7 +2,7 @@
 public struct Reconciliation: Sendable {
     /// The writes, in order. The first that fails ends the attempt, and the key is retried with backoff.
     public var writes: [Write] = []
-    /// Returns a final status write, which is made whether or not ``writes`` succeeded. It receives the failure, if any.
+    /// Returns a final status write, which is made whether or not ``writes`` succeeded. It gets the failure, if any.
     public var conclusion: (@Sendable (_ failure: String?) -> Write?)?
     /// Events to record regardless of the writes' outcome.
     public var events: [EventNote] = []

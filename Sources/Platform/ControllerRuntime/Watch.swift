@@ -14,7 +14,7 @@ public struct Watch<Key: Hashable & Comparable & Sendable>: Sendable {
     private(set) var role = Role.read
     private(set) var versions: [String] = []
 
-    /// Creates a watch of objects that others depend on, such as the Secrets that they name. The operator may read them.
+    /// Creates a watch of objects that others depend on, such as the Secrets they name. The operator may read them.
     ///
     /// - Parameters:
     ///   - type: The kind to watch.

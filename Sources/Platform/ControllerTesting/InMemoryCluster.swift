@@ -54,7 +54,7 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
 
     /// Makes writes as a user or another controller would, and then lets the controller work until it comes to rest.
     ///
-    /// - Throws: `StatusError` if one of these writes is rejected, and ``TestClusterError`` if the controller reconciles
+    /// - Throws: `StatusError` if one of these writes fails, and ``TestClusterError`` if the controller reconciles
     ///   one key 100 times without coming to rest. The controller's own failures go to ``failures``.
     public mutating func perform(_ writes: Write...) async throws {
         for write in writes { try self.execute(write, as: "") }
