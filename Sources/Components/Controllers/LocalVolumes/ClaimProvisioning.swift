@@ -4,7 +4,6 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import RPC
-internal import Wire
 
 /// The provisioning of one PVC whose StorageClass uses the local driver. Pure.
 struct ClaimProvisioning: Sendable {

@@ -4,7 +4,6 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import RPC
-internal import Wire
 
 extension Reconciliation {
     /// A decision that waits for a call of the Controller service of a node's driver. The call goes through the API

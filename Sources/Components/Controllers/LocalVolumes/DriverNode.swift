@@ -1,7 +1,6 @@
 internal import ControllerRuntime
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The state of a node, as far as its driver can be called.
 enum DriverNode: Hashable, Sendable {

@@ -1,6 +1,5 @@
 package import ControllerRuntime
 package import KubernetesAPI
-internal import Wire
 
 /// The controllers that do for the driver `local.martlet.io` what CSI's sidecars do for others, and their account.
 package enum LocalVolumeControllers {

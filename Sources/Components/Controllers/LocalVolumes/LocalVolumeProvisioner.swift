@@ -4,7 +4,6 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import RPC
-internal import Wire
 
 /// The external-provisioner of the local driver: creates a volume for each PVC that the binder hands to it.
 struct LocalVolumeProvisioner: Controller {

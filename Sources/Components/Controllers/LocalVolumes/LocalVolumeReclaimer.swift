@@ -4,7 +4,6 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import RPC
-internal import Wire
 
 /// The reclaim policy `Delete` for volumes of the local driver: removes the data, then the PersistentVolume.
 struct LocalVolumeReclaimer: Controller {

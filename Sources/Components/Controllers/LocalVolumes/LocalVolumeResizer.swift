@@ -3,7 +3,6 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import RPC
-internal import Wire
 
 /// The external-resizer of the local driver: expands the volume of a claim whose request was raised, in use or not.
 struct LocalVolumeResizer: Controller {

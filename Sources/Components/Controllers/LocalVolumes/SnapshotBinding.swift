@@ -3,7 +3,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The decision for one VolumeSnapshot. Those of other drivers are left alone. Pure.
 struct SnapshotBinding: Sendable {

@@ -4,7 +4,6 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import RPC
-internal import Wire
 
 /// The csi-snapshotter of the local driver: has the node make and remove what a VolumeSnapshotContent stands for.
 struct SnapshotContentController: Controller {

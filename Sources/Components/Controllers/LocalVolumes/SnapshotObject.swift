@@ -3,7 +3,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The error in the status of a snapshot or a content.
 struct VolumeSnapshotError: Codable, Equatable {

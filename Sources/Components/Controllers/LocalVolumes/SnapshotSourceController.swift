@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Takes `pvc-as-source-protection` off a claim of the local driver once no snapshot of it is being made.
 struct SnapshotSourceController: Controller {

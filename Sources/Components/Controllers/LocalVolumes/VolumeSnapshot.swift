@@ -1,4 +1,5 @@
 internal import KubernetesAPI
+internal import KubernetesClient
 
 /// A user's request for a snapshot of a claim, or for one that exists already.
 struct VolumeSnapshot: SnapshotObject {

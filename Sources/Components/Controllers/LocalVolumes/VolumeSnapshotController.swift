@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The snapshot-controller for volumes of the local driver: gives each VolumeSnapshot its content, and reports on it.
 struct VolumeSnapshotController: Controller {

@@ -26,10 +26,12 @@ struct GatewayObjectWriter {
     /// Returns the controller's objects of a type that no Gateway needs any more.
     func leftovers<T: BuiltInObject>(besides wanted: [T]) -> [T] {
         let keys = Set(wanted.map { ObjectKey($0.objectMeta) })
+        // A Gateway that does not decode keeps its address.
+        let unread = Set(self.world.undecodable(GatewayAPI.Gateway.self).map(\.metadata.uid))
         return self.world.list(T.self).filter { object in
             let metadata = object.objectMeta
             return GatewayService.owns(metadata) && metadata.deletionTimestamp == nil
-                && !keys.contains(ObjectKey(metadata))
+                && !keys.contains(ObjectKey(metadata)) && !metadata.ownerReferences.contains { unread.contains($0.uid) }
         }
     }
 

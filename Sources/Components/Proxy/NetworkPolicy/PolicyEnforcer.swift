@@ -19,7 +19,6 @@ package final class PolicyEnforcer: Sendable {
         var inputs = PolicyInputs()
         /// Grows with every change that may change the rules.
         var version = 0
-        var unlistedTiers: Set<AdminPolicy.Tier> = []
     }
 
     /// The time for which changes are batched before a transaction.
@@ -76,10 +75,6 @@ package final class PolicyEnforcer: Sendable {
             self.watch(AdminPolicyAPI.BaselineAdminNetworkPolicy.self, in: informers)
         }
         try await Self.watching(informers) {
-            while self.state.withLock({ !$0.unlistedTiers.isEmpty }) {
-                try Task.checkCancellation()
-                await self.attachments.wakeup.wait()
-            }
             while true {
                 try await self.rest(nft)
                 try await self.enforce(nft, seed: seed)
@@ -88,25 +83,17 @@ package final class PolicyEnforcer: Sendable {
     }
 
     /// Watches the admin policies of a tier, and records events for the fields that cannot be read.
-    ///
-    /// A resource that is not served looks empty in the cache. Its policies stay in force until it is listed again.
+    /// A tier whose CRD is missing has no policies.
     private func watch<T: AdminPolicyObject>(_ type: T.Type, in informers: SharedInformers) {
-        self.state.withLock { _ = $0.unlistedTiers.insert(T.tier) }
-        informers.onChange(InformerScope(type)) { [unowned informers] change in
-            guard informers.world.servedResource(of: type) != nil else { return }
+        informers.onChange(InformerScope(type)) { change in
             let (name, object) = (change.metadata.name, change.new(as: type))
+            // A policy that no longer decodes stays in force as it was.
+            guard object != nil || change.new == nil else { return }
             let policy = object.map { AdminPolicy(name: name, spec: $0.spec) }
             self.change { $0.update(policy, named: name, in: T.tier) }
             guard let object, let problems = policy?.problems, !problems.isEmpty else { return }
             let message = problems.prefix(4).joined(separator: "; ")
             self.events.record(CoreV1.ObjectReference(to: object), .warning, reason: "InvalidPolicy", message: message)
-        }
-        informers.onAvailability(InformerScope(type)) { [unowned informers] in
-            let world = informers.world
-            guard world.servedResource(of: type) != nil else { return }
-            self.change { $0.keepAdminPolicies(named: Set(world.list(type).map(\.metadata.name)), in: T.tier) }
-            self.state.withLock { _ = $0.unlistedTiers.remove(T.tier) }
-            self.attachments.wakeup.signal()
         }
     }
 

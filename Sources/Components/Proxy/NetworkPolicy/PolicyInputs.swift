@@ -35,13 +35,6 @@ package struct PolicyInputs: Sendable {
         return self.adminPolicies[tier]?[name] != policy
     }
 
-    /// Forgets the admin policies of a tier that do not have one of these names.
-    mutating func keepAdminPolicies(named names: Set<String>, in tier: AdminPolicy.Tier) -> Bool {
-        let before = self.adminPolicies[tier] ?? [:]
-        self.adminPolicies[tier] = before.filter { names.contains($0.key) }
-        return self.adminPolicies[tier]?.count != before.count
-    }
-
     /// Notes a change of a node.
     @discardableResult
     package mutating func update(from old: CoreV1.Node?, to new: CoreV1.Node?) -> Bool {
