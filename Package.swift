@@ -187,7 +187,7 @@ let package = Package(
         library(.engines, "HTTP2", ["CNGHTTP2", "Core", nio]),
         library(.engines, "Streams", ["CZlib", "Core", nio, crypto]),
         library(.engines, "Raft", ["Core", deque]),
-        library(.engines, "MVCC", ["Core", "Wire", "RPCMessages", deque, heap]),
+        library(.engines, "MVCC", ["Core", "RPCMessages", deque, heap]),
         library(.engines, "DNSMessages", ["Core"]),
         // Layer 3: drivers
         library(.drivers, "Linux", ["CLinux", "Core"]),
@@ -201,17 +201,14 @@ let package = Package(
             "Transport",
             ["Core", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, "Logs", logging]
         ),
-        library(.drivers, "RPC", ["Core", "Wire", "RPCMessages", "Transport", nio, nioPosix, logging]),
+        library(.drivers, "RPC", ["Core", "RPCMessages", "Transport", nio, nioPosix, logging]),
         library(.drivers, "Archives", ["CArchive", "Core", "Linux", crypto]),
         library(.drivers, "Storage", ["CLMDB", "CLinux", "Core", "Raft", "MVCC"]),
         // Layer 4: platform
         library(
             .platform,
             "Store",
-            [
-                "CCrypt", "Core", "Documents", "Wire", "RPCMessages", "Raft", "MVCC", "Linux", "Identity", "Transport",
-                "RPC", "Storage", nio, crypto, jwt, "Logs", logging, deque,
-            ]
+            ["CCrypt", "Core", "Documents", "RPCMessages", "Raft", "MVCC", "Linux", "Identity", "Transport", "RPC", "Storage", nio, crypto, jwt, "Logs", logging, deque]
         ),
         library(
             .platform,
@@ -232,10 +229,7 @@ let package = Package(
         library(
             .components,
             "APIServer",
-            [
-                "Core", "Documents", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Linux",
-                "Identity", "Transport", "RPC", "Store", nio, crypto, cryptoExtras, "Logs", logging,
-            ]
+            ["Core", "Documents", "CEL", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Linux", "Identity", "Transport", "RPC", "Store", nio, crypto, cryptoExtras, "Logs", logging]
         ),
         library(
             .components,
@@ -248,28 +242,19 @@ let package = Package(
         library(
             .components,
             "Controllers",
-            [
-                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport", "RPC",
-                "KubernetesClient", "ControllerRuntime", logging,
-            ]
+            ["Core", "Documents", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport", "RPC", "KubernetesClient", "ControllerRuntime", logging]
         ),
         library(
             .components,
             "Kubelet",
-            [
-                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Linux", "Identity",
-                "Transport", "RPC", "KubernetesClient", nio, nioPosix, "Logs", "Systemd", logging, "DelegatedAccess",
-            ]
+            ["Core", "Documents", "RPCMessages", "KubernetesAPI", "APIRules", "Linux", "Identity", "Transport", "RPC", "KubernetesClient", nio, nioPosix, "Logs", "Systemd", logging, "DelegatedAccess"]
         ),
         library(
             .components,
             "Runtime",
-            [
-                "CLinux", "CTOML", "Core", "Documents", "Wire", "RPCMessages", "Streams", "Linux", "Transport", "RPC",
-                "Archives", nio, nioPosix, crypto, "Logs", "Systemd", logging, "CDeviceFilter",
-            ]
+            ["CLinux", "CTOML", "Core", "Documents", "RPCMessages", "Streams", "Linux", "Transport", "RPC", "Archives", nio, nioPosix, crypto, "Logs", "Systemd", logging, "CDeviceFilter"]
         ),
-        library(.components, "Shim", ["Core", "Wire", "RPCMessages", "Linux"]),
+        library(.components, "Shim", ["Core", "RPCMessages", "Linux"]),
         library(
             .components,
             "Proxy",
@@ -297,7 +282,7 @@ let package = Package(
         library(
             .components,
             "CloudProvider",
-            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Transport", "RPC", logging]
+            ["Core", "Documents", "RPCMessages", "KubernetesAPI", "Linux", "Transport", "RPC", logging]
         ),
         library(
             .components,
@@ -310,7 +295,7 @@ let package = Package(
         library(
             .components,
             "LocalVolumes",
-            ["Core", "Wire", "RPCMessages", "Linux", "Transport", "RPC", nioPosix, logging]
+            ["Core", "RPCMessages", "Linux", "Transport", "RPC", nioPosix, logging]
         ),
         library(
             .components,
@@ -325,12 +310,7 @@ let package = Package(
         library(
             .assembly,
             "Cluster",
-            [
-                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "DNSMessages", "Linux", "Signals",
-                "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler",
-                "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio,
-                arguments, "Logs", logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard", "DelegatedAccess",
-            ]
+            ["Core", "Documents", "RPCMessages", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, "Logs", logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard", "DelegatedAccess"]
         ),
         library(
             .assembly,
@@ -344,10 +324,7 @@ let package = Package(
         library(
             .assembly,
             "Benchmarks",
-            [
-                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
-                "KubernetesClient", "Runtime", "Cluster", "Systemd", nio, arguments, logging,
-            ]
+            ["Core", "Documents", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "KubernetesClient", "Runtime", "Cluster", "Systemd", nio, arguments, logging]
         ),
         library(
             .assembly,
@@ -424,10 +401,7 @@ let package = Package(
         tests("StorageTests", ["Core", "Raft", "MVCC", "Storage", "TestSupport"]),
         tests(
             "StoreTests",
-            [
-                "Core", "Documents", "Wire", "RPCMessages", "Raft", "MVCC", "Identity", "Transport", "RPC", "Store",
-                "TestSupport", "TransportTestSupport", nio, crypto, logging,
-            ]
+            ["Core", "Documents", "Wire", "RPCMessages", "Raft", "MVCC", "Identity", "Transport", "RPC", "Store", "TestSupport", "TransportTestSupport", nio, crypto, logging]
         ),
         tests(
             "StoreSimulationTests",
@@ -442,10 +416,7 @@ let package = Package(
         ),
         tests(
             "APIServerTests",
-            [
-                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Identity",
-                "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "TestSupport", nio, crypto, x509, logging,
-            ],
+            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Identity", "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "TestSupport", nio, crypto, x509, logging],
             resources: [.copy("Parity/Transcripts"), .copy("WatchTranscripts")]
         ),
         tests(
@@ -458,27 +429,16 @@ let package = Package(
         ),
         tests(
             "ControllersTests",
-            [
-                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport",
-                "Store", "RPC", "KubernetesClient", "ControllerRuntime", "APIServer", "Scheduler", "Controllers",
-                "TestSupport", nio, crypto, x509, logging,
-            ]
+            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport", "Store", "RPC", "KubernetesClient", "ControllerRuntime", "APIServer", "Scheduler", "Controllers", "TestSupport", nio, crypto, x509, logging]
         ),
         tests(
             "KubeletTests",
-            [
-                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
-                "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "CSystemd",
-                "Systemd", nio, logging,
-            ],
+            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "CSystemd", "Systemd", nio, logging],
             resources: [.copy("Transcripts")]
         ),
         tests(
             "RuntimeTests",
-            [
-                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport",
-                "Runtime", "TestSupport", nio, nioPosix, logging,
-            ]
+            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "Runtime", "TestSupport", nio, nioPosix, logging]
         ),
         tests(
             "ControllerRuntimeTests",
@@ -526,10 +486,7 @@ let package = Package(
         .testTarget(name: "TidyTests", exclude: ["counts.py"], swiftSettings: strict + [indexed]),
         tests(
             "NodeTests",
-            [
-                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives",
-                "Kubelet", "Runtime", "TestSupport", nio, logging,
-            ]
+            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives", "Kubelet", "Runtime", "TestSupport", nio, logging]
         ),
         tests(
             "ClusterTests",

@@ -8,7 +8,6 @@ internal import Logging
 internal import Runtime
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// A cluster for a benchmark: a `martlet up` of the measured program, or of another build, as a child process in
 /// directories of its own.

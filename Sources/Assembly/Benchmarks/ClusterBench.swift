@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Transport
-internal import Wire
 
 /// Starts a cluster of its own beside any other, measures it, and removes it without a trace.
 struct ClusterBench {

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Measures what an idle cluster writes to its disk. In the same minutes it measures etcd and kube-apiserver, with the
 /// clients that keep writing in every cluster: the scheduler, the controller manager and one node's Lease.

@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Pod startup latency: from the create request to phase Running, with the image present.
 struct PodLatency {

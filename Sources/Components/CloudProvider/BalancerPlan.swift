@@ -1,6 +1,5 @@
 internal import Core
 internal import RPC
-internal import Wire
 
 /// A load balancer as this machine runs it, and as it is saved. Pure.
 struct BalancerPlan: Codable, Hashable, Sendable {

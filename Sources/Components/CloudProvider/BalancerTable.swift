@@ -4,7 +4,6 @@ internal import Linux
 internal import Logging
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// The load balancers that are to run, saved in a file, and the health of their nodes. State: `Mutex`.
 final class BalancerTable: Sendable {

@@ -3,7 +3,6 @@ internal import Linux
 package import Logging
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// The cloud provider for bare machines (`Protos/cloud/v1.proto`): instances from an inventory, and load balancers and
 /// routes on the machine where it runs.

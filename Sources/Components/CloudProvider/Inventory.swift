@@ -2,7 +2,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import RPC
-internal import Wire
 
 /// The machines and the addresses for load balancers, as an administrator lists them. Anything unknown in the file is
 /// an error, so that a typo is not taken for a default.

@@ -1,7 +1,6 @@
 internal import Core
 internal import Linux
 internal import RPC
-internal import Wire
 
 /// The routes to the nodes' pod CIDRs in this machine's kernel, which is their only record.
 struct InventoryRoutes {

@@ -56,57 +56,33 @@ package struct ControllerManager: Sendable {
     }
 
     private let configuration: Configuration
-    private var provider: ProviderClient?
 
     /// Makes the controllers; nothing runs yet.
     package init(_ configuration: Configuration) {
         self.configuration = configuration
     }
 
-    /// A manager for controllers that call a cloud provider.
-    init(_ configuration: Configuration, provider: ProviderClient) {
-        self.configuration = configuration
-        self.provider = provider
-    }
-
     /// Runs until cancelled.
     /// - Throws: `LeadershipLost` when another process has to take over.
     package func run() async throws {
-        try await self.lead("kube-controller-manager") { try self.controllers() }
+        try await self.run(self.controllers(), as: "kube-controller-manager")
     }
 
     /// Runs controllers while this process holds the lease of a name.
-    func lead(_ lease: String, controllers: @escaping @Sendable () throws -> [any Controller]) async throws {
-        guard let identity = self.configuration.leaderElectionIdentity else { return try await self.run(controllers()) }
-        let elector = LeaderElector(
-            client: self.configuration.client,
-            name: lease,
-            identity: identity,
-            clock: self.configuration.clock,
-            logger: self.configuration.logger,
-            isAlone: self.configuration.isOnlyCandidate
-        )
-        try await elector.run { try await self.run(controllers()) }
-    }
-
-    private func run(_ controllers: [any Controller]) async throws {
-        let informers = SharedInformers(
-            client: self.configuration.client,
-            clock: self.configuration.clock,
-            seed: self.configuration.seed,
-            logger: self.configuration.logger
-        )
-        let runs = controllers.map { self.prepare($0, informers) }
-        let metrics = self.configuration.client.metrics
-        metrics.collect("workqueue") { writer in
-            WorkQueueStatistics.write(runs.map { (QueueName.of(controller: $0.name), $0.statistics()) }, to: &writer)
-        }
-        defer { metrics.collect("workqueue", nil) }
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            for (name, run, _) in runs { group.addPart(name) { await run() } }
-            group.addPart("informers") { try await informers.run() }
-            try await group.next()
-        }
+    func run(_ controllers: [any Controller], as name: String) async throws {
+        let configuration = self.configuration
+        var manager = Operator(name: name, controllers: controllers)
+        (manager.client, manager.logger) = (configuration.client, configuration.logger)
+        (manager.clock, manager.seed) = (configuration.clock, configuration.seed)
+        manager.electsLeader = configuration.leaderElectionIdentity != nil
+        manager.identity = configuration.leaderElectionIdentity ?? ""
+        manager.leaseNamespace = "kube-system"
+        manager.isOnlyCandidate = configuration.isOnlyCandidate
+        // The component's own port serves the client's metrics, with TLS and authorization.
+        manager.monitoringPort = nil
+        manager.clientOfController = { self.client(of: $0) }
+        manager.queueOfController = { QueueName.of(controller: $0) }
+        try await manager.run()
     }
 
     private func controllers() throws -> [any Controller] {
@@ -166,41 +142,6 @@ package struct ControllerManager: Sendable {
                 clock: self.configuration.clock
             )
         )
-    }
-
-    /// Registers a controller with the informers, and returns its name, its work and its queue's metrics.
-    private func prepare(
-        _ controller: some Controller,
-        _ informers: SharedInformers
-    ) -> (name: String, run: @Sendable () async -> Void, statistics: @Sendable () -> WorkQueueStatistics) {
-        let client = self.client(of: type(of: controller).name)
-        let recorder = EventRecorder(
-            client: client,
-            component: type(of: controller).eventSource,
-            clock: self.configuration.clock,
-            logger: self.configuration.logger
-        )
-        var logger = self.configuration.logger
-        logger[metadataKey: "controller"] = "\(type(of: controller).name)"
-        let runner = ControllerRunner(
-            controller,
-            client: client,
-            informers: informers,
-            recorder: recorder,
-            provider: self.provider,
-            clock: self.configuration.clock,
-            logger: logger
-        )
-        let run: @Sendable () async -> Void = {
-            await withTaskGroup(of: Void.self) { group in
-                group.addTask { await runner.run() }
-                group.addTask { await recorder.run() }
-                // Neither task ends by itself; if one does, the controller stops.
-                await group.next()
-                group.cancelAll()
-            }
-        }
-        return (type(of: controller).name, run, { runner.statistics })
     }
 }
 

@@ -6,7 +6,6 @@ package import Logging
 internal import Logs
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// The agent of one node: runs the pods that are bound to it, and reports their status and the node's.
 package final class Kubelet: Sendable {

@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
-internal import Wire
 
 /// All parts of a running kubelet, put together.
 final class KubeletSession: Sendable {

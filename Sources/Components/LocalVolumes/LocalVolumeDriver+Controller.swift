@@ -1,6 +1,5 @@
 internal import Core
 internal import RPC
-internal import Wire
 
 /// CSI's Controller service, for the volumes of this node.
 extension LocalVolumeDriver {

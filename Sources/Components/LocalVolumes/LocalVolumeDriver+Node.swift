@@ -1,6 +1,5 @@
 internal import Linux
 internal import RPC
-internal import Wire
 
 /// CSI's Node service. Nothing is staged: a pod's directory is bound to the volume's.
 extension LocalVolumeDriver {

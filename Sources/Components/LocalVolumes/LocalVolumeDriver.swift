@@ -4,7 +4,6 @@ package import Logging
 internal import RPC
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// The CSI driver `local.martlet.io`, whose volumes are directories on their node. It serves CSI's three services and
 /// its registration with the kubelet on one unix socket, and never talks to the API server.

@@ -1,5 +1,3 @@
-internal import Wire
-
 extension Google.Timestamp {
     /// Nanoseconds since the Unix epoch; 0 for a time that does not fit in 64 bits, such as one that was never set.
     var nanoseconds: Int64 {

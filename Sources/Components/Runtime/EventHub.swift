@@ -1,6 +1,5 @@
 internal import Core
 internal import Synchronization
-internal import Wire
 
 /// Broadcasts container events to all listeners. A listener that falls behind loses the oldest events, which is safe
 /// because it also relists periodically.

@@ -1,7 +1,6 @@
 internal import Documents
 internal import Linux
 internal import Synchronization
-internal import Wire
 
 /// The OCI runtimes that pods can use, by RuntimeClass handler name: the default one (also under the empty name),
 /// its two programs by their file names, and the configured ones. State: `Mutex`.

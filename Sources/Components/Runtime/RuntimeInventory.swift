@@ -1,5 +1,4 @@
 internal import Linux
-package import Wire
 
 /// The pods and containers of a runtime that does not answer, read from its records. Nothing is written.
 package struct RuntimeInventory: Sendable {

@@ -2,7 +2,6 @@ internal import Core
 internal import Linux
 internal import Logging
 internal import Logs
-internal import Wire
 
 /// Reconciles the records with the host after a restart, a failed operation or a full disk.
 struct RuntimeRecovery: Sendable {

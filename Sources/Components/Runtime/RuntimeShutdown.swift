@@ -1,7 +1,6 @@
 internal import Core
 internal import Linux
 package import Logging
-internal import Wire
 
 /// Stops the pods of a runtime that no longer runs: `martlet stop --all`. Their records stay, so that the next kubelet
 /// finds them as after a reboot.

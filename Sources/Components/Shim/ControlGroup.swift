@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// A container's cgroup, read from its first process in advance because the process may be gone when it is needed.
 struct ControlGroup {

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// Tells containerd what happens to tasks: `Events.Forward` on its ttrpc socket.
 ///

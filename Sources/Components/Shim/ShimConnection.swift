@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// One client's connection: frames in, requests out; responses in, bytes out.
 final class ShimConnection {

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The caller's options for the OCI runtime.
 struct ShimOptions: Equatable {

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The shim's program and its commands. There is one instance per process.
 package struct ShimProgram {

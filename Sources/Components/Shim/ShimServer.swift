@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The server of one pod's shim: accepts connections, reaps children and serves the Task service.
 final class ShimServer {

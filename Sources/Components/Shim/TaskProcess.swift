@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// One process of a container: the first, or one added by Exec.
 final class TaskProcess {

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 extension TaskService {
     func kill(_ request: ShimTask.KillRequest, _ answer: @escaping Answer<Google.Empty>) {

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 extension TaskService {
     func create(_ request: ShimTask.CreateTaskRequest, _ answer: @escaping Answer<ShimTask.CreateTaskResponse>) {

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 extension TaskService {
     /// The versions of the service that are served; their messages are the same.

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 extension TaskService {
     func start(_ request: ShimTask.StartRequest, _ answer: @escaping Answer<ShimTask.StartResponse>) {

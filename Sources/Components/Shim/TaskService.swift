@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// containerd's Task service for the containers of one pod.
 ///

@@ -1,5 +1,3 @@
-internal import Wire
-
 extension RPCReader where Message: TypedMessage {
     /// Creates a reader that decodes protobuf messages.
     init(_ source: any MessageSource) {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The objects that the load consists of.
 enum APIObjects {

@@ -4,7 +4,6 @@ internal import KubernetesClient
 internal import Logging
 internal import NIOCore
 internal import Transport
-internal import Wire
 
 /// An API server to be measured: connections to it, and its process if that is known.
 struct APITarget: Sendable {

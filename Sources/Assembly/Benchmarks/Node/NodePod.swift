@@ -1,5 +1,4 @@
 internal import RPC
-internal import Wire
 
 /// A pod with one sleeping container, run directly through a runtime's CRI.
 struct NodePod: Sendable {

@@ -2,7 +2,6 @@ internal import Linux
 internal import RPC
 internal import Runtime
 internal import Transport
-internal import Wire
 
 /// A container runtime that runs until the end of the current `IsolatedRun`.
 struct NodeRuntime: Sendable {

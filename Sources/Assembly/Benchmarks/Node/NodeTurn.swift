@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Runtime
-internal import Wire
 
 /// One contender's share of one round of the node benchmark. It needs an `IsolatedRun`, which also cleans up after it.
 struct NodeTurn {

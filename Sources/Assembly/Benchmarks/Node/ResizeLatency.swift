@@ -1,7 +1,6 @@
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
-internal import Wire
 
 /// The latency of in-place resize: from the API server's answer until the container's cgroup has the new CPU limit.
 struct ResizeLatency {

@@ -4,7 +4,6 @@ internal import KubernetesClient
 internal import Linux
 internal import NIOCore
 internal import Transport
-internal import Wire
 
 /// Observes a benchmark's cluster as its users do: it sends each Service a suitable request, and lists the pods.
 struct ClusterObserver {

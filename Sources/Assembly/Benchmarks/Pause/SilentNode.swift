@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Marks the nodes as unknown and their pods as not ready, as the node controller does after missed heartbeats. A
 /// controller on another machine does that while this one is suspended; the cluster's own does it after a longer pause.

@@ -5,7 +5,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Synchronization
-internal import Wire
 
 /// Makes a kubelet's regular requests, as its node's user and on a connection of its own, but runs nothing.
 struct HollowKubelet: Sendable {

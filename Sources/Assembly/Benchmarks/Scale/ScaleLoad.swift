@@ -4,7 +4,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Synchronization
-internal import Wire
 
 /// Builds the cluster of the scale benchmark, and then keeps it busy at its full size.
 struct ScaleLoad: Sendable {

@@ -4,7 +4,6 @@ internal import Glibc
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
-internal import Wire
 
 /// `martlet-bench scheduler`: how many pods a scheduler binds in a second, and what that costs it.
 struct SchedulerBenchCommand: AsyncParsableCommand {

@@ -1,7 +1,6 @@
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// A row of `martlet-bench scheduler`: a kind of pods, after the workloads of Kubernetes' scheduler_perf.
 enum SchedulerLoad: String, CaseIterable, Sendable {

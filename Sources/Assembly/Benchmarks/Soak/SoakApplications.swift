@@ -1,7 +1,6 @@
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The applications of a soak, each a Deployment with a PVC, a Service, a NetworkPolicy and an Ingress.
 struct SoakApplications {

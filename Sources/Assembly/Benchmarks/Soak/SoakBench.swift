@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
-internal import Wire
 
 /// Creates and deletes pods at a fixed rate while other programs keep the CPUs busy. Afterwards nothing of the pods may
 /// be left, and the cluster must have stayed healthy throughout.

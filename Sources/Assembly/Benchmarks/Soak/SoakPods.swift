@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import Synchronization
-internal import Wire
 
 /// The pods of a soak as its watch saw them.
 ///

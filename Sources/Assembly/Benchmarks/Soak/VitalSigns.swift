@@ -5,7 +5,6 @@ internal import KubernetesClient
 internal import NIOCore
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// Monitors a cluster's health through the Kubernetes API: `livez` answers, nodes renew their leases, and container
 /// probes succeed. State: `Mutex`.

@@ -1,5 +1,4 @@
 internal import RPC
-internal import Wire
 
 /// Kills a cluster's leader while a client writes, and measures the time until a new write succeeds. It then checks
 /// that no acknowledged write was lost.

@@ -1,5 +1,4 @@
 internal import RPC
-internal import Wire
 
 /// Fills a server with keys, measures its memory, kills it, restarts it, and measures the time until it serves.
 struct RestartTrial {

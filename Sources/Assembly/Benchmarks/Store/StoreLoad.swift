@@ -1,6 +1,5 @@
 internal import Core
 internal import RPC
-internal import Wire
 
 /// Puts the load of one row on a server: every client sends its next request when it has the answer to the last.
 struct StoreLoad: Sendable {

@@ -1,5 +1,3 @@
-internal import Wire
-
 /// The requests of the benchmark, encoded before the clock starts.
 struct StoreRequests: Sendable {
     /// The prefix of all of the benchmark's keys.

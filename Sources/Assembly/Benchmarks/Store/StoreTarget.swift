@@ -1,7 +1,6 @@
 internal import Logging
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// A server of etcd's API to be measured: connections to it, and its processes if they are known.
 struct StoreTarget: Sendable {

@@ -1,5 +1,4 @@
 internal import RPC
-internal import Wire
 
 /// Many watch streams on one key and one writer, who writes again when all have seen the last change. An operation is
 /// one event that one watcher has received; its latency counts from the start of the put.

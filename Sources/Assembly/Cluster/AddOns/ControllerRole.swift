@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The ClusterRole of a controller that Kubernetes does not have, with its binding to the controller's service account.
 struct ControllerRole: Sendable {

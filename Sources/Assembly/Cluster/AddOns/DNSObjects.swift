@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The Service `kube-dns` and its EndpointSlice, which lead to the DNS server in the node's process.
 struct DNSObjects: Sendable {

@@ -2,7 +2,6 @@ internal import Core
 internal import Ingress
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The Service through which the ingress gets addresses from the load balancers' pool (`--ingress-addresses`).
 ///

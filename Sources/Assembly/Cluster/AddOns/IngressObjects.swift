@@ -1,7 +1,6 @@
 internal import Ingress
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The objects of the ingress controller: its IngressClass, its own roles, and those of the nodes.
 enum IngressObjects {

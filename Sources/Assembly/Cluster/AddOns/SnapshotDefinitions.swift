@@ -2,7 +2,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The CRDs of `snapshot.storage.k8s.io/v1`, and a VolumeSnapshotClass for the local driver (`--volume-snapshots`). The
 /// CRDs have the same fields as those of external-snapshotter, which may replace them.

@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The objects for dynamic provisioning: the local driver's CSIDriver and StorageClass.
 enum StorageObjects {

@@ -4,7 +4,6 @@ internal import KubernetesClient
 internal import Linux
 internal import LocalVolumes
 package import Logging
-internal import Wire
 
 /// One backup of a running control plane, made on request (`martlet backup`).
 package struct ManualBackup {

@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import LocalVolumes
-internal import Wire
 
 /// The decisions of a restore: which node this machine becomes, and what happens to local volumes. It does no I/O.
 ///

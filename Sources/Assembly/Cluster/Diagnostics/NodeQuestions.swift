@@ -7,7 +7,6 @@ internal import Logging
 internal import RPC
 internal import Runtime
 internal import Transport
-internal import Wire
 
 /// The ways in which a command asks the node on this machine, each with a short timeout.
 struct NodeQuestions: Sendable {

@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import Kubelet
 internal import KubernetesAPI
-internal import Wire
 
 /// The kubelet flags for node registration.
 struct KubeletNodeFlags: ParsableArguments {

@@ -4,7 +4,6 @@ internal import KubernetesAPI
 internal import Logging
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// A worker's own load balancer for the API servers, at 127.0.0.1.
 ///

@@ -3,7 +3,6 @@ internal import Core
 internal import Linux
 internal import Logging
 internal import Store
-internal import Wire
 
 /// Turns clients away from a control plane whose disk is full, as long as another one can serve them. It gives up its
 /// place in the Service `kubernetes` and the store's leadership, and with that the virtual IP.

@@ -3,7 +3,6 @@ internal import Identity
 internal import Logging
 internal import Store
 internal import Transport
-internal import Wire
 
 /// A control plane's membership in the store, for commands that change it from outside the node's process.
 struct StoreMembership: Sendable {

@@ -6,7 +6,6 @@ internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
-internal import Wire
 
 /// The error that restarts a node's components because a CA bundle or the service account keys have changed.
 struct AuthorityRotated: Error, CustomStringConvertible {

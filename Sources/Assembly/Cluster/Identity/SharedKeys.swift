@@ -3,7 +3,6 @@ internal import Documents
 internal import Identity
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// The files in `pki/` that all control planes share. Each control plane issues its other certificates from them.
 struct SharedKeys: Hashable, Sendable {

@@ -2,7 +2,6 @@ internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// A person's access to the cluster: a client certificate, and a binding of its name to a ClusterRole.
 ///

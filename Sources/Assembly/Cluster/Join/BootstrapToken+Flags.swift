@@ -1,7 +1,6 @@
 internal import Core
 package import Identity
 package import KubernetesAPI
-internal import Wire
 
 extension BootstrapToken {
     /// The group of the tokens with which nodes may join, as kubeadm names it.

@@ -5,7 +5,6 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Logging
 internal import Transport
-internal import Wire
 
 /// The ConfigMap `cluster-info`: the cluster's address and CA, signed with each bootstrap token.
 package struct ClusterInfo {

@@ -3,7 +3,6 @@ internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The objects of a cluster that nodes can join: kubeadm's ConfigMaps and roles, and those for Martlet's workers.
 struct JoinObjects: Sendable {

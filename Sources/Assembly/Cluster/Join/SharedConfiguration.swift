@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Proxy
-internal import Wire
 
 /// The ConfigMap `martlet-config`: the settings that nodes take from the control plane.
 struct SharedConfiguration: Sendable {

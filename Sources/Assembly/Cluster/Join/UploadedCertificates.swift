@@ -1,7 +1,6 @@
 package import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The Secret `kubeadm-certs`: the `SharedKeys` for control planes that join, each sealed under the certificate key.
 enum UploadedCertificates {

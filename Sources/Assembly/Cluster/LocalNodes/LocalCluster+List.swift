@@ -2,7 +2,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 package import Logging
-internal import Wire
 
 extension LocalCluster {
     /// The table of `martlet node list`: each machine's state, and what the API says about its Node, if it answers.

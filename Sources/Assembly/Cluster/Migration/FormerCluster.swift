@@ -1,7 +1,6 @@
 internal import Core
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// The setup of a kubeadm or k3s cluster, as its objects show it. It does no I/O.
 struct FormerCluster {

@@ -1,7 +1,6 @@
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The CRDs of `policy.networking.k8s.io/v1alpha1` (`--admin-network-policy`). They have the same fields as those of
 /// the Network Policy API project, which may replace them. Only the peer `domainNames` is left out, because it is not

@@ -7,7 +7,6 @@ internal import KubernetesClient
 internal import Logging
 internal import Logs
 internal import Store
-internal import Wire
 
 extension ControlPlaneNode {
     /// Restores objects that were deleted or changed by hand, until the task is cancelled. Other state is restored

@@ -2,7 +2,6 @@ internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The bindings that let nodes join the cluster, and the helpers that reconcile the cluster's own objects. The other
 /// default objects come from the API server or from an `AddOn`.

@@ -3,7 +3,6 @@ internal import Logging
 internal import RPC
 internal import Runtime
 internal import Transport
-internal import Wire
 
 /// A container runtime such as containerd, which the kubelet uses in place of the built-in one.
 struct ExternalRuntime: Hashable, Sendable {

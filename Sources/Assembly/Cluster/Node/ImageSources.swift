@@ -4,7 +4,6 @@ internal import KubernetesClient
 internal import Logging
 internal import Runtime
 internal import Transport
-internal import Wire
 
 /// Connects a node's runtime to the cluster for image sharing: finds the other nodes, and records the pods' events.
 struct ImageSources: Sendable {

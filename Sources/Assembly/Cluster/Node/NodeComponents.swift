@@ -10,7 +10,6 @@ internal import Logging
 internal import Proxy
 internal import Runtime
 internal import Transport
-internal import Wire
 
 /// The components that every node runs, the control plane's as well as a worker.
 struct NodeComponents: Sendable {

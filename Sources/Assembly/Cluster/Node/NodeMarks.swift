@@ -1,6 +1,5 @@
 internal import ArgumentParser
 internal import KubernetesAPI
-internal import Wire
 
 /// The labels and taints that a node's settings put on its Node. This type does no I/O.
 ///

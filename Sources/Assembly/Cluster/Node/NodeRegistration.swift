@@ -7,7 +7,6 @@ internal import KubernetesClient
 internal import Logging
 internal import Logs
 internal import Proxy
-internal import Wire
 
 /// A node's own Node object in a cluster of several: the source of its pod CIDR, and the place where it reports which
 /// keys it uses.

@@ -1,7 +1,6 @@
 internal import APIServer
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The RBAC objects with which nodes enforce NetworkPolicies.
 struct PolicyObjects: Sendable {

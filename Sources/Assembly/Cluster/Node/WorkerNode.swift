@@ -4,7 +4,6 @@ internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
-internal import Wire
 
 /// A node without a control plane, running in this process. All its components authenticate with the kubelet's client
 /// certificate, and connect through the node's `APIServerBalancer`.

@@ -6,7 +6,6 @@ package import KubernetesClient
 internal import Linux
 package import Logging
 package import Transport
-internal import Wire
 
 /// The secure port of the scheduler or the controller manager. Anybody may ask for its health, and those whom the API
 /// server allows the non-resource URL may read its metrics, status and flags.

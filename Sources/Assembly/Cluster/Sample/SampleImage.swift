@@ -1,7 +1,6 @@
 package import KubernetesAPI
 internal import Linux
 package import Runtime
-internal import Wire
 
 /// The sample's image, made from the machine's own static busybox: no network is needed.
 package struct SampleImage {

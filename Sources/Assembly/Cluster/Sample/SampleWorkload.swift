@@ -6,7 +6,6 @@ package import Logging
 internal import NIOCore
 internal import Runtime
 internal import Transport
-internal import Wire
 
 /// The sample that `make up` ends with: a Deployment of three replicas, a Service, and a check that they answer.
 package struct SampleWorkload {

@@ -5,7 +5,6 @@ internal import KubernetesClient
 internal import Linux
 package import Logging
 internal import Runtime
-internal import Wire
 
 /// The replacement of a node's running process by another program. Containers and rules stay as they are, and the API
 /// server's socket listens throughout, so that new connections wait instead of being refused.

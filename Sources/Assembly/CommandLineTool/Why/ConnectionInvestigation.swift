@@ -1,6 +1,7 @@
 internal import Core
 internal import Documents
 internal import KubernetesAPI
+internal import KubernetesClient
 
 /// Follows a connection from a pod through DNS, a Service and the NetworkPolicies to the port at its other end.
 struct ConnectionInvestigation {

@@ -1,4 +1,5 @@
 internal import Documents
+internal import KubernetesClient
 
 extension Investigation {
     func workload(_ workload: Manifest) async -> Cause? {

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// The admission attributes of a write: the input of an admission step.
 struct AdmissionAttributes: Sendable {

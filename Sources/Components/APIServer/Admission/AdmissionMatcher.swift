@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Decides whether a webhook or policy applies to a write, and in which API version it sees the object.
 struct AdmissionMatcher: Sendable {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Describes a write as webhooks and expressions see it (admission.k8s.io/v1, `AdmissionRequest`).
 enum AdmissionRequestMaker {

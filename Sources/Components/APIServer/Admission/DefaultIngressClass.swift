@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Gives ingresses that name no class the default one, if there is one.
 struct DefaultIngressClass: AdmissionStep {

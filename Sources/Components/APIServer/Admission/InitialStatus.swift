@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Sets the initial status of new objects, and similar fields that the server rather than the client decides.
 struct InitialStatus: AdmissionStep {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Rejects new objects in missing or terminating namespaces, and the deletion of the system namespaces.
 struct NamespaceLifecycle: AdmissionStep {

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The rules of the schema and the resource table, as writes apply them.
 enum ObjectRules {

@@ -1,5 +1,3 @@
-internal import Wire
-
 /// The reinvocation state: tracks the mutating policies and webhooks to call again for a write.
 ///
 /// As in Kubernetes, a policy or webhook that changes the object makes all steps run a second time. That pass again

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// A request for a resource, resolved from its path and query.
 ///

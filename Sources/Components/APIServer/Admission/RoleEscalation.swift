@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Prevents privilege escalation: users cannot grant permissions they lack, either by writing or by binding a role.
 struct RoleEscalation: AdmissionStep {

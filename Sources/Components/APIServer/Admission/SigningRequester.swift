@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Records on a CSR who requested it and when it was decided, ignoring the values that clients send.
 struct SigningRequester: AdmissionStep {

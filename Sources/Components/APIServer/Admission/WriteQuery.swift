@@ -1,7 +1,6 @@
 internal import APIRules
 internal import KubernetesAPI
 internal import Transport
-internal import Wire
 
 /// Reads the options that all writes share.
 enum WriteQuery {

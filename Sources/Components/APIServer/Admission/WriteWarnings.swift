@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Sends `Warning` headers to clients that write something which will not work as it says.
 struct WriteWarnings: AdmissionStep {

@@ -4,7 +4,6 @@ package import Core
 internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Type-checks a ValidatingAdmissionPolicy's expressions against the kinds it matches, and reports warnings in its
 /// status.

@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// One reconciliation of a HorizontalPodAutoscaler: the desired size, with its conditions and events. Pure.
 struct AutoscalerPass: Sendable {

@@ -3,7 +3,6 @@ package import Core
 internal import KubernetesAPI
 package import KubernetesClient
 internal import Synchronization
-internal import Wire
 
 /// Scales workloads by their metrics: every 15 seconds it reads the target's scale, then the metrics, and decides.
 ///

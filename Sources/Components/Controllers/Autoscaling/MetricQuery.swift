@@ -3,7 +3,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// One of an autoscaler's metrics: the request to the metrics API that has it, and what its answer recommends. Pure.
 struct MetricQuery: Sendable {

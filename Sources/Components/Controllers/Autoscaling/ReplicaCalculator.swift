@@ -1,7 +1,6 @@
 internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The number of replicas at which one metric would meet its target. All amounts are in thousandths. Pure.
 struct ReplicaCalculator: Sendable {

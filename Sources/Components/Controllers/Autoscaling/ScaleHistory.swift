@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The recent recommendations and rescalings of one autoscaler, by which it stabilizes and limits the next. Pure.
 struct ScaleHistory: Sendable {

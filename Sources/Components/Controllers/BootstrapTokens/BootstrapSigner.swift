@@ -3,7 +3,6 @@ package import Core
 internal import Identity
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Signs the kubeconfig in `cluster-info` with every bootstrap token, so that a joining node can verify it.
 package struct BootstrapSigner: Controller {

@@ -3,7 +3,6 @@ package import Core
 package import Identity
 package import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Deletes the Secrets of expired bootstrap tokens.
 package struct TokenCleaner: Controller {

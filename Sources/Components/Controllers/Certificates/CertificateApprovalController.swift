@@ -3,7 +3,6 @@ package import Core
 internal import Identity
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Approves kubelets' CSRs for client certificates, both to join and to renew.
 ///
@@ -43,7 +42,7 @@ package struct CertificateApprovalController: Controller {
     package var watches: [Watch<ObjectKey>] {
         [
             Watch(Request.resource, indexes: [Self.byNode]) { change, _ in
-                (change.new.map(Self.byNode.values) ?? []).map { ObjectKey(name: $0) }
+                (change.new.map(Self.byNode.values(of:)) ?? []).map { ObjectKey(name: $0) }
             },
             Watch(CoreV1.Node.resource) { change, _ in change.old == nil ? [ObjectKey(change.metadata)] : [] },
         ]

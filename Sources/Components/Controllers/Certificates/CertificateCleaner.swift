@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Deletes old CSRs: an hour after they were approved, denied or failed, or after a day if they are still pending.
 package struct CertificateCleaner: Controller {

@@ -3,7 +3,6 @@ package import Core
 package import Identity
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Signs approved CSRs for Kubernetes' built-in signers with the cluster's CA.
 package struct CertificateSigningController: Controller {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 extension CertificatesV1.CertificateSigningRequest {
     /// True if the CSR is approved and not denied.

@@ -3,7 +3,6 @@ package import Core
 internal import Identity
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Approves a node's request for a serving certificate that names only the node itself. Kubernetes has no such
 /// controller; it lets the API server verify kubelets, which it does not do in a cluster made by kubeadm.

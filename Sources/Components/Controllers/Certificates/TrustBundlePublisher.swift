@@ -4,7 +4,6 @@ package import Core
 internal import Identity
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Publishes the API server's CA as the one ClusterTrustBundle of its signer (KEP-3257).
 package struct TrustBundlePublisher: Controller {

@@ -4,7 +4,6 @@ internal import KubernetesClient
 internal import Logging
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// cloud-controller-manager: the controllers that depend on the infrastructure under a cluster, which they ask through
 /// a provider's unix socket (`Protos/cloud/v1.proto`).
@@ -55,8 +54,9 @@ package struct CloudControllerManager: Sendable {
         do {
             // This precedes the election, so that a manager without a provider cannot keep a working one from leading.
             let info = try await self.awaitInfo(of: provider)
-            try await ControllerManager(self.configuration, provider: provider).lead("cloud-controller-manager") {
-                self.controllers(for: info)
+            try await ProviderClient.$current.withValue(provider) {
+                let manager = ControllerManager(self.configuration)
+                try await manager.run(self.controllers(for: info), as: "cloud-controller-manager")
             }
         } catch {
             await http.shutdown()

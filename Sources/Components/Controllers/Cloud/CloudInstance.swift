@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The cloud provider's answer about a node's instance, checked.
 struct CloudInstance {

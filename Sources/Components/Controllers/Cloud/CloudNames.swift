@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The taints and the annotation of nodes under a cloud provider.
 enum CloudNames {

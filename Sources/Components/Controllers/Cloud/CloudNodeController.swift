@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Initializes the nodes of kubelets with `--cloud-provider external`: providerID, addresses and topology labels, and
 /// then takes their taint off. After that it keeps their addresses.

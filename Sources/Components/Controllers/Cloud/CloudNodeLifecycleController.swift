@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Asks the cloud provider about nodes that are not ready: taints those whose instance is shut down, and deletes those
 /// whose instance is gone. Only that answer deletes a node; no failure does.

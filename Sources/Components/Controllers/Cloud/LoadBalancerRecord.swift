@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The last call to the cloud provider about a Service's load balancer. Forgetting it costs one more call.
 struct LoadBalancerRecord: Sendable {

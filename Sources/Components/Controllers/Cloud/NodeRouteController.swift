@@ -3,7 +3,6 @@ package import Core
 internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Has the cloud provider route every node's pod CIDRs to it, and reports that in the condition `NetworkUnavailable`.
 /// Routes that lead out of the cluster's CIDRs are left alone.

@@ -1,7 +1,6 @@
 internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 extension CloudV1.LoadBalancer {
     /// The load balancer that a Service asks for, without its status.

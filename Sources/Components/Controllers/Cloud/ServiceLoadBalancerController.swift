@@ -3,7 +3,6 @@ package import Core
 internal import KubernetesAPI
 package import KubernetesClient
 internal import Synchronization
-internal import Wire
 
 /// Has the cloud provider keep a load balancer for every Service of type LoadBalancer that names no
 /// `loadBalancerClass`. A finalizer holds the Service until its load balancer is deleted.

@@ -3,7 +3,6 @@ package import Core
 internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Gives aggregated cluster roles the rules of the roles that they select by label.
 package struct ClusterRoleAggregationController: Controller {

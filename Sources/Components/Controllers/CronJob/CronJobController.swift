@@ -3,7 +3,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Creates the Jobs of CronJobs on schedule.
 package struct CronJobController: Controller {

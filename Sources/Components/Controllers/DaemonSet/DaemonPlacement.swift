@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Decides on which nodes a DaemonSet's pods belong.
 struct DaemonPlacement {

@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Compares a DaemonSet's pods with its nodes, to find the missing, surplus and outdated pods.
 struct DaemonPlan {

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Keeps one pod of a daemon set on every node that it belongs on.
 package struct DaemonSetController: Controller {

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Moves a deployment's pods from one template to the next by way of replica sets.
 package struct DeploymentController: Controller {

@@ -1,7 +1,6 @@
 internal import ControllerRuntime
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Creates the ReplicaSet of the current template, and maintains its revision.
 extension Rollout {

@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The steps that change replica sets' sizes. Each returns the next step only: the rest follows when its effect shows.
 extension Rollout {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The Deployment's status: replica counts and conditions.
 extension Rollout {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// A deployment with its replica sets: what the steps of a rollout are computed from.
 struct Rollout {

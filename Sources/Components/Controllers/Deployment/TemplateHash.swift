@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Computes the hash that identifies a pod template in names and labels.
 enum TemplateHash {

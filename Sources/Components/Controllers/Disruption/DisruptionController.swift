@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Counts for every disruption budget how many of its pods are healthy, and how many may be evicted.
 package struct DisruptionController: Controller {

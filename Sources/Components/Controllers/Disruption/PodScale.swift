@@ -1,7 +1,6 @@
 internal import ControllerRuntime
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The expected pod count of a PodDisruptionBudget: the total scale of its pods' controllers.
 struct PodScale {
@@ -80,7 +79,7 @@ struct PodScale {
         }
     }
 
-    private static func owner<T: TypedMessage>(
+    private static func owner<T: BuiltInObject>(
         _ type: T.Type,
         reference: MetaV1.OwnerReference,
         namespace: String,

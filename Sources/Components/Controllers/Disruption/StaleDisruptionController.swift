@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Resets the `DisruptionTarget` condition of pods that were not deleted after all.
 package struct StaleDisruptionController: Controller {

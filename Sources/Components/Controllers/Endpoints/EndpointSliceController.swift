@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Keeps the endpoint slices of every service that selects pods.
 package struct EndpointSliceController: Controller {

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Copies the Endpoints that somebody writes for a service without a selector into endpoint slices, which is where
 /// proxies and name servers look.

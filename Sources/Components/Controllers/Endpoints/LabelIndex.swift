@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Finds the pods of a selector, and the Services of a pod, without reading the rest of their namespace.
 enum LabelIndex {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// A pod as a Service endpoint: its address, port numbers and readiness.
 struct PodEndpoint: Hashable {

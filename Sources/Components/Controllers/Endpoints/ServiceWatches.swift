@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The watches shared by the Endpoints and EndpointSlice controllers: Services and the pods they select.
 enum ServiceWatches {

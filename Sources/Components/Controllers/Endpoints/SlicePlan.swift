@@ -1,7 +1,6 @@
 internal import ControllerRuntime
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Distributes a Service's endpoints over slices so that few slices change: an endpoint stays in its slice.
 struct SlicePlan {

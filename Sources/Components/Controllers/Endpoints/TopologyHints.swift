@@ -1,7 +1,6 @@
 internal import ControllerRuntime
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The zones that a Service's ready endpoints shall serve, by `trafficDistribution` or Topology Aware Routing.
 enum TopologyHints {

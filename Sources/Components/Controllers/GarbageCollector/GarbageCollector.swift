@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 package import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Deletes objects whose owners are all gone, and carries out foreground and orphan deletion for their finalizers.
 package struct GarbageCollector: Controller {

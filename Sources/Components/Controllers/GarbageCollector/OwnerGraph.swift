@@ -1,7 +1,6 @@
 internal import ControllerRuntime
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The graph of owner references, as seen by the informers.
 struct OwnerGraph {

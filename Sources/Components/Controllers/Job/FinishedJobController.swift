@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Deletes finished Jobs after their `ttlSecondsAfterFinished`.
 package struct FinishedJobController: Controller {

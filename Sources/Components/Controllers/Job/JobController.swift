@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Runs a Job's pods until the required number have succeeded.
 package struct JobController: Controller {

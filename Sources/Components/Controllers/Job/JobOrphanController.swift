@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Removes the tracking finalizer from the pods of Jobs that are finished, being deleted or gone.
 package struct JobOrphanController: Controller {

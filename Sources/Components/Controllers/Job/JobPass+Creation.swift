@@ -1,7 +1,6 @@
 internal import ControllerRuntime
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 extension JobPass {
     /// Makes a pod, for an index where the job has them.

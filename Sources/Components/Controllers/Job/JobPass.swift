@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// One reconciliation of a Job: the pods to count, create and delete, and the resulting status.
 struct JobPass {

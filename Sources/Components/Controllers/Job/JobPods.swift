@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// A Job's pods, grouped by state.
 ///

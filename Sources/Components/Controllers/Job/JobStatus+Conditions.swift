@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 extension BatchV1.JobStatus {
     /// The condition that says that the job is over.

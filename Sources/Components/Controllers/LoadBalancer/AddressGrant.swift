@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The addresses that a Service gets, and the reasons why it gets no more.
 struct AddressGrant {
@@ -41,15 +40,17 @@ struct AddressGrant {
     }
 
     private func condition(after former: MetaV1.Condition?, now: Instant) -> MetaV1.Condition {
-        let status: MetaV1.ConditionStatus = self.addresses.isEmpty ? .false : .true
         let untold = self.problems.count - Self.problemsToldMax
         let problems = self.problems.prefix(Self.problemsToldMax) + (untold > 0 ? ["and \(untold) more"] : [])
-        var condition = former ?? MetaV1.Condition { $0.type = self.source.rawValue }
-        if condition.status != status { condition.lastTransitionTime = MetaV1.Time(now) }
-        condition.status = status
-        condition.reason = !self.addresses.isEmpty ? "Assigned" : problems.isEmpty ? "Pending" : "Unavailable"
-        condition.message = problems.joined(separator: "; ")
-        return condition
+        var conditions = former.map { [$0] } ?? []
+        conditions.set(
+            self.source.rawValue,
+            to: !self.addresses.isEmpty,
+            reason: !self.addresses.isEmpty ? "Assigned" : problems.isEmpty ? "Pending" : "Unavailable",
+            message: problems.joined(separator: "; "),
+            now: now
+        )
+        return conditions[0]
     }
 
     /// Returns the event for this grant, in the wording of Kubernetes' service controller.

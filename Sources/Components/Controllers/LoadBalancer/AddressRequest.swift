@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// A Service's request to the pool: the addresses that it names, and the terms on which it shares them. The annotations
 /// are those of MetalLB and kube-vip.

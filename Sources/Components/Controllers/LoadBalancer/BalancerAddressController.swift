@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Gives every Service of type LoadBalancer that names no `loadBalancerClass` its addresses: those of the nodes, or
 /// some of a pool. The Services' status is the only record, so that a restart changes nothing. A Service whose
@@ -35,7 +34,7 @@ package struct BalancerAddressController: Controller {
 
     package var watches: [Watch<ObjectKey>] {
         let services = Watch(CoreV1.Service.resource, indexes: [Self.byConcern]) { change, world in
-            let isExposed = [change.old, change.new].contains { $0.map(Self.byConcern.values)?.isEmpty == false }
+            let isExposed = [change.old, change.new].contains { $0.map(Self.byConcern.values(of:))?.isEmpty == false }
             return isExposed ? Self.work(in: world) : []
         }
         let nodes = Watch<ObjectKey>.nodes(by: { BalancerNode($0) }) { _, world in Self.work(in: world) }
@@ -48,7 +47,7 @@ package struct BalancerAddressController: Controller {
         let pods = Watch<ObjectKey>(CoreV1.Pod.resource, indexes: [NodeAddressGrants.byHostPort]) { change, world in
             let work = Self.work(in: world)
             guard !work.isEmpty else { return [] }
-            let ports = [change.old, change.new].map { $0.map(NodeAddressGrants.byHostPort.values) ?? [] }
+            let ports = [change.old, change.new].map { $0.map(NodeAddressGrants.byHostPort.values(of:)) ?? [] }
             return ports[0] == ports[1] ? [] : work
         }
         return [services, nodes, slices, pods]

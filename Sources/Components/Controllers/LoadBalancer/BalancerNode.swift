@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The facts about a Node that load balancers' addresses depend on.
 struct BalancerNode: Equatable, Sendable {

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Gives a Service the addresses of the nodes on which all its ports are free. Each port belongs to one Service in the
 /// whole cluster; a node's own listeners and its pods' host ports take precedence.

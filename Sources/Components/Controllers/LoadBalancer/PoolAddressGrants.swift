@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Allocates a pool: one address of each family to a Service, which keeps it for as long as it fits.
 struct PoolAddressGrants {

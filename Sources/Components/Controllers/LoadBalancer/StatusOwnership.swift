@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Tells whether another load balancer controller, such as MetalLB or kube-vip, writes a Service's addresses.
 ///

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The content and finalizers that block a terminating namespace, as reported in its conditions.
 struct NamespaceConditions {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// A node's health, from its heartbeats and conditions: the conditions that have gone stale, and the resulting taints.
 struct NodeHealth {

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Assigns every node a pod CIDR from each of the cluster's pod networks.
 package struct NodeIPAMController: Controller {

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Detects nodes whose heartbeats have stopped, and taints nodes by their conditions. Taints that evict pods are
 /// rate-limited, and are not set at all while no node of the cluster is ready.

@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import Synchronization
-internal import Wire
 
 /// Node heartbeats as observed by this process. Other machines' clocks are not compared: a heartbeat or a taint counts
 /// from the moment it was first seen here.

@@ -3,7 +3,6 @@ package import Core
 internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Tells kubelets that poll Secrets and ConfigMaps how long to cache them: the more nodes there are, the longer.
 package struct NodeTTLController: Controller {

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// A failure domain: the nodes of one region and zone, by their topology labels. Where many of them are not ready at a
 /// time, the network is the likelier fault than the nodes.

@@ -3,7 +3,6 @@ package import Core
 package import KubernetesAPI
 package import KubernetesClient
 internal import Synchronization
-internal import Wire
 
 /// The pod garbage collector: deletes pods that have no kubelet left to do so, and the oldest terminated pods when
 /// there are too many.

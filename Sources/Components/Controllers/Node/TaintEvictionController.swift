@@ -3,7 +3,6 @@ package import Core
 internal import KubernetesAPI
 package import KubernetesClient
 internal import Synchronization
-internal import Wire
 
 /// Deletes pods from nodes whose `NoExecute` taints they do not tolerate, or not for longer.
 package struct TaintEvictionController: Controller {

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 package import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Keeps as many pods of every replica set as its spec asks for.
 package typealias ReplicaSetController = ReplicaController<AppsV1.ReplicaSet>

@@ -1,8 +1,7 @@
 package import KubernetesAPI
-package import Wire
 
 /// An object that maintains replicas of one pod template: a ReplicaSet, or its predecessor, a ReplicationController.
-package protocol ReplicaOwner: TypedMessage {
+package protocol ReplicaOwner: BuiltInObject {
     /// The name of the controller that is in charge of these objects.
     static var controllerName: String { get }
 

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Deletes the pods of a ResourceClaim when a device has a `NoExecute` taint that the claim does not tolerate,
 /// or not for longer (KEP-5055).

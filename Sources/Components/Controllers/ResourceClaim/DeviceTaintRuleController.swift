@@ -3,7 +3,6 @@ package import Core
 internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Keeps the `EvictionInProgress` condition of DeviceTaintRules. With the effect `None`, it previews `NoExecute`.
 package struct DeviceTaintRuleController: Controller {

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Takes ended pods out of ResourceClaims' `reservedFor`, deallocates claims that nobody uses, and deletes those that
 /// were made for an ended pod. One write at a time: each brings the claim back here.

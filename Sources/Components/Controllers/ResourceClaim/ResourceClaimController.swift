@@ -3,7 +3,6 @@ package import Core
 internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Makes pods' ResourceClaims from their templates and names them in `status.resourceClaimStatuses`; reserves allocated
 /// claims for pods that got their nodes without the scheduler.

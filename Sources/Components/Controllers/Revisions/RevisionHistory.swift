@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The templates that a daemon set or stateful set has had, each kept as a ControllerRevision.
 struct RevisionHistory {
@@ -24,7 +23,7 @@ struct RevisionHistory {
 
     /// - Parameter label: the label that holds a revision's hash.
     init(
-        of owner: some TypedMessage,
+        of owner: some BuiltInObject,
         template: CoreV1.PodTemplateSpec,
         selector: LabelSelector,
         collisionCount: Int32?,

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Deletes the token secrets of service accounts that are gone. The server itself fills in the tokens of new ones.
 package struct AccountTokenController: Controller {

@@ -3,7 +3,6 @@ package import Core
 internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Invalidates auto-generated legacy service account tokens after a year without use, and deletes them after another.
 ///

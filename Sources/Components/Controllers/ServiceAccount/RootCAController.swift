@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Publishes the API server's CA bundle in a ConfigMap in every namespace, for pods to verify the server with.
 package struct RootCAController: Controller {

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Gives every namespace the service account `default`, which pods use if they name no other.
 package struct ServiceAccountController: Controller {

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Marks ServiceCIDRs ready, and keeps a deleted one while a Service has an address that no other offers (KEP-1880).
 package struct ServiceCIDRController: Controller {

@@ -4,7 +4,6 @@ internal import Documents
 package import KubernetesAPI
 package import KubernetesClient
 internal import Synchronization
-internal import Wire
 
 /// The control plane's part in wake on request. It marks the Services of the workloads that opt in, and scales those
 /// workloads to zero and back by what the nodes' proxies report in their Leases.

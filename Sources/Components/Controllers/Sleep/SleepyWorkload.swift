@@ -3,7 +3,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// A Deployment or StatefulSet that asks to sleep while it is idle, or that has been put to sleep.
 struct SleepyWorkload {

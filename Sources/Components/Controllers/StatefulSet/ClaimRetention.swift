@@ -1,7 +1,6 @@
 internal import ControllerRuntime
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Applies a StatefulSet's PVC retention policy by setting owners, with which the garbage collector deletes the PVCs.
 struct ClaimRetention {

@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The stable identity of a StatefulSet's pod: its name, hostname and volumes.
 struct StatefulIdentity {

@@ -3,7 +3,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// A StatefulSet's pods by ordinal, and the next step towards the desired state.
 struct StatefulPods {

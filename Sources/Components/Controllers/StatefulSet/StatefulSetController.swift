@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Manages the pods of a StatefulSet, each with its own name, ordinal and volumes.
 package struct StatefulSetController: Controller {

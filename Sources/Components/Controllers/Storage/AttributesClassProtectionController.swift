@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Removes the protection finalizer from a deleted VolumeAttributesClass once no PV has it and no PVC has it or is
 /// changing to it (KEP-3751).

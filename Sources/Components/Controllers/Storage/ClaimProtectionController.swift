@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Removes the protection finalizer from a deleted PVC once no scheduled pod uses it.
 package struct ClaimProtectionController: Controller {

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Creates the PVCs of generic ephemeral volumes. The pod owns them, so that they are deleted with it.
 package struct EphemeralVolumeController: Controller {

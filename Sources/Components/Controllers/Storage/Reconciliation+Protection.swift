@@ -1,11 +1,10 @@
 internal import ControllerRuntime
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 extension Reconciliation {
     /// Storage object in use protection: a live object has the finalizer, and a deleted one loses it once it is unused.
-    static func protecting(_ object: some TypedMessage, by finalizer: String, isUsed: () -> Bool) -> Reconciliation {
+    static func protecting(_ object: some BuiltInObject, by finalizer: String, isUsed: () -> Bool) -> Reconciliation {
         var object = object
         switch (object.objectMeta.isDeleting, object.objectMeta.finalizers.contains(finalizer)) {
         case (false, false): object.objectMeta.finalizers.append(finalizer)

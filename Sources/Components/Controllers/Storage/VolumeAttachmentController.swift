@@ -3,7 +3,6 @@ package import Core
 internal import Identity
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Creates VolumeAttachments for the CSI volumes that pods use, if the driver requires attaching, and deletes them when
 /// the last such pod on the node is gone. The driver's own controller does the attaching.

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Removes the protection finalizer from a deleted PV once no PVC is bound to it.
 package struct VolumeProtectionController: Controller {

@@ -3,7 +3,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// One pass over the objects of a running migration, a page at a time.
 ///

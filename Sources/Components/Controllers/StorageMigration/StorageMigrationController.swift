@@ -4,7 +4,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Carries out StorageVersionMigrations (KEP-4192). The work key is the resource, so that its migrations run one after
 /// the other.

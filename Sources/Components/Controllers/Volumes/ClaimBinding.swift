@@ -1,7 +1,6 @@
 internal import ControllerRuntime
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The binding decision for one PersistentVolumeClaim. Pure.
 struct ClaimBinding {

@@ -2,7 +2,6 @@ package import ControllerRuntime
 package import Core
 package import KubernetesAPI
 package import KubernetesClient
-internal import Wire
 
 /// Binds PVCs to PersistentVolumes, and maintains the status of both.
 ///

@@ -2,7 +2,6 @@ internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The reconciliation of one PersistentVolume: its phase, and its reclaiming once its claim is gone. Pure.
 struct VolumeRelease {

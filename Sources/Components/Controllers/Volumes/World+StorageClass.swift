@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 extension World {
     /// Returns the StorageClass that a PVC names, or the one that stands in for it.

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The admission check that a pod fits this node. The scheduler checks too, but it skips pods that set `nodeName`
 /// themselves, and the node may have changed since. Pure.

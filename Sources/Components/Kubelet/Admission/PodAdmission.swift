@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
-internal import Wire
 
 /// Admits new pods and resizes, taking into account the pods that were admitted earlier and have not terminated.
 struct PodAdmission: Sendable {

@@ -1,6 +1,5 @@
 internal import Core
 internal import RPC
-internal import Wire
 
 /// The kubelet's client for the container runtime: CRI over gRPC, with a deadline on every call. Errors are worded as
 /// in Kubernetes' events.

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// Queries the runtime for a pod's sandboxes and containers.
 struct CRIObserver: Sendable {

@@ -1,6 +1,5 @@
 internal import Glibc
 internal import Linux
-internal import Wire
 
 /// A container's termination message: from its `terminationMessagePath` file, or else the tail of its log.
 enum TerminationMessage {

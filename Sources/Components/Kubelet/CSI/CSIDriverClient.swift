@@ -1,7 +1,6 @@
 internal import Logging
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// A client for one CSI driver's node service, over its socket. Errors are worded as in Kubernetes' events.
 struct CSIDriverClient: Sendable {

@@ -1,5 +1,3 @@
-internal import Wire
-
 extension CSIDrivers {
     /// The plugin registration handler for CSI drivers.
     var handler: PluginRegistry.Handler {

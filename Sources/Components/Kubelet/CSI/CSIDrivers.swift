@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import Logging
 internal import Logs
 internal import Synchronization
-internal import Wire
 
 /// The CSI drivers that have registered on this node.
 ///

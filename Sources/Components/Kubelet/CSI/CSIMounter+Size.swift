@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// Volume size and usage.
 extension CSIMounter {

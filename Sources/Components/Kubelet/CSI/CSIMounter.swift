@@ -3,7 +3,6 @@ internal import Documents
 internal import Identity
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// Mounts and unmounts the volumes that CSI drivers manage. Every function is idempotent.
 struct CSIMounter: Sendable {

@@ -2,7 +2,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// Records the node's CSI drivers, and the node's ID for each driver, in the CSINode and in an annotation and labels of
 /// the Node.

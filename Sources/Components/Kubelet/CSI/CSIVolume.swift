@@ -1,6 +1,5 @@
 internal import Identity
 internal import KubernetesAPI
-internal import Wire
 
 /// A CSI volume as a pod uses it: either a PersistentVolume or an inline ephemeral volume.
 struct CSIVolume: Hashable, Sendable {

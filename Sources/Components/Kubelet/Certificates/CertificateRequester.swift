@@ -3,7 +3,6 @@ internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Transport
-internal import Wire
 
 /// Asks the API server for a certificate and waits until somebody has approved and signed it.
 struct CertificateRequester: Sendable {

@@ -4,7 +4,6 @@ package import KubernetesClient
 internal import Linux
 package import Logging
 package import Transport
-internal import Wire
 
 /// The kubelet's credentials for the API server: from its kubeconfig or, on a new node, obtained with a bootstrap
 /// token; rotated before they expire.

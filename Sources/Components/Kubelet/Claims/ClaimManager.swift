@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Synchronization
-internal import Wire
 
 /// The DRA manager: has drivers prepare a ResourceClaim before the first pod that uses it starts here, and unprepare it
 /// after the last has ended. Every call may be repeated.

@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// A ResourceClaim that drivers may have prepared on this node, and the pods that use it. The record is written to disk
 /// before any driver is called, so that the claim is unprepared later whatever happens in between.

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// A container's use of a ResourceClaim, through `resources.claims` or as an extended resource.
 struct ClaimUse {

@@ -6,7 +6,6 @@ internal import Logs
 internal import RPC
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// The DRA drivers that have registered on this node. State: `Mutex`; children of `run` follow the drivers.
 final class DRADrivers: Sendable {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The DRA drivers of a node, and what they have reported of their devices' health. Pure; times are steady.
 struct DriverLedger {

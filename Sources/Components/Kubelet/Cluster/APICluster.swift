@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Synchronization
-internal import Wire
 
 /// The `PodCluster` that calls a real API server.
 final class APICluster: PodCluster {

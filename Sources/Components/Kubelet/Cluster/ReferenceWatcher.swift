@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Synchronization
-internal import Wire
 
 /// Watches the ConfigMaps and Secrets that this node's pods refer to. Each is watched by name, because a kubelet may
 /// not read any others.

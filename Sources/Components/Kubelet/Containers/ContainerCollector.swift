@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Logging
-internal import Wire
 
 /// Removes containers, sandboxes and logs of pods that have ended, as far as nobody needs them any more (container
 /// garbage collection).

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Builds a container's CRI configuration. Pure: the files and directories that it mounts exist already.
 struct ContainerConfigBuilder {

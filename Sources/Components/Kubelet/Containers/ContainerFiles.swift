@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import Linux
 internal import Logging
-internal import Wire
 
 /// Makes the files and mounts of one container. Blocking.
 struct ContainerFiles {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// A container's resource limits, as passed to the runtime. Pure.
 enum ContainerResources {

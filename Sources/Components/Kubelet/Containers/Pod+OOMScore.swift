@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 extension CoreV1.Pod {
     /// Returns the `oom_score_adj` of one of the pod's containers: -1000 is never killed, 1000 first.

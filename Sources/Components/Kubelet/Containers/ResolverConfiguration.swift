@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Decides how a pod resolves names. Pure.
 struct ResolverConfiguration: Hashable, Sendable {

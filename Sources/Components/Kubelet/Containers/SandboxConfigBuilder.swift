@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// Builds the CRI configuration of a pod's sandbox. Pure.
 struct SandboxConfigBuilder {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// A pod's security context, as passed to the runtime. Pure.
 enum SecurityProfiles {

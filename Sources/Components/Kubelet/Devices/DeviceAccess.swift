@@ -1,5 +1,3 @@
-internal import Wire
-
 /// The settings a container needs to use its devices, from the device plugins' responses. For duplicate names or paths,
 /// the first wins.
 struct DeviceAccess: Equatable, Sendable {

@@ -1,7 +1,6 @@
 internal import Core
 internal import Documents
 internal import Linux
-internal import Wire
 
 /// The checkpoint file that records which container has which devices. It has Kubernetes' format, except for the
 /// checksum, which depends on Go's in-memory representation. Pure, apart from reading and writing.

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The devices of the node, as their plugins report them, and which container has which. Pure.
 struct DeviceLedger {

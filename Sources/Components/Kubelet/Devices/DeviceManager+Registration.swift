@@ -1,5 +1,3 @@
-internal import Wire
-
 extension DeviceManager {
     /// The handler for device plugins that use the generic plugin registration.
     var handler: PluginRegistry.Handler {

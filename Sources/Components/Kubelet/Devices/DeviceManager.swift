@@ -7,7 +7,6 @@ internal import Logs
 internal import RPC
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// Allocates devices to containers. Device plugins report the available devices: they register on the kubelet's socket,
 /// and the kubelet calls them on their own sockets.

@@ -1,7 +1,6 @@
 internal import Logging
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// One device plugin, over its socket.
 struct DevicePluginClient: Sendable {

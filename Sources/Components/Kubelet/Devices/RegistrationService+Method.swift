@@ -1,5 +1,3 @@
-internal import Wire
-
 /// The kubelet's own service, by which device plugins make themselves known. Declared here and not in Protos/, since
 /// the name of its method is a keyword of C.
 enum RegistrationService {

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// A file of lines like `NAME='value'` in a pod's volume, from which `fileKeyRef` takes variables (KEP-3721).
 ///

@@ -4,7 +4,6 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 internal import Synchronization
-internal import Wire
 
 /// Keeps the node from running out of memory, disk, inodes and PIDs: reports pressure conditions, reclaims unused
 /// containers and images, and evicts pods one at a time.

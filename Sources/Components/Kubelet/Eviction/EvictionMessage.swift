@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The status messages of evicted pods. They end in a space, as Kubernetes' do.
 enum EvictionMessage {

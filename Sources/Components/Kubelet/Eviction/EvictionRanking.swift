@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Ranks pods for eviction when the node runs short of a resource. Pure.
 struct EvictionRanking {

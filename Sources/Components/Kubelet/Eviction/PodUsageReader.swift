@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// Measures what pods use.
 struct PodUsageReader: Sendable {

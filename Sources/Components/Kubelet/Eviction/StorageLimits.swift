@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The limits that a pod sets on its own local storage. Pure.
 enum StorageLimits {

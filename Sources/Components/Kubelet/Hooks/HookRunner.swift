@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Runs a container's lifecycle hooks.
 struct HookRunner {

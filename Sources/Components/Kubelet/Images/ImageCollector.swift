@@ -5,7 +5,6 @@ internal import Linux
 internal import Logging
 internal import Logs
 internal import Synchronization
-internal import Wire
 
 /// Removes unused images when disk usage reaches the high threshold, until it is down to the low threshold.
 ///

@@ -1,5 +1,4 @@
 internal import Core
-internal import Wire
 
 /// The credentials with which each of the node's images was pulled, and so who may use it (KEP-2535). Pure.
 ///

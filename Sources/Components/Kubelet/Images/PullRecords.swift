@@ -3,7 +3,6 @@ internal import FoundationEssentials
 internal import KubernetesAPI
 internal import Linux
 internal import Synchronization
-internal import Wire
 
 /// Keeps the node's `PullLedger` in a file. State: `Mutex`.
 final class PullRecords: Sendable {

@@ -1,7 +1,6 @@
 internal import Core
 internal import Linux
 internal import Logging
-internal import Wire
 
 /// Rotates the logs of running containers when they grow too large, and removes the oldest rotated files.
 struct LogRotator: Sendable {

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// `/metrics/cadvisor`: the usage of running containers and of their pods, under cAdvisor's metric names.
 struct ContainerMetrics {

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// `/metrics` and the paths below it, with Kubernetes' metric names, in the Prometheus text format.
 struct KubeletMetrics {

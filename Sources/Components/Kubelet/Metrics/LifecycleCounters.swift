@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The metrics of resizes and of containers' exits.
 struct LifecycleCounters: Sendable {

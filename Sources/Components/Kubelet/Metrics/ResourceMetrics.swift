@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// `/metrics/resource`: the CPU and memory usage of pods, containers and the node.
 struct ResourceMetrics {

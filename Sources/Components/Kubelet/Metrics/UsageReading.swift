@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// The usage of one running container, or of a pod, at a scrape.
 struct UsageReading: Sendable {

@@ -1,5 +1,4 @@
 package import KubernetesAPI
-internal import Wire
 
 extension CoreV1.Node {
     /// The annotation that tells a cloud controller manager the kubelet's `--node-ip`.

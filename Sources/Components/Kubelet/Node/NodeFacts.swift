@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The node information that is exposed to its pods.
 struct NodeFacts: Hashable, Sendable {

@@ -4,7 +4,6 @@ internal import KubernetesClient
 internal import Logging
 internal import Logs
 internal import Synchronization
-internal import Wire
 
 /// Renews the node's Lease, the kubelet's heartbeat. If the Lease is deleted or taken over, it is restored.
 ///

@@ -4,7 +4,6 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 internal import Logs
-internal import Wire
 
 /// Registers the node and keeps its status up to date: at once when it changes, every five minutes when it does not.
 struct NodeReporter: Sendable {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Computes the Node's metadata and status. Pure.
 struct NodeStatusBuilder {

@@ -4,7 +4,6 @@ internal import Logging
 internal import Logs
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// Discovers plugins by their sockets in `plugins_registry`, and passes each to the handler for its type.
 struct PluginRegistry: Sendable {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// A container's own restart rules (KEP-5307).
 extension CoreV1.Container {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The graceful termination of a pod's containers: the preStop hook first, then the runtime's stop.
 struct ContainerStops: Sendable {

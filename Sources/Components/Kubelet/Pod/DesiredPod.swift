@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The desired state of a pod, with the lists of its spec unpacked once per change.
 struct DesiredPod: Sendable {

@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 extension GuardedWork {
     /// The kubelet's work on a pod.

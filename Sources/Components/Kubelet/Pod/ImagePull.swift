@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The state of one container's or image volume's image: its inspection, its pull according to the pull policy, and the
 /// backoff after a failure.

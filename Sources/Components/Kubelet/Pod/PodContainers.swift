@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The containers of a pod's spec: their images, their starts and restarts with CrashLoopBackOff, and their probes.
 struct PodContainers: Sendable {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Computes the pod's status from the state of the machine's parts.
 extension PodMachine {

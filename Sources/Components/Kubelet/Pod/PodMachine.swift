@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The state machine for the life of one pod on this node: it takes inputs and the time, and returns actions.
 ///

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The restart of all containers by a `RestartAllContainers` rule (KEP-5532).
 ///

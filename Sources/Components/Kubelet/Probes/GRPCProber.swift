@@ -2,7 +2,6 @@ internal import Core
 internal import Logging
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// Asks a container's gRPC health service.
 struct GRPCProber: Sendable {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The resources of one container of a pod.
 struct ContainerSize: Hashable, Sendable {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 extension PodOperation {
     /// Applies the pod's allocated resources to its cgroup and to running containers.

@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// A resize in the pod's status and events. The status is also the only record that the next kubelet has.
 extension PodResize {

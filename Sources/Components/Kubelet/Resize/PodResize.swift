@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The in-place resize of a pod (KEP-1287, KEP-5419).
 ///

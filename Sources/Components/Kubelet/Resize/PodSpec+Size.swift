@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 extension CoreV1.ResourceRequirements {
     /// The resources that can be resized in place.

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The resizes of a node's pods that wait for admission, and the sizes that were granted. Pure.
 struct ResizeQueue: Sendable {

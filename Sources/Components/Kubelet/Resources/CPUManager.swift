@@ -4,7 +4,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Synchronization
-internal import Wire
 
 /// The `static` CPU manager policy: gives containers exclusive CPUs. All other containers share the rest.
 ///

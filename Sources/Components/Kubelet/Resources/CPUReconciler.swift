@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
-internal import Wire
 
 /// Keeps the cpusets of running containers up to date. Containers in the shared pool move whenever exclusive CPUs are
 /// assigned or released.

@@ -3,7 +3,6 @@ internal import Linux
 internal import Logging
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// The pod resources API, which tells agents on the node which container has which devices and CPUs (KEP-606).
 struct PodResourcesServer: Sendable {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Allocates exclusive resources to pods at admission: devices and exclusive CPUs, aligned to the same NUMA nodes as
 /// far as the topology policy requires.

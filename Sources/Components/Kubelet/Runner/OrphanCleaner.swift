@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import Linux
 internal import Logging
 internal import Logs
-internal import Wire
 
 /// Removes what is left of pods that were deleted while no kubelet ran: sandboxes, directories and logs.
 struct OrphanCleaner: Sendable {

@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Synchronization
-internal import Wire
 
 /// Manages all pods of the node: starts a runner for each, and passes it the changes that concern it.
 ///

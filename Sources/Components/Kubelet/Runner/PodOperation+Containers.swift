@@ -5,7 +5,6 @@ internal import Linux
 internal import Logging
 internal import Logs
 internal import Synchronization
-internal import Wire
 
 /// Starting and stopping containers.
 extension PodOperation {

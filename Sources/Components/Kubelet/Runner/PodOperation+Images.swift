@@ -3,7 +3,6 @@ internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Synchronization
-internal import Wire
 
 /// Images.
 extension PodOperation {

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import RPC
-internal import Wire
 
 /// Running probes.
 extension PodOperation {

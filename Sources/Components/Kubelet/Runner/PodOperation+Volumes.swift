@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Synchronization
-internal import Wire
 
 /// Volumes, and what they are made of.
 extension PodOperation {

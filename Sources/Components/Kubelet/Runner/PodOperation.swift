@@ -5,7 +5,6 @@ internal import Linux
 internal import Logging
 internal import Logs
 internal import Synchronization
-internal import Wire
 
 /// Performs one action of a `PodMachine` and returns its result.
 struct PodOperation: Sendable {

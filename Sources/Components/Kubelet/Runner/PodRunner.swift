@@ -4,7 +4,6 @@ internal import KubernetesClient
 internal import Logging
 internal import Logs
 internal import Synchronization
-internal import Wire
 
 /// Runs one pod: feeds its machine and does what the machine asks for, each action in a task of its own.
 ///

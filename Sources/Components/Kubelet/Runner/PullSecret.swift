@@ -1,5 +1,4 @@
 internal import Documents
-internal import Wire
 
 /// Reads the credentials of registries from a pull secret. Pure.
 enum PullSecret {

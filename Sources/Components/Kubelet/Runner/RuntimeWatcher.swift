@@ -4,7 +4,6 @@ internal import KubernetesClient
 internal import Logging
 internal import Logs
 internal import RPC
-internal import Wire
 
 /// Notifies pods of changes in the runtime (the PLEG). It follows the runtime's event stream if there is one, and
 /// otherwise polls once a second. It also relists periodically, in case an event was lost.

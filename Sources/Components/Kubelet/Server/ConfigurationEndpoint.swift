@@ -1,7 +1,6 @@
 internal import Core
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// `/configz`: the settings that the kubelet runs with, as the fields of a `KubeletConfiguration`.
 struct ConfigurationEndpoint {

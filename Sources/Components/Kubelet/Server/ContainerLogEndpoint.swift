@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import Linux
 internal import NIOCore
 internal import Transport
-internal import Wire
 
 /// Streams a container's log: `/containerLogs/{namespace}/{pod}/{container}`.
 struct ContainerLogEndpoint {

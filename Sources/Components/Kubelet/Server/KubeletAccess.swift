@@ -4,7 +4,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Transport
-internal import Wire
 
 /// Authentication and authorization for the kubelet's server. Both are delegated to the API server.
 struct KubeletAccess: Sendable {

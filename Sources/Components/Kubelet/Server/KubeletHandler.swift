@@ -5,7 +5,6 @@ internal import KubernetesAPI
 internal import Logging
 internal import NIOCore
 internal import Transport
-internal import Wire
 
 /// Answers the requests to the kubelet's server.
 struct KubeletHandler: HTTPHandler {

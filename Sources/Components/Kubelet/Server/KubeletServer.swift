@@ -4,7 +4,6 @@ internal import KubernetesClient
 internal import Logging
 internal import NIOCore
 internal import Transport
-internal import Wire
 
 /// The kubelet's HTTPS server for logs, pods, health and usage. `KubeletAccess` decides who may request what.
 final class KubeletServer: Sendable {

@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// Serves exec, attach and port-forward: asks the runtime for a streaming URL and proxies the connection there.
 ///

@@ -3,7 +3,6 @@ internal import Documents
 internal import NIOCore
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// `POST /csi/METHOD`: forwards a call from the control plane to the Controller service of the local volume driver, so
 /// that a node needs no permissions on PVCs and PVs. Messages are protobuf in base64, in JSON with the gRPC status.

@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// The content of a file in the directory of static pods, which a control plane shares with other manifests.
 package enum StaticPodFile: Sendable {

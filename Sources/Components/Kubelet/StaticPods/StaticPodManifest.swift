@@ -2,7 +2,6 @@ internal import APIRules
 internal import Core
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Reads the manifest of a static pod. Pure.
 enum StaticPodManifest {

@@ -6,7 +6,6 @@ internal import Linux
 internal import Logging
 internal import Logs
 internal import Synchronization
-internal import Wire
 
 /// Runs the pods of the manifest directory, and publishes their mirror pods to the API server.
 final class StaticPodSource: Sendable {

@@ -1,7 +1,6 @@
 internal import Core
 internal import Documents
 internal import Linux
-internal import Wire
 
 /// The node's part of `/stats/summary`.
 struct NodeStats {

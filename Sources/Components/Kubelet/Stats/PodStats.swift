@@ -2,7 +2,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// One pod's part of `/stats/summary`.
 struct PodStats {

@@ -1,7 +1,6 @@
 internal import Core
 internal import Documents
 internal import Linux
-internal import Wire
 
 /// The parts that all of `/stats/summary` is made of, at one moment of wall time. Pure.
 struct StatsFields {

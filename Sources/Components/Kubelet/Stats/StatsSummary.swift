@@ -2,7 +2,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// The resource usage of the node and its pods, as served at `/stats/summary`.
 struct StatsSummary {

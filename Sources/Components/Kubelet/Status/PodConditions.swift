@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Makes the conditions of a pod's status, keeping the moment of the last transition and what others have added.
 struct PodConditions {

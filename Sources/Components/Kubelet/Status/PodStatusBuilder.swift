@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Computes a pod's status from its spec, its observed state and its containers' waiting reasons. Pure.
 struct PodStatusBuilder {

@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// The status manager of one pod: compares the kubelet's status with the API server's and says what to write. Pure.
 ///

@@ -2,7 +2,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// Allocates host ID ranges to pods with their own user namespace (KEP-127). No two pods' ranges overlap.
 ///

@@ -1,6 +1,5 @@
 internal import Identity
 internal import KubernetesAPI
-internal import Wire
 
 extension CoreV1.ClusterTrustBundleProjection {
     /// The file's content: the trust anchors of the bundles that it selects, each once and in canonical PEM (KEP-3257).

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Computes the files of configMap, secret, downwardAPI and projected volumes. Pure: what they refer to was fetched.
 struct PayloadBuilder {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 extension CoreV1.PodSpec {
     /// The image volumes (KEP-4639), as pseudo containers that never start, so that all images are pulled the same way.

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Logging
-internal import Wire
 
 /// Expands the volumes of running pods after their PersistentVolumes have grown, if the CSI driver needs a step on the
 /// node, such as growing the file system.

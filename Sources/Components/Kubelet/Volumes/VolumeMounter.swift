@@ -2,7 +2,6 @@ internal import Core
 internal import Glibc
 internal import KubernetesAPI
 internal import Linux
-internal import Wire
 
 /// Sets up and tears down the volumes of one pod. Blocking; every function is idempotent.
 struct VolumeMounter {

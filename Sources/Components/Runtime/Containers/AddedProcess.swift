@@ -1,6 +1,5 @@
 internal import Linux
 internal import RPC
-internal import Wire
 
 /// A process that is run in a container beside its first one, through the pod's shim.
 struct AddedProcess: Sendable {

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The writes to a container's cgroup that make up a plain resize. They take a fraction of the time of `crun update`.
 struct CgroupResize {

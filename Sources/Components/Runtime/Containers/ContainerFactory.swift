@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// CreateContainer: from the request and the image to a record, a bundle and a task that waits for its start.
 struct ContainerFactory: Sendable {

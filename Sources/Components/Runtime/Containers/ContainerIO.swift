@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The stdin, stdout and stderr of containers, and the process that logs them for a foreign shim.
 struct ContainerIO: Sendable {

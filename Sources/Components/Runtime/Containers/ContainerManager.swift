@@ -1,7 +1,6 @@
 internal import Core
 internal import Linux
 internal import RPC
-internal import Wire
 
 /// The life cycle of created containers: start, stop, removal and the update of resources.
 struct ContainerManager: Sendable {

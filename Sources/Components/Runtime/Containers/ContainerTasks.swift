@@ -1,7 +1,6 @@
 internal import Core
 internal import Linux
 internal import RPC
-internal import Wire
 
 /// The shims' tasks that stand for containers: created from a bundle, asked for their state, and taken down.
 struct ContainerTasks: Sendable {

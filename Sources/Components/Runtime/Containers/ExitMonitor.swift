@@ -4,7 +4,6 @@ internal import Logging
 internal import NIOCore
 internal import RPC
 internal import Synchronization
-internal import Wire
 
 /// Watches for the exits of containers and of shims, records them and publishes their events.
 ///

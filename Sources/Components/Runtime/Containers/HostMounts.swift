@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The mounts that a container needs on the host first: image volumes and, in a pod with a user namespace, ID-mapped
 /// layers and volumes. Any OCI runtime can then use them.

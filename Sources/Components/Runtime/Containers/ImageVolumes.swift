@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The directories that an image declares as volumes. Each becomes a directory of the container's own that starts with
 /// the image's content at that path, and is writable even with a read-only root file system.

@@ -1,7 +1,6 @@
 internal import Core
 internal import Linux
 internal import Synchronization
-internal import Wire
 
 /// The stats and metrics of containers and pods, read from cgroups, writable layers and network interfaces.
 struct StatsCollector: Sendable {

@@ -1,7 +1,6 @@
 package import Core
 internal import Linux
 internal import Synchronization
-internal import Wire
 
 /// The images of a node, on disk. Several processes may use one store: changes happen under a file lock, and every
 /// lookup rereads the index if it has changed.

@@ -1,5 +1,4 @@
 internal import Documents
-internal import Wire
 
 /// A pod's capability arguments, for the CNI plugins that declare them (CNI conventions, "Dynamic Plugin specific
 /// fields").

@@ -2,7 +2,6 @@ internal import Core
 internal import Documents
 internal import Linux
 internal import Logging
-internal import Wire
 
 /// Attaches sandboxes to their CNI networks, releases them, and reattaches them if a host resource was removed. A pod's
 /// veth pair is made by `BuiltInBridge`, or by a CNI plugin.

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 extension ContainerRecord {
     /// A container as CRI reports it.

@@ -1,5 +1,4 @@
 internal import FoundationEssentials
-internal import Wire
 
 /// A message in a record. It is stored as protobuf bytes, and kept decoded in memory because every list call reads it.
 struct RecordedMessage<Content: TypedMessage & Sendable>: Codable, Sendable {

@@ -1,5 +1,3 @@
-internal import Wire
-
 extension SandboxRecord {
     var state: CRI.PodSandboxState { self.isReady ? .sandboxReady : .sandboxNotready }
 

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The runtime's persistent record of a pod sandbox; one file each.
 struct SandboxRecord: StoredRecord {

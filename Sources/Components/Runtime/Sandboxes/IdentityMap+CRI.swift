@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 extension IdentityMap {
     /// Reads the ID mappings of a pod's user namespace; nil if the pod uses the host's.

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The kernel parameters (sysctl) that a pod may set: those of its own namespaces. They are written as the host's root,
 /// so any other would change the host.

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The paths that a pod's containers get from its sandbox; nil: they use the host's, or none.
 struct SandboxFiles: Sendable {

@@ -1,6 +1,5 @@
 internal import Linux
 internal import Logging
-internal import Wire
 
 /// The life cycle of pod sandboxes: RunPodSandbox, StopPodSandbox and RemovePodSandbox.
 struct SandboxManager: Sendable {

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The namespaces, files and mounts that a pod's containers share. Its calls block.
 struct SandboxNamespaces: Sendable {

@@ -1,7 +1,6 @@
 internal import Core
 internal import Linux
 internal import Systemd
-internal import Wire
 
 /// The systemd scopes of a sandbox: one for its shim, and with the systemd cgroup driver one for all its containers.
 ///

@@ -1,6 +1,5 @@
 internal import Linux
 internal import RPC
-internal import Wire
 
 /// The CRI RuntimeService: turns requests into calls of the engine, and their results into responses.
 struct CRIService: Sendable {

@@ -1,6 +1,5 @@
 internal import Linux
 internal import RPC
-internal import Wire
 
 /// The CRI's ImageService on a router.
 struct ImageCRIService: Sendable {

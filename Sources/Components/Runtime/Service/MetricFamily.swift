@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// A family of pod and container metrics for `ListMetricDescriptors` and `ListPodSandboxMetrics` (KEP-2371), named as
 /// in cAdvisor.

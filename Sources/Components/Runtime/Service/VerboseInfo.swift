@@ -1,5 +1,4 @@
 internal import Documents
-internal import Wire
 
 /// The `info` of verbose status calls: one JSON document with containerd's names, which `crictl inspect` prints and
 /// tools look into.

@@ -1,7 +1,6 @@
 internal import Documents
 internal import Linux
 internal import RPC
-internal import Wire
 
 /// Support for containerd's shims, which unlike Martlet's need more than the Task service: a bundle for the pod, an
 /// event sink, and FIFOs for output, which Martlet's shim program then logs.

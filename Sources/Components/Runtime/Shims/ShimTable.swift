@@ -4,7 +4,6 @@ internal import Linux
 internal import NIOCore
 internal import NIOPosix
 internal import RPC
-internal import Wire
 
 /// The shims of the pods: starts them, and finds them again after a restart by the address in the pod's directory.
 actor ShimTable {

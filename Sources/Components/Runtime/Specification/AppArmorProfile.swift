@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The AppArmor profile of a container, on hosts that have it.
 enum AppArmorProfile {

@@ -1,6 +1,5 @@
 internal import Documents
 internal import Linux
-internal import Wire
 
 /// The `containerEdits` of the Container Device Interface: the changes to a container that give it a device.
 struct CDIEdits: Decodable, Sendable {

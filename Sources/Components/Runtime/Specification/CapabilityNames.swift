@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// Linux capabilities by name.
 enum CapabilityNames {

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// The mounts of a container: what every one has, the pod's own files, and what CRI lists, in the order of mounting.
 struct MountBuilder {

@@ -1,5 +1,3 @@
-internal import Wire
-
 extension OCISpecification.Resources {
     /// CRI's resources; zero means unset there.
     init(_ resources: CRI.LinuxContainerResources) {

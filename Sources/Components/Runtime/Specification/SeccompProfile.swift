@@ -1,6 +1,5 @@
 internal import Documents
 internal import Linux
-internal import Wire
 
 /// The system call filter of a container (OCI runtime specification, "Seccomp").
 enum SeccompProfile {

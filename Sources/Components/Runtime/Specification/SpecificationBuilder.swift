@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// Makes a container's OCI configuration from what CRI, the image and the pod's sandbox say.
 struct SpecificationBuilder {

@@ -1,5 +1,4 @@
 internal import Linux
-internal import Wire
 
 /// Resolves a container's user and groups from the CRI request, the image config, and the image's `passwd` and `group`.
 struct UserResolver {

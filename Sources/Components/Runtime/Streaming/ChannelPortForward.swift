@@ -1,7 +1,6 @@
 internal import NIOCore
 internal import Streams
 internal import Transport
-internal import Wire
 
 /// Port-forwarding over a channel protocol: the ports are known beforehand, and each has one connection on two
 /// channels, data and errors, each of which begins with the port's number.

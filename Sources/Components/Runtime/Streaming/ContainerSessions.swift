@@ -4,7 +4,6 @@ internal import NIOCore
 internal import RPC
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// Exec and attach: a client's streams connected to a process in a running container.
 struct ContainerSessions: Sendable {

@@ -1,7 +1,6 @@
 internal import NIOCore
 internal import Streams
 internal import Transport
-internal import Wire
 
 /// Port-forwarding over SPDY: for each connection the client opens a stream for errors and one for data, which have a
 /// request's number in common.

@@ -1,5 +1,3 @@
-internal import Wire
-
 /// The exec, attach or port-forward request that a single-use streaming URL authorizes.
 enum StreamTicket: Sendable {
     case exec(CRI.ExecRequest)

@@ -1,7 +1,6 @@
 internal import NIOCore
 internal import Streams
 internal import Transport
-internal import Wire
 
 /// Negotiates a streaming protocol with a client, and serves the request that its ticket authorizes.
 struct StreamingHandler: HTTPHandler {

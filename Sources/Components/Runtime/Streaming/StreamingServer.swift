@@ -4,7 +4,6 @@ internal import NIOCore
 internal import Streams
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// The streaming server for exec, attach and port-forward, on the loopback address. The CRI hands out single-use URLs
 /// that are valid for a minute; holding one grants access.

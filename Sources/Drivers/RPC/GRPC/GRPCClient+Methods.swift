@@ -1,5 +1,3 @@
-package import Wire
-
 extension GRPCClient {
     /// Calls a method with one request and one response. Throws `GRPCStatus`.
     package func call<Request, Response>(

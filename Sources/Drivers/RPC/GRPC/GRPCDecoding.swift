@@ -1,5 +1,3 @@
-package import Wire
-
 /// Decodes the messages of a call. It throws the status with which the call must fail.
 package enum GRPCDecoding {
     /// Decodes the request of a unary call.

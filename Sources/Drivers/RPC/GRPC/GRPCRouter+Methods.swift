@@ -1,5 +1,3 @@
-package import Wire
-
 extension GRPCRouter {
     /// Serves a method with one request and one response.
     package func register<Request, Response>(

@@ -2,7 +2,6 @@ internal import NIOCore
 internal import NIOPosix
 internal import Synchronization
 internal import Transport
-package import Wire
 
 /// Calls ttrpc methods on a unix socket. One connection carries all calls; when it is lost, what was in flight fails
 /// with `unavailable` and the next call makes a new one. State: `Mutex`.

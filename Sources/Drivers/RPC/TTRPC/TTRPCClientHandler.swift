@@ -1,5 +1,4 @@
 internal import NIOCore
-internal import Wire
 
 /// The calls in flight on one ttrpc connection. Confined to its event loop.
 final class TTRPCClientHandler: ChannelInboundHandler {

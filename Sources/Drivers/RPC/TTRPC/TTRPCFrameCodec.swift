@@ -1,5 +1,4 @@
 internal import NIOCore
-internal import Wire
 
 /// Decodes ttrpc frames from a byte stream and encodes them into one.
 struct TTRPCFrameCodec: ByteToMessageDecoder, MessageToByteEncoder {

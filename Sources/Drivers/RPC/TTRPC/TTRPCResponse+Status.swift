@@ -1,5 +1,3 @@
-internal import Wire
-
 extension TTRPC.Response {
     /// The answer to a call that failed.
     init(_ status: GRPCStatus) {

@@ -3,7 +3,6 @@ internal import NIOCore
 internal import NIOPosix
 internal import Synchronization
 internal import Transport
-package import Wire
 
 /// Serves ttrpc methods with one request and one response on a unix socket. State: `Mutex`.
 package final class TTRPCServer: Sendable {

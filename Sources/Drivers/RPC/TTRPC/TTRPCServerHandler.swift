@@ -1,6 +1,5 @@
 internal import NIOCore
 internal import Transport
-internal import Wire
 
 /// The calls a ttrpc server answers on one connection. Confined to its event loop.
 final class TTRPCServerHandler: ChannelInboundHandler {

@@ -1,5 +1,3 @@
-internal import Wire
-
 // Users and roles are stored as etcd's `authpb.User` and `authpb.Role`, so that they can go to and from etcd snapshots.
 extension AuthUser {
     /// The stored form.

@@ -1,5 +1,4 @@
 internal import MVCC
-internal import Wire
 
 extension AuthPermission {
     /// Converts the permission from a client's grant request.

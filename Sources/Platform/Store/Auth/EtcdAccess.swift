@@ -1,5 +1,4 @@
 internal import RPC
-internal import Wire
 
 /// Access control for etcd's services, once authentication is enabled.
 struct EtcdAccess: Sendable {

@@ -2,7 +2,6 @@ internal import Logging
 internal import RPC
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// The servers of a cluster, of which one is used until it fails.
 final class EtcdEndpoints: Sendable {

@@ -1,5 +1,4 @@
 internal import RPC
-package import Wire
 
 // The calls of `etcdctl member` and `etcdctl snapshot save`.
 extension EtcdStore {

@@ -1,5 +1,4 @@
 internal import RPC
-internal import Wire
 
 extension EtcdStore: KeyValueStore {
     package func get(_ key: [UInt8], revision: Int64) async throws -> ReadOutcome {

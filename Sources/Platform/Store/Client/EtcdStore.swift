@@ -2,7 +2,6 @@ internal import Core
 package import Logging
 internal import RPC
 package import Transport
-internal import Wire
 
 /// A `KeyValueStore` on any etcd v3 cluster, ours or the original.
 ///

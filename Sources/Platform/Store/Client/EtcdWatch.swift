@@ -1,6 +1,5 @@
 internal import RPC
 internal import Synchronization
-internal import Wire
 
 /// A watch on an etcd cluster: one stream with one watch. When its server goes away it goes on with the next one,
 /// from the revision after the last it delivered.

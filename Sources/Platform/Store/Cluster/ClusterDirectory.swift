@@ -4,7 +4,6 @@ internal import RPC
 internal import Raft
 internal import Storage
 internal import Transport
-internal import Wire
 
 /// Determines this member's ID and cluster before its first start.
 struct ClusterDirectory: Sendable {

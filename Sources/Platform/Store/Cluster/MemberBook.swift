@@ -1,6 +1,5 @@
 internal import Raft
 internal import Synchronization
-internal import Wire
 
 /// The member list with names and URLs, as in the state, shared by all threads.
 final class MemberBook: Sendable {

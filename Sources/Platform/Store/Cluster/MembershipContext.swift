@@ -1,6 +1,5 @@
 internal import MVCC
 internal import Raft
-internal import Wire
 
 /// The context of a membership entry, beside the voters: the request ID, and all members with their URLs.
 struct MembershipContext: Sendable {

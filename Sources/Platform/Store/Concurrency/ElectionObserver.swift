@@ -1,6 +1,5 @@
 internal import MVCC
 internal import RPC
-internal import Wire
 
 /// Tells a client who leads, and each change of that or of the leader's value, until the client goes away.
 struct ElectionObserver: Sendable {

@@ -1,7 +1,6 @@
 internal import Core
 internal import MVCC
 internal import RPC
-internal import Wire
 
 /// v3electionpb.Election on a member: etcd's recipe for elections, for clients that can not follow it themselves.
 struct EtcdElectionService: Sendable {

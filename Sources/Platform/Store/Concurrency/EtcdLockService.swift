@@ -1,7 +1,6 @@
 internal import Core
 internal import MVCC
 internal import RPC
-internal import Wire
 
 /// v3lockpb.Lock on a member: etcd's recipe for locks, for clients that can not follow it themselves.
 struct EtcdLockService: Sendable {

@@ -2,7 +2,6 @@ internal import Documents
 internal import NIOCore
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// Serves etcd's methods as JSON over plain HTTP, as etcd's gRPC gateway does: `POST /v3/kv/range {"key":"Zm9v"}`.
 ///

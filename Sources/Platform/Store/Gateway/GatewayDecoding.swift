@@ -1,6 +1,5 @@
 internal import Core
 internal import Documents
-internal import Wire
 
 /// Reads messages from protobuf's JSON as etcd's gateway does: fields by their own names or in camel case, unknown ones
 /// passed over, numbers in quotes or without. Errors have the words of Go's decoder.

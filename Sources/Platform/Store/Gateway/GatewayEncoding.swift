@@ -1,6 +1,5 @@
 internal import Core
 internal import Documents
-internal import Wire
 
 /// Writes messages as protobuf's JSON with their fields' own names: 64-bit integers as strings, bytes in base64, enums
 /// by name, and fields with zero values left out.

@@ -1,5 +1,4 @@
 internal import RPC
-internal import Wire
 
 /// A path of the gateway, and the method behind it.
 struct GatewayRoute: Sendable {

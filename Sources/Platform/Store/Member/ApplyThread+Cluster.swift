@@ -1,7 +1,6 @@
 internal import MVCC
 internal import Raft
 internal import Storage
-internal import Wire
 
 /// A member's stored record, as an `etcdserverpb.Member` protobuf; empty once it is removed.
 typealias MemberRecord = (id: NodeID, record: [UInt8])

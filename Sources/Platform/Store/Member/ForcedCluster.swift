@@ -1,6 +1,5 @@
 internal import Raft
 internal import Storage
-internal import Wire
 
 /// Creates a single-member cluster from a member's data on disk: etcd's `--force-new-cluster`.
 ///

@@ -1,5 +1,4 @@
 internal import Raft
-internal import Wire
 
 /// A membership change that a client requests, and etcd's rules for when it is allowed.
 enum MemberEdit: Sendable {

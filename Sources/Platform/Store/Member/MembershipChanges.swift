@@ -1,5 +1,4 @@
 internal import Raft
-internal import Wire
 
 /// The pending membership changes, and the member list as of the last committed one. Used by the log thread.
 struct MembershipChanges {

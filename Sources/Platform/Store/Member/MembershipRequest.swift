@@ -1,5 +1,3 @@
-internal import Wire
-
 /// A request for a membership change on its way through the log.
 struct MembershipRequest: Sendable {
     /// The request's unique ID.

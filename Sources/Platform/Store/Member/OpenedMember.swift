@@ -3,7 +3,6 @@ internal import Logging
 internal import MVCC
 internal import Raft
 internal import Storage
-internal import Wire
 
 /// The parts of a member, made from what is on disk, before its threads run.
 struct OpenedMember {

@@ -2,7 +2,6 @@ internal import Logging
 internal import MVCC
 internal import RPC
 internal import Raft
-internal import Wire
 
 // The operations of a member in a multi-member cluster.
 extension StoreMember {

@@ -1,7 +1,6 @@
 internal import MVCC
 internal import Storage
 internal import Synchronization
-internal import Wire
 
 extension StoreMember: KeyValueStore {
     package func get(_ key: [UInt8], revision: Int64) async throws -> ReadOutcome {

@@ -1,5 +1,4 @@
 internal import Raft
-package import Wire
 
 // The membership as the process that embeds a member sees and changes it. Changes are passed on to the leader.
 extension StoreMember {

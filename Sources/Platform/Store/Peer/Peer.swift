@@ -5,7 +5,6 @@ internal import RPC
 internal import Raft
 internal import Storage
 internal import Transport
-internal import Wire
 
 /// One other member: its address, and a stream of messages to it.
 final class Peer: Sendable {

@@ -3,7 +3,6 @@ internal import Logging
 internal import Raft
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// The connections to all other members. They exist while `run` is running.
 final class PeerNetwork: PeerOutbox {

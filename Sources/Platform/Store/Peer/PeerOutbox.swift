@@ -1,5 +1,4 @@
 internal import Raft
-internal import Wire
 
 /// The outgoing transport for peer messages. Never blocks; undeliverable messages are dropped, since Raft retries.
 protocol PeerOutbox: Sendable {

@@ -2,7 +2,6 @@ internal import Logging
 internal import RPC
 internal import Raft
 internal import Storage
-internal import Wire
 
 /// The martlet.store.Peer service, which receives Raft messages and requests from a member's peers.
 struct PeerService: Sendable {

@@ -1,5 +1,4 @@
 internal import Raft
-internal import Wire
 
 // The wire format of Raft messages. A malformed message decodes to nil.
 

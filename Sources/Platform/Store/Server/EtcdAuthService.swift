@@ -1,6 +1,5 @@
 internal import MVCC
 internal import RPC
-internal import Wire
 
 /// The etcdserverpb.Auth service, which manages users and roles and authenticates clients.
 ///

@@ -1,7 +1,6 @@
 internal import Core
 internal import RPC
 internal import Raft
-internal import Wire
 
 /// etcdserverpb.Cluster on a member. What changes the cluster is decided by the leader: others pass it on.
 struct EtcdClusterService: Sendable {

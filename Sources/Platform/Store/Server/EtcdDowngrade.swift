@@ -1,6 +1,5 @@
 internal import MVCC
 internal import RPC
-internal import Wire
 
 /// etcd's Downgrade call, which announces a downgrade by one minor version. Only one can be in progress.
 ///

@@ -1,7 +1,6 @@
 internal import Core
 internal import MVCC
 internal import RPC
-internal import Wire
 
 /// etcdserverpb.KV on a member. Reads, puts and transactions are answered without a task for each.
 struct EtcdKVService: Sendable {

@@ -1,7 +1,6 @@
 internal import MVCC
 internal import NIOCore
 internal import RPC
-internal import Wire
 
 /// etcdserverpb.Lease on a member.
 struct EtcdLeaseService: Sendable {

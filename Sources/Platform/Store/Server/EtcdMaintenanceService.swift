@@ -2,7 +2,6 @@ internal import MVCC
 internal import RPC
 internal import Raft
 internal import Storage
-internal import Wire
 
 /// etcdserverpb.Maintenance on a member, as far as it is not about the whole store: status, alarms, leadership.
 struct EtcdMaintenanceService: Sendable {

@@ -1,6 +1,5 @@
 internal import MVCC
 internal import RPC
-internal import Wire
 
 // Single-pass decoders for etcd's hottest requests. An unusual request (with a rare or unknown field, or an error) is
 // left to the general decoder, which reports what is wrong with it.

@@ -1,5 +1,4 @@
 internal import MVCC
-internal import Wire
 
 // Conversions from etcd's requests to the store's types. They reject what etcd rejects, with its error texts.
 

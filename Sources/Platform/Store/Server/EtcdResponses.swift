@@ -1,5 +1,4 @@
 internal import Raft
-internal import Wire
 
 // Conversions from the store's results to etcd's responses.
 

@@ -3,7 +3,6 @@ internal import MVCC
 internal import RPC
 internal import Storage
 internal import Synchronization
-internal import Wire
 
 /// The part of etcdserverpb.Maintenance that is about the whole store: Snapshot, Hash, HashKV.
 final class EtcdSnapshotService: Sendable {

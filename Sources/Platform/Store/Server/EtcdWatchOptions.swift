@@ -1,5 +1,4 @@
 internal import MVCC
-internal import Wire
 
 /// A client's options for a watch.
 struct EtcdWatchOptions: Sendable {

@@ -1,7 +1,6 @@
 internal import MVCC
 internal import NIOCore
 internal import RPC
-internal import Wire
 
 /// Sends changes to a client directly from the publishing thread. Each response is encoded once for all watches with
 /// the same ID and options.

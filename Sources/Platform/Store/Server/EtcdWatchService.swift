@@ -1,7 +1,6 @@
 internal import Core
 internal import RPC
 internal import Synchronization
-internal import Wire
 
 /// etcdserverpb.Watch on a member: many watches on one stream.
 struct EtcdWatchService: Sendable {

@@ -2,7 +2,6 @@ internal import MVCC
 internal import RPC
 internal import Storage
 internal import Synchronization
-internal import Wire
 
 /// One stream of watches. Each watch has a task that reads from the store as fast as the client takes its events. While
 /// the task is idle, changes go to the client directly; see `EtcdWatchReceiver`.

@@ -1,5 +1,4 @@
 internal import RPC
-internal import Wire
 
 /// grpc.health.v1.Health: serving as long as the member works.
 struct HealthService: Sendable {

@@ -5,7 +5,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 package import Logging
-internal import Wire
 
 /// One archive with all that is needed to look into a fault from afar (`martlet support-bundle`).
 ///

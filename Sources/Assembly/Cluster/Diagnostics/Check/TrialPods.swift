@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
-internal import Wire
 
 /// Makes the pods of `martlet check`, runs the trials between them, and removes them again, also if it is cancelled.
 ///

@@ -10,7 +10,6 @@ package import Logging
 internal import Runtime
 internal import Store
 internal import Transport
-internal import Wire
 
 /// Gathers the status of this machine's node (`martlet status`). All servers are asked at the same time.
 package struct StatusSurvey: Sendable {

@@ -2,7 +2,6 @@ internal import Documents
 internal import KubernetesAPI
 internal import NIOCore
 internal import Transport
-internal import Wire
 
 /// The request and response objects of an audit event, as JSON regardless of the encoding they were sent in.
 struct AuditObjects {

@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// The audit policy, a `Policy` file of `audit.k8s.io/v1`: the first matching rule decides whether a request is logged,
 /// and at which level.

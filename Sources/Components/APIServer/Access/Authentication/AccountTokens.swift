@@ -1,7 +1,6 @@
 internal import Core
 internal import Identity
 internal import KubernetesAPI
-internal import Wire
 
 /// Authenticates service account tokens. A token is valid only while its account and its bound object exist.
 struct AccountTokens: TokenVerifier {

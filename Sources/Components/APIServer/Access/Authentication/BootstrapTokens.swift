@@ -1,7 +1,6 @@
 internal import Core
 internal import Identity
 internal import KubernetesAPI
-internal import Wire
 
 /// Authenticates the bootstrap tokens of joining machines, by the Secrets `bootstrap-token-<id>` in `kube-system`.
 struct BootstrapTokens: TokenVerifier {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The record of legacy service account tokens' use (KEP-2799), by which the controller manager cleans them up.
 enum LegacyTokenTracking {

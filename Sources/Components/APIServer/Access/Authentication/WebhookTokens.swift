@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Authenticates tokens by calling a webhook for every request, without caching.
 struct WebhookTokens: TokenVerifier {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Conversion of selectors to and from the form they have in a SubjectAccessReview.
 extension AuthorizationRequest {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Decides whether a user may do something.
 protocol Authorizer: Sendable {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Asks one authorizer after the other until one allows or denies the request.
 struct AuthorizerChain: Authorizer {

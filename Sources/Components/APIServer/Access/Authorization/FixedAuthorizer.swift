@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Gives every request the same decision: the modes AlwaysAllow and AlwaysDeny.
 struct FixedAuthorizer: Authorizer {

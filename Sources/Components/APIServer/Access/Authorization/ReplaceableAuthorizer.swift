@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The authorizers of the configuration, which may change.
 struct ReplaceableAuthorizer: Authorizer {

@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Authorizes by calling a webhook for every request, without caching, so that revocation takes effect at once.
 struct WebhookAuthorizer: Authorizer {

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import CEL
 internal import KubernetesAPI
-internal import Wire
 
 /// The conditions under which an authorization webhook is asked.
 struct WebhookConditions: Sendable {

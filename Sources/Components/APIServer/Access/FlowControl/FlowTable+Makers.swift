@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 extension FlowTable {
     static func level(

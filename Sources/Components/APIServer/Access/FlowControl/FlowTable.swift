@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The flow schemas and priority levels that every cluster has.
 enum FlowTable {

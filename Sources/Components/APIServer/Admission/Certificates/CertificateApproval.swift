@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The CertificateApproval admission plugin: approving or denying a CSR requires permission for its signer.
 struct CertificateApproval: AdmissionStep {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The CertificateSigning admission plugin: setting a CSR's certificate, or marking it failed, requires permission for
 /// its signer.

@@ -1,6 +1,5 @@
 internal import Identity
 internal import KubernetesAPI
-internal import Wire
 
 /// The CertificateSubjectRestriction admission plugin: nobody may become an administrator through a client CSR.
 struct CertificateSubjectRestriction: AdmissionStep {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The ClusterTrustBundleAttest admission plugin: writing a signer's trust anchors requires permission for the signer.
 struct ClusterTrustBundleAttest: AdmissionStep {

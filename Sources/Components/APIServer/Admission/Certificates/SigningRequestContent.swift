@@ -1,6 +1,5 @@
 internal import Identity
 internal import KubernetesAPI
-internal import Wire
 
 /// The CSR validation that needs X.509 parsing, in the wording of Kubernetes and Go's library.
 enum SigningRequestContent {

@@ -1,6 +1,5 @@
 internal import Identity
 internal import KubernetesAPI
-internal import Wire
 
 /// The ClusterTrustBundle validation that needs X.509 parsing.
 enum TrustBundleContent {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Guards the parts of ResourceClaims that need more than the right to write them: admin access (KEP-5018), the
 /// allocation, and the status of each driver's devices. Kubernetes reports all of these as invalid fields.

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Sets the `timeAdded` of device taints, from which tolerations run out, if the client does not.
 struct DeviceTaintTime: AdmissionStep {

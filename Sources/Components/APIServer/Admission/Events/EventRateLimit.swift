@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Synchronization
-internal import Wire
 
 /// Refuses events beyond the limits of the plugin's configuration. State: `Mutex`.
 final class EventRateLimit: AdmissionStep {

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import CEL
 internal import KubernetesAPI
-internal import Wire
 
 /// The CEL variables for admission of one write, in the API version that a webhook or policy asks for.
 struct ExpressionInput: Sendable {

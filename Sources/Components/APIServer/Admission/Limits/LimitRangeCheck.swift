@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Checks amounts against one item of a LimitRange, and reports violations in Kubernetes' wording.
 struct LimitRangeCheck {

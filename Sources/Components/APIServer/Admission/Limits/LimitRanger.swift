@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The LimitRanger admission plugin: enforces a namespace's LimitRanges on containers, pods and PVCs, and fills in the
 /// default requests and limits of containers.

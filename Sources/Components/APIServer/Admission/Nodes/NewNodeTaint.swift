@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Keeps pods off new nodes until they have said that they are ready.
 struct NewNodeTaint: AdmissionStep {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Limits the audiences of the tokens that a node requests, so that it cannot pose as its pods to other services.
 struct NodeAudiences {

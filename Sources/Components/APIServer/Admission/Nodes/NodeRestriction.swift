@@ -1,6 +1,5 @@
 internal import Identity
 internal import KubernetesAPI
-internal import Wire
 
 /// Lets a node write what is its own: itself, its lease, the status of its pods, and mirrors of its static pods.
 struct NodeRestriction: AdmissionStep {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The PodSecurity admission plugin: enforces, warns and audits at the levels in a namespace's labels (KEP-2579).
 /// Workloads with pod templates are never rejected.

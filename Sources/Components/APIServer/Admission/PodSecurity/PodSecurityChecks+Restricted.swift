@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The checks of the `restricted` Pod Security Standard.
 extension PodSecurityChecks {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// A pod, or a template of pods, as the checks look at it.
 struct PodUnderCheck {

@@ -1,6 +1,5 @@
 internal import APIRules
 internal import KubernetesAPI
-internal import Wire
 
 /// A ValidatingAdmissionPolicy or a MutatingAdmissionPolicy.
 protocol AdmissionPolicy: TypedMessage {

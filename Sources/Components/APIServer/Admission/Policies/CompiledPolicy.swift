@@ -1,7 +1,6 @@
 internal import APIRules
 internal import CEL
 internal import KubernetesAPI
-internal import Wire
 
 /// A policy with its expressions ready for evaluation.
 struct CompiledPolicy<Policy: AdmissionPolicy>: Sendable {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The CEL variables of one write. They are converted again only if the object or the wanted version has changed.
 struct ExpressionInputCache {

@@ -3,7 +3,6 @@ internal import CEL
 internal import Core
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// The MutatingAdmissionPolicy plugin: changes the object of a write by CEL expressions (KEP-3962).
 struct MutatingPolicies: AdmissionStep {

@@ -1,6 +1,5 @@
 internal import APIRules
 internal import KubernetesAPI
-internal import Wire
 
 /// Lets nobody pass objects to an admission policy who may not read them: a policy can copy its parameters into any
 /// object or message.

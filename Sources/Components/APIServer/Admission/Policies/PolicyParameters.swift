@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Resolves the parameter objects that bindings pass to policies.
 struct PolicyParameters: Sendable {

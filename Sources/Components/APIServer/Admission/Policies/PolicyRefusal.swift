@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// A policy's denial of a write, with the reason.
 struct PolicyRefusal: Sendable {

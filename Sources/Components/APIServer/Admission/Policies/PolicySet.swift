@@ -2,7 +2,6 @@ internal import APIRules
 internal import CEL
 internal import KubernetesAPI
 internal import Synchronization
-internal import Wire
 
 /// The admission policies of one kind and their bindings. It finds those that concern a write. State: `Mutex`.
 final class PolicySet<Policy: AdmissionPolicy>: Sendable {

@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// The ValidatingAdmissionPolicy plugin: evaluates policies and their bindings to deny, warn of or audit writes.
 struct ValidatingPolicies: AdmissionStep {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The ResourceQuota admission plugin: charges writes to the namespace's quotas, and rejects those that exceed them.
 ///

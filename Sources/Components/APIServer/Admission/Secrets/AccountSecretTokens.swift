@@ -1,6 +1,5 @@
 internal import Identity
 internal import KubernetesAPI
-internal import Wire
 
 /// Fills the token into a Secret of type `kubernetes.io/service-account-token`, so that it is available at once. If the
 /// service account does not exist, the controller deletes the Secret.

@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import Logging
 internal import Logs
 internal import Store
-internal import Wire
 
 extension ClusterIPAllocator {
     /// Repairs the IPAddresses after every interval in which they or the Services have changed, until cancelled.

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Store
-internal import Wire
 
 /// Allocates cluster IPs from the ranges of all ServiceCIDRs (KEP-1880). A Service has an address once the IPAddress
 /// of that name is stored, which only one of several servers can do.

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Rejects new `externalIPs`, with which anybody who may write a Service could intercept traffic to any address
 /// (CVE-2020-8554). A Service keeps the ones it already has.

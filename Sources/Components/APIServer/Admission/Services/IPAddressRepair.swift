@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The writes that make the IPAddresses say which Service has which cluster IP. Pure.
 struct IPAddressRepair {

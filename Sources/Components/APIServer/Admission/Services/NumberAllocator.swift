@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import Store
-internal import Wire
 
 /// Allocates the numbers of a range, each only once, even when several servers share the store.
 struct NumberAllocator: Sendable {

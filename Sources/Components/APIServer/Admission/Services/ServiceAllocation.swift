@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Allocates and releases the cluster IPs and node ports of Services.
 ///

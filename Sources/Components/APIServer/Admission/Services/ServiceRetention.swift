@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Field retention on Service updates: keeps allocated values that the client omits, and drops values tied to the old
 /// Service type even if the client repeats them.

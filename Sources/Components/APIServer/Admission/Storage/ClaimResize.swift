@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Lets a PVC grow only if its StorageClass allows volume expansion.
 struct ClaimResize: AdmissionStep {

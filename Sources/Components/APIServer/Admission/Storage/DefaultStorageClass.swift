@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Gives PVCs that name no StorageClass the default one, if there is one.
 struct DefaultStorageClass: AdmissionStep {

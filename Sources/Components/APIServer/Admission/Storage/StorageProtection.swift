@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Adds the finalizer that keeps a deleted PV, PVC or VolumeAttributesClass until it is unused. The protection
 /// controllers remove it.

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Sets a PV's `lastPhaseTransitionTime` if the client that changes its phase does not.
 struct VolumePhaseTime: AdmissionStep {

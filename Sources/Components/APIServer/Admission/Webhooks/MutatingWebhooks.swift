@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Lets webhooks change a write, one after the other.
 struct MutatingWebhooks: AdmissionStep {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Lets webhooks refuse a write; all are asked at once.
 struct ValidatingWebhooks: AdmissionStep {

@@ -1,7 +1,6 @@
 internal import Documents
 internal import KubernetesAPI
 internal import Transport
-internal import Wire
 
 /// Asks a webhook about a write (AdmissionReview v1).
 struct WebhookDispatcher: Sendable {

@@ -2,7 +2,6 @@ internal import APIRules
 internal import Core
 internal import KubernetesAPI
 internal import Logging
-internal import Wire
 
 /// Registers the APIServices of the group versions that this server serves: built-in ones once at startup, and those of
 /// custom resources for as long as their CRDs exist.

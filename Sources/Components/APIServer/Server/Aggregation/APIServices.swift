@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import Synchronization
-internal import Wire
 
 /// A cache of the APIServices, slightly behind the store, with the discovery results of their servers.
 final class APIServices: Sendable {

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Logging
-internal import Wire
 
 /// Keeps the `Available` condition and the discovery results of every APIService up to date.
 struct AvailabilityLoop: Sendable {

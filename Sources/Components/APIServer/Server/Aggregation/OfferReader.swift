@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Fetches discovery from aggregated API servers: aggregated discovery if they support it, otherwise per version.
 struct OfferReader: Sendable {

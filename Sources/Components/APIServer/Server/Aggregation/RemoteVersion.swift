@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// A version of an API group that another server offers.
 struct RemoteVersion: Equatable, Sendable {

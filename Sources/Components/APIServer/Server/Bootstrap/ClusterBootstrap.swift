@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import Logging
 internal import Logs
-internal import Wire
 
 /// Creates and maintains the objects that every cluster has: namespaces, priority classes, roles, flow control objects
 /// and the ServiceCIDR and the Service `kubernetes`.

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Creates and maintains the default roles and bindings.
 struct DefaultRoles: Sendable {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// The ServiceCIDR `kubernetes`, which has the ranges of `--service-cluster-ip-range`.
 struct DefaultServiceCIDR: Sendable {

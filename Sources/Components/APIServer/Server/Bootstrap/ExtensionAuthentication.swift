@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Publishes the ConfigMap from which aggregated API servers learn how to authenticate clients and this server's proxy.
 struct ExtensionAuthentication: Sendable {

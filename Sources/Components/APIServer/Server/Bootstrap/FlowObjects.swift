@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Creates and maintains the default FlowSchemas and priority levels.
 struct FlowObjects: Sendable {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Decides what becomes of default roles and bindings that were changed by hand: what is missing is added, and what
 /// was added stays. Pure.

@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import Logging
 internal import Logs
-internal import Wire
 
 /// The service `kubernetes`, by which pods find the API, with the servers behind it.
 struct ServerAnnouncement: Sendable {

@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 package import Store
-internal import Wire
 
 /// The leases of the API servers that share a store. Each renews a key while it serves, as kube-apiserver does
 /// (`--endpoint-reconciler-type=lease`), so that servers of both kinds know each other.

@@ -1,7 +1,6 @@
 internal import Core
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// The custom metrics API (`custom.metrics.k8s.io`) over the Prometheus endpoints of pods, and over the ingress.
 ///

@@ -4,7 +4,6 @@ internal import Logging
 internal import NIOCore
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// Scrapes pods, and the nodes' ingress proxies, on demand only. It returns only numbers, never a pod's text or error.
 ///

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// A pod's Prometheus endpoint, by its `prometheus.io/` annotations.
 ///

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Deletes the custom resources of a CRD that is being deleted, and then removes the CRD's finalizer.
 struct CustomResourceCleanup: Sendable {

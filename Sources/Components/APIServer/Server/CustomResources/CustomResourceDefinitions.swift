@@ -5,7 +5,6 @@ internal import FoundationEssentials
 internal import KubernetesAPI
 internal import Logging
 internal import Synchronization
-internal import Wire
 
 /// Keeps the served resources in sync with the CRDs in the store, and updates the CRDs' status.
 ///

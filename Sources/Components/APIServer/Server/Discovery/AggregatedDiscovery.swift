@@ -1,6 +1,5 @@
 internal import APIRules
 internal import KubernetesAPI
-internal import Wire
 
 /// Discovery of several groups in one document (`apidiscovery.k8s.io/v2`).
 struct AggregatedDiscovery {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The documents of discovery, made from the resource table.
 struct DiscoveryDocuments: Sendable {

@@ -3,7 +3,6 @@ internal import Crypto
 internal import Documents
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// Tells clients what is served: versions, groups and resources, one by one or all at once.
 final class DiscoveryEndpoint: Sendable {

@@ -2,7 +2,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import Store
-internal import Wire
 
 /// Collects the changes of one object or of a collection, from the newest backwards.
 ///

@@ -1,7 +1,6 @@
 internal import Core
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Answers `?history=true` at the paths of `metrics.k8s.io` with the charts of the last hour. It does so also where
 /// metrics-server serves the present.

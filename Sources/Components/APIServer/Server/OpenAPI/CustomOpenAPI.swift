@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Describes the kinds of custom resources: their schemas, with what every object has beside them.
 struct CustomOpenAPI {

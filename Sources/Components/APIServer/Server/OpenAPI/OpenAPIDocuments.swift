@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// The API's descriptions, made from the schema and the resource table.
 struct OpenAPIDocuments: Sendable {

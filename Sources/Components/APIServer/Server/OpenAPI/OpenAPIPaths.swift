@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Describes the paths of resources: which operations there are, on which kind, with which parameters.
 struct OpenAPIPaths {

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Describes messages in the schema language of OpenAPI, version 2 or 3.
 struct OpenAPISchemas {

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Reads an object of a custom resource, strictly or not.
 enum CustomBody {

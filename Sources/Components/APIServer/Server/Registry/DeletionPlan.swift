@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Decides what a deletion makes of an object: gone at once, marked, or left as it is.
 enum DeletionPlan {

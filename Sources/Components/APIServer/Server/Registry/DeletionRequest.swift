@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// The delete options, from the body and query of a DELETE.
 struct DeletionRequest: Sendable {

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Server-side apply of objects, which are merged as JSON.
 extension FieldTracking {

@@ -2,7 +2,6 @@ internal import APIRules
 internal import Core
 internal import KubernetesAPI
 internal import Transport
-internal import Wire
 
 /// Maintains `metadata.managedFields` on creates, updates and patches: the manager that writes a field owns it.
 struct FieldTracking {

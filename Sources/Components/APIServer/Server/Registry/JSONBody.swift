@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Reads a JSON or YAML object, strictly or not.
 enum JSONBody {

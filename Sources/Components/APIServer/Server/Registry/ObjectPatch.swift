@@ -2,7 +2,6 @@ internal import APIRules
 internal import Documents
 internal import KubernetesAPI
 internal import Transport
-internal import Wire
 
 /// A patch as a request brought it, of one of the types that change an object's JSON.
 struct ObjectPatch: Sendable {

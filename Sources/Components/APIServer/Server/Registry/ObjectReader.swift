@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Store
-internal import Wire
 
 /// Reads the objects that a request selects in batches, all at one revision of the store.
 ///

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The selector that picks a request's objects from a collection.
 struct ObjectSelector: Sendable {

@@ -1,7 +1,6 @@
 internal import Core
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Reads an enveloped protobuf object.
 enum ProtobufBody {

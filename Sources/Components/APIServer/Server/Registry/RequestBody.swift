@@ -4,7 +4,6 @@ internal import Documents
 internal import KubernetesAPI
 internal import NIOCore
 internal import Transport
-internal import Wire
 
 /// Reads an object out of a request's body.
 enum RequestBody {

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 extension ResourceService {
     /// Maximum attempts of an apply when the object is concurrently created or deleted.

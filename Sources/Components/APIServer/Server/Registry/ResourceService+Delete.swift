@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Store
-internal import Wire
 
 extension ResourceService {
     /// Kinds whose deletion answers with the object rather than with a `Status`.

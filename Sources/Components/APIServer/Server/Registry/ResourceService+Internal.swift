@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Transport
-internal import Wire
 
 /// The server's own writes, which follow the same rules as those of clients.
 extension ResourceService {

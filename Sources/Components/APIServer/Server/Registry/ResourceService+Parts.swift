@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 extension ResourceService {
     /// Runs admission on a subresource's object: a Scale, Binding, Eviction or TokenRequest.

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 extension ResourceService {
     /// PATCH of an object. A patch that names no resource version is applied to the newest state, however often that

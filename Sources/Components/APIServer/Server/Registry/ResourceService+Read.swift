@@ -1,7 +1,6 @@
 internal import KubernetesAPI
 internal import NIOCore
 internal import Store
-internal import Wire
 
 extension ResourceService {
     /// GET of one object.

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 extension ResourceService {
     /// PUT of an object.

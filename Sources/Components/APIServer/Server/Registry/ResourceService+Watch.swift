@@ -4,7 +4,6 @@ internal import KubernetesAPI
 internal import NIOCore
 internal import Store
 internal import Transport
-internal import Wire
 
 extension ResourceService {
     /// GET of a collection with `watch`.

@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import Logging
 internal import Store
 internal import Synchronization
-internal import Wire
 
 /// Serves every resource: one implementation of reads, writes and watches over the schema, the strategies of the
 /// resource table and the admission steps.

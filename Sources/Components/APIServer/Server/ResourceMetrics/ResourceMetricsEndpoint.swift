@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import NIOCore
 internal import Transport
-internal import Wire
 
 /// Says what nodes and pods use (`metrics.k8s.io`), as metrics-server does. Nothing of it is kept in the store.
 struct ResourceMetricsEndpoint: Sendable {

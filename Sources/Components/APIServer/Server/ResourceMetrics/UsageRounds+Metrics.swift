@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Conversion of the collected usage to metrics API objects.
 extension UsageRounds {

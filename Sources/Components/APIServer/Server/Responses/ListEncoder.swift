@@ -3,7 +3,6 @@ internal import Core
 internal import KubernetesAPI
 internal import NIOCore
 internal import Store
-internal import Wire
 
 /// Writes stored objects as a list.
 struct ListEncoder: Sendable {

@@ -2,7 +2,6 @@ internal import APIRules
 internal import KubernetesAPI
 internal import NIOCore
 internal import Store
-internal import Wire
 
 /// A long list that is written while it is read, so that only a piece of it is in memory, however long it is.
 struct ListPieces: ResponsePieces {

@@ -3,7 +3,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import NIOCore
-internal import Wire
 
 /// Writes a list of one kind: what comes before its items, each item on its own, and what comes after them. So a list
 /// can be written while it is still being read.

@@ -3,7 +3,6 @@ internal import Core
 internal import KubernetesAPI
 internal import NIOCore
 internal import Store
-internal import Wire
 
 /// Writes objects of one resource as a client asked for them.
 struct ObjectEncoder: Sendable {

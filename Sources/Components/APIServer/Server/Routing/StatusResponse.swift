@@ -1,7 +1,6 @@
 internal import KubernetesAPI
 internal import Store
 internal import Transport
-internal import Wire
 
 /// Turns whatever went wrong into the `Status` that the client gets.
 enum StatusResponse {

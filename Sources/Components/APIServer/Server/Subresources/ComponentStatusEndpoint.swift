@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import NIOCore
 internal import Store
 internal import Transport
-internal import Wire
 
 /// Serves the deprecated `componentstatuses`, the health of the control plane's components. Nothing is stored.
 struct ComponentStatusEndpoint: Sendable {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The options of a connect request, from its query: `PodExecOptions` and the like.
 enum ConnectionOptions {

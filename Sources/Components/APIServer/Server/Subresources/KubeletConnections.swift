@@ -2,7 +2,6 @@ internal import KubernetesAPI
 internal import Logging
 internal import Synchronization
 internal import Transport
-internal import Wire
 
 /// Connections to the kubelets of all nodes, kept for the next request.
 final class KubeletConnections: Sendable {

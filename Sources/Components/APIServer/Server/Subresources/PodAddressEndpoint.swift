@@ -1,5 +1,4 @@
 package import KubernetesAPI
-internal import Wire
 
 extension APIServer {
     /// The resource that lists and watches all pods, each reduced to the fields that NetworkPolicies depend on. Nodes

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Assigns a pod to a node: what a scheduler does.
 struct PodBinding: Sendable {

@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// Deletes a pod only if its disruption budget allows that.
 struct PodEviction: Sendable {

@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import Logging
 internal import NIOCore
 internal import Transport
-internal import Wire
 
 /// Passes a container's log on from the kubelet that keeps it.
 struct PodLogEndpoint: Sendable {

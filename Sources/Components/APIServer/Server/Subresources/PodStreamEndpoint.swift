@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Transport
-internal import Wire
 
 /// Serves exec, attach and port-forward: checks the request, and relays the connection to the kubelet byte by byte.
 struct PodStreamEndpoint: Sendable {

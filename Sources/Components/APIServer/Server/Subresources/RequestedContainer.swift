@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Decides which container of a pod a request means.
 enum RequestedContainer {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Serves the review resources, which ask who a user is and what it may do.
 struct ReviewEndpoint: Sendable {

@@ -2,7 +2,6 @@ internal import APIRules
 internal import Core
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// The number of replicas of a workload as an object of its own, the same for every kind.
 struct ScaleEndpoint: Sendable {

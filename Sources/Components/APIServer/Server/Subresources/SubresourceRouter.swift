@@ -1,6 +1,5 @@
 internal import APIRules
 internal import KubernetesAPI
-internal import Wire
 
 /// Routes requests for subresources and for resources that are not stored.
 final class SubresourceRouter: Sendable {

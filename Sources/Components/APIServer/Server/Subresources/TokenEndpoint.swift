@@ -1,7 +1,6 @@
 internal import Core
 internal import Identity
 internal import KubernetesAPI
-internal import Wire
 
 /// Issues tokens for service accounts, bound to a pod, node or secret where that is asked for.
 struct TokenEndpoint: Sendable {

@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import NIOCore
-internal import Wire
 
 /// The frames of a watch stream: one JSON object a line, or protobuf messages with their length before them.
 enum WatchFrames {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 extension WatchInterest {
     /// The narrowest interest that takes in all that a watch selects.

@@ -3,7 +3,6 @@ internal import Core
 internal import KubernetesAPI
 internal import NIOCore
 internal import Store
-internal import Wire
 
 /// One client's watch: sends the current state if requested, then every change, until the client leaves or it times
 /// out.

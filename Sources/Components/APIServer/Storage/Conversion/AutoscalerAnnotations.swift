@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// The annotations by which autoscalers of `autoscaling/v1` keep what only `v2` has fields for. No stored object has
 /// them.

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Converts HorizontalPodAutoscalers between `autoscaling/v1`, which has only a CPU target, and the stored `v2`. Fields
 /// that `v1` lacks are kept in annotations, so that a client that reads and writes `v1` loses nothing.

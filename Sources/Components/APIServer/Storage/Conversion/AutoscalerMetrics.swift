@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Converts the metric specs and statuses of autoscalers between the flat form of `autoscaling/v1` and the nested form
 /// of `v2`.

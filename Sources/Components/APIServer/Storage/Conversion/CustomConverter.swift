@@ -2,7 +2,6 @@ internal import APIRules
 internal import Documents
 internal import KubernetesAPI
 internal import Store
-internal import Wire
 
 /// Asks a custom resource's webhook to turn objects from one version into another (`ConversionReview`).
 struct CustomConverter: Sendable {

@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Reads a stored CustomResourceDefinition. kube-apiserver stores them as `v1beta1`, which it no longer serves, and
 /// also reads the `v1` that Martlet writes.

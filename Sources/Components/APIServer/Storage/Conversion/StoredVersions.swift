@@ -1,6 +1,5 @@
 internal import APIRules
 internal import KubernetesAPI
-internal import Wire
 
 /// Reads objects that kube-apiserver has stored in another API version than Martlet does.
 ///

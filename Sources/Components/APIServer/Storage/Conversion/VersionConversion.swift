@@ -1,6 +1,5 @@
 internal import APIRules
 internal import KubernetesAPI
-internal import Wire
 
 /// Turns an object from one version of its kind into another, for the few kinds that are served in several.
 enum VersionConversion {

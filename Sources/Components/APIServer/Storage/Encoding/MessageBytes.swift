@@ -1,6 +1,5 @@
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Writes any kind's message in any encoding.
 enum MessageBytes {

@@ -1,6 +1,5 @@
 internal import APIRules
 internal import Synchronization
-internal import Wire
 
 /// Cuts the protobuf bytes of an object down to the fields that its table row may depend on.
 struct PrintedFields: Sendable {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Finds the object inside of its `k8s\0` envelope without decoding it, and wraps bytes anew.
 ///

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// Reads the fields that selectors test from a stored object without decoding the rest, so that the objects that a list
 /// filters out cost little.

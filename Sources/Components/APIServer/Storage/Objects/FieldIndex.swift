@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import Store
 internal import Synchronization
-internal import Wire
 
 /// An index of a kind's objects by the value of one string field.
 final class FieldIndex: Sendable {

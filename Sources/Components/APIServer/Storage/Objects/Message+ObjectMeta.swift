@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// All kinds with an object's metadata have it as field 1.
 extension Message {

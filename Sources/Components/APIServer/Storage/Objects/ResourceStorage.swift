@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import Store
-internal import Wire
 
 /// Objects of one resource in the store, with Kubernetes' meaning of conflicts.
 struct ResourceStorage: Sendable {

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Documents
 internal import KubernetesAPI
-internal import Wire
 
 /// A field that a selector tests, resolved once so that it can be read from many stored objects.
 struct SelectedField: Hashable, Sendable {

@@ -3,7 +3,6 @@ internal import Documents
 internal import KubernetesAPI
 internal import Store
 internal import Synchronization
-internal import Wire
 
 /// Turns the objects of one resource into stored bytes and back.
 final class StorageCodec: Sendable {

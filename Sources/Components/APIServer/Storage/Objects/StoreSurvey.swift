@@ -3,7 +3,6 @@ internal import Documents
 package import KubernetesAPI
 package import Logging
 package import Store
-package import Wire
 
 /// An inventory of a store that kube-apiserver has written: what this server can read of it, and what it cannot.
 package struct StoreSurvey: Sendable {

@@ -2,7 +2,6 @@ internal import APIRules
 internal import Core
 internal import KubernetesAPI
 internal import Store
-internal import Wire
 
 /// Direct access to stored objects of any kind, for the server's own rules.
 struct StoredObjects: Sendable {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// A wait for the next relevant change to a resource after a revision of the store.
 struct CacheChange: Sendable {

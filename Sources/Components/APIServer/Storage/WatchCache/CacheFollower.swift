@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Store
-internal import Wire
 
 /// Keeps a consumer in sync with all objects of a kind, slightly behind the store.
 struct CacheFollower: Sendable {

@@ -1,7 +1,6 @@
 internal import KubernetesAPI
 internal import Store
 internal import Synchronization
-internal import Wire
 
 /// All objects of a kind in memory, a moment behind the store: for rules that every request needs.
 final class ObjectMirror<T: TypedMessage>: Sendable {

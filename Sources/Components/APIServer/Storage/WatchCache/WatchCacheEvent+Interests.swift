@@ -1,6 +1,5 @@
 internal import KubernetesAPI
 internal import Store
-internal import Wire
 
 extension WatchCacheEvent {
     /// Returns every watch interest that this change matches; nil if that cannot be determined.

@@ -2,7 +2,6 @@ internal import KubernetesAPI
 internal import NIOCore
 internal import Store
 internal import Synchronization
-internal import Wire
 
 /// One change of one object, shared by all who watch it: decoded at most once, encoded once per form.
 final class WatchCacheEvent: Sendable {

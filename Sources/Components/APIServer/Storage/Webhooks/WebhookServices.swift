@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import Transport
-internal import Wire
 
 /// Calls the servers of admission and conversion webhooks, which are named by URL or by service.
 struct WebhookServices: Sendable {

@@ -1,5 +1,4 @@
 package import Transport
-package import Wire
 
 /// The settings with which a runtime fetches images from the other nodes of its cluster.
 package struct ImagePeers: Sendable {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The Node authorizer: lets a node read what its pods need and write its own objects. Other requests follow the rules
 /// of the role `system:node`. The NodeRestriction admission plugin checks that written objects are the node's own.

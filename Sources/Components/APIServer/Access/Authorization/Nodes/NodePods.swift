@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import Store
 internal import Synchronization
-internal import Wire
 
 /// The Node authorizer's index of the objects that each node's pods reference, and that the node may therefore read.
 final class NodePods: Sendable {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// Role-based access control: what the roles that are bound to a user, or to one of its groups, allow.
 struct RoleAuthorizer: Authorizer {

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// The RBAC bootstrap policy: the roles and bindings that every cluster has, declared in this type's extensions.
 ///

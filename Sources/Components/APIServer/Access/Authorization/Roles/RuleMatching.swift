@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Wire
 
 /// RBAC rule matching, and checks that rules cover other rules.
 enum RuleMatching {

@@ -1,5 +1,4 @@
 internal import Crypto
-internal import Wire
 
 /// A data key in the clear.
 ///

@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Wire
 
 /// A data key encrypted by a KMS plugin, with everything needed to decrypt it.
 struct EnvelopeSource: Hashable, Sendable {

@@ -2,7 +2,6 @@ internal import Core
 internal import Logging
 internal import RPC
 internal import Transport
-internal import Wire
 
 /// A key management plugin: a gRPC service on a unix socket (KMS v2).
 final class KMSPlugin: Sendable {

@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import Logging
 internal import Logs
 internal import Synchronization
-internal import Wire
 
 extension KMSProvider {
     /// Cache TTL of the plugin's health check result.

@@ -2,7 +2,6 @@ internal import Core
 internal import KubernetesAPI
 internal import Logging
 internal import Synchronization
-internal import Wire
 
 /// Encrypts values with data keys that a KMS plugin encrypts, in the format of kube-apiserver:
 ///
