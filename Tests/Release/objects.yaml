@@ -79,12 +79,19 @@ items:
 - {apiVersion: v1, kind: Endpoints, metadata: {name: outside, namespace: shop}, subsets: [{addresses: [{ip: 192.0.2.5}], ports: [{port: 80}]}]}
 - {apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: *web, addressType: IPv4, endpoints: [{addresses: [192.0.2.6]}]}
 - {apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: shop}, spec: {controller: example.com/ingress}}
-- {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: *web, spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}}
-# Strict validation refuses this CIDR in a new object.
+- {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: *web, spec: {defaultBackend: &backend {service: {name: web, port: {number: 80}}}}}
+- {apiVersion: v1, kind: Secret, metadata: {name: users, namespace: shop}, stringData: {auth: "ada:$apr1$salt$.GqjPUFN/bZBc8acjwZ.4/"}}
+- apiVersion: networking.k8s.io/v1
+  kind: Ingress
+  metadata:
+    name: guarded
+    namespace: shop
+    annotations: {nginx.ingress.kubernetes.io/auth-type: basic, nginx.ingress.kubernetes.io/auth-secret: users}
+  spec: {rules: [{host: guarded.example, http: {paths: [{path: /, pathType: Prefix, backend: *backend}]}}]}
 - apiVersion: networking.k8s.io/v1
   kind: NetworkPolicy
   metadata: *web
-  spec: {podSelector: {matchLabels: {app: legacy}}, ingress: [{from: [{ipBlock: {cidr: 192.0.2.5/24}}]}]}
+  spec: {podSelector: {matchLabels: {app: legacy}}, ingress: [{from: [{ipBlock: {cidr: 192.0.2.0/24}}]}]}
 - {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: *web, rules: &rules [{apiGroups: [""], resources: [pods], verbs: [get]}]}
 - {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: shop}, rules: *rules}
 - {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: *web, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: web}, subjects: &ada [{kind: User, name: ada}]}

@@ -1,6 +1,7 @@
 #!/bin/bash
 # `make test-upgrade`: takes three control planes and a worker from a former build to this one and back, one node at a
-# time and under load. After each step, no object may be lost or changed, and no container restarted.
+# time and under load. After each step, no object may be lost or changed, and no container restarted. All along, every
+# node must serve an Ingress, and keep one closed that asks for a password.
 # Usage: upgrade.sh FORMER MARTLET. Each program has its shim beside it.
 set -uo pipefail
 export PATH=$PATH:/usr/sbin:/sbin
@@ -30,6 +31,16 @@ is_unchanged() { diff $D/before <(state 2> $D/errors) || { cat $D/errors; false;
 everything_works() {
     kubectl -n default rollout restart daemonset witness && kubectl -n default rollout status daemonset witness --timeout 3m
 }
+# ask_ingresses: a line with the host, the status and the node, for each of both Ingresses on each node.
+ask_ingresses() {
+    for host in open guarded; do
+        curl -s -m 10 -H "Host: $host.example" -w "%{stderr}$host %{http_code} %{url}\n" \
+            'http://172.30.0.[11-14]/etc/hostname' > /dev/null
+    done 2>&1
+}
+# A control plane that does not know the guard answers 503, and a node that does not know it 403.
+are_right_answers() { ! grep -vE '^(open 200|guarded (401|403|503)) ' "$@"; }
+ingresses_work() { ask_ingresses | are_right_answers; }
 step() {
     local program=$1; shift
     for name; do
@@ -45,6 +56,9 @@ step() {
 must $former up $F --nodes 4 --control-planes 3
 M=$former import_image node-1 sleeper:1 0
 must until_true kubectl apply -f $here/objects.yaml -f $here/custom-object.yaml
+# A build without strict validation stores this CIDR, and the object must then be able to keep it.
+kubectl -n shop patch networkpolicy web -p '{"spec": {"ingress": [{"from": [{"ipBlock": {"cidr": "192.0.2.5/24"}}]}]}}' \
+    > $D/patched 2>&1 || must grep 'beyond the prefix length' $D/patched
 must kubectl apply -f - <<< '---
 {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: witness}, spec: {selector: {matchLabels: {app: witness}},
   updateStrategy: {rollingUpdate: {maxUnavailable: 4}},
@@ -56,11 +70,15 @@ state > $D/before || exit
 echo "The cluster has $(grep -c '^{' $D/before) objects under observation, and $(grep -c '^\[' $D/before) pods."
 
 SERVER=https://172.30.0.2:6443 steps=0
+must until_true ingresses_work
 begin_load
+until [ -e $D/load.end ]; do ask_ingresses; sleep 0.2; done > $D/answers &
 step $M node-{1..4}
 step $former node-{4..1}
 end_load > $D/verdict
 echo "Of $(wc -l < $D/load.acknowledged) writes: $(cat $D/verdict)"
 must grep -x 'lost 0, stale 0, unwatched 0, watched twice 0' $D/verdict
+echo "The Ingresses answered:"; cut -d ' ' -f 1,2 $D/answers | sort | uniq -c
+must are_right_answers $D/answers
 must test -z "$(kubectl get services -A -o json | jq -r '.items[].spec.clusterIP' | grep -v None | sort | uniq -d)"
 echo "The upgrade and the way back passed."
