@@ -43,6 +43,7 @@ struct MctlWhyTests {
             [
                 "names": "passes\nNameUnknown\nNameUnknown\nServicePortMissing\nNobodyListens",
                 "policies": "PolicyDenies\npasses\nDNSBlocked\nPolicyDenies\npasses",
+                "ingress under a policy": "1\n0",
             ]
         )
     }

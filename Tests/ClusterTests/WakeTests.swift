@@ -11,7 +11,7 @@ struct WakeTests {
             try IsolatedMachine.run(Self.functions + ShellScript.text("Wake/one-node")),
             [
                 "unused": "0", "node port": "0\nhello", "ingress": "hello", "status": "default/deployment/web",
-                "opted out": "0\nhello",
+                "why": "it sleeps\ntold", "opted out": "0\nhello",
             ]
         )
     }

@@ -68,7 +68,7 @@ struct ConnectionInvestigation {
         let dns = PolicyVerdict.Peer(
             namespace: "kube-system",
             labels: ["k8s-app": "kube-dns"],
-            namespaceLabels: await self.labels(of: "kube-system"),
+            namespaceLabels: await self.investigation.labels(of: "kube-system"),
             addresses: await self.dnsAddresses()
         )
         let lookup = ConnectionInvestigation(
@@ -157,15 +157,15 @@ struct ConnectionInvestigation {
         let isFromItsNode =
             self.source.usesHostNetwork && self.source.json.text("spec.nodeName") == pod.json.text("spec.nodeName")
         guard pod.uid != self.source.uid, !isFromItsNode else { return nil }
-        let names = pod.containerPorts.filter { $0["containerPort"]?.integer == port }.map { $0.text("name") }
-        return await self.policy(to: self.peer(pod), named: pod.title, port: port, portNames: names)
+        let names = pod.names(ofPort: port)
+        return await self.policy(to: self.investigation.peer(pod), named: pod.title, port: port, portNames: names)
     }
 
     private func policy(to peer: PolicyVerdict.Peer, named name: String, port: Int64, portNames: [String] = []) async
         -> Cause?
     {
         let verdict = PolicyVerdict(
-            source: await self.peer(self.source),
+            source: await self.investigation.peer(self.source),
             destination: peer,
             port: port,
             portNames: portNames,
@@ -174,37 +174,10 @@ struct ConnectionInvestigation {
         for (direction, namespace) in [
             (PolicyVerdict.Direction.egress, verdict.source.namespace), (.ingress, peer.namespace),
         ] where namespace != nil {
-            let policies = verdict.obstacles(
-                among: await self.evidence.list("networkpolicies", in: namespace) ?? [],
-                direction
-            )
-            guard let policy = policies.first else { continue }
-            let (rule, hasRules) = (verdict.rule(direction), policy.json.has("spec.\(direction)"))
-            return Cause(
-                policy,
-                "PolicyDenies",
-                message:
-                    "it has no \(direction) rule that lets \(self.source.title) reach \(name) "
-                    + "at port \(port)/\(self.transport)",
-                details: policies.dropFirst().map { "\($0.shortTitle) applies too, and has none either" },
-                fix: policy.setting("/spec/\(direction)" + (hasRules ? "/-" : ""), to: hasRules ? rule : [rule])
-            )
+            let policies = await self.evidence.list("networkpolicies", in: namespace) ?? []
+            if let cause = verdict.cause(among: policies, direction, from: self.source.title, to: name) { return cause }
         }
         return nil
-    }
-
-    private func peer(_ pod: Manifest) async -> PolicyVerdict.Peer {
-        guard let namespace = pod.namespace, !pod.usesHostNetwork else { return .init(addresses: pod.addresses) }
-        return .init(
-            namespace: namespace,
-            labels: pod.json.labels(),
-            namespaceLabels: await self.labels(of: namespace),
-            addresses: pod.addresses
-        )
-    }
-
-    private func labels(of namespace: String) async -> [String: String] {
-        await self.evidence.object("namespaces", namespace)?.json.labels() ?? ["kubernetes.io/metadata.name": namespace]
     }
 
     private func dnsAddresses() async -> [IPAddress] {
@@ -214,8 +187,6 @@ struct ConnectionInvestigation {
 }
 
 extension Manifest {
-    fileprivate var usesHostNetwork: Bool { self.json[at: "spec.hostNetwork"] == true }
-    fileprivate var addresses: [IPAddress] { self.json.list("status.podIPs").compactMap { IPAddress($0.text("ip")) } }
     fileprivate var endpointAddresses: [IPAddress] {
         self.json.list("endpoints").flatMap { $0.texts("addresses") }.compactMap { IPAddress($0) }
     }

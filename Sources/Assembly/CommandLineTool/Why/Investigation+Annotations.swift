@@ -8,10 +8,17 @@ extension Investigation {
         let members = object.json.members("metadata.annotations").map { ($0.key, $0.value.plainText) }
         let annotations = Dictionary(members) { first, _ in first }
         let verdicts = AnnotationVerdict.all(for: annotations, namespace: object.namespace ?? "")
-        guard !verdicts.isEmpty, let classes = await self.evidence.list("ingressclasses") else { return verdicts }
-        let name = annotations["kubernetes.io/ingress.class"] ?? object.json.text("spec.ingressClassName")
+        guard !verdicts.isEmpty, await self.isServedByMartlet(object) != false else { return [] }
+        return verdicts
+    }
+
+    /// Returns false if another controller has the class of an Ingress; nil if the classes cannot be read.
+    func isServedByMartlet(_ ingress: Manifest) async -> Bool? {
+        guard let classes = await self.evidence.list("ingressclasses") else { return nil }
+        let annotated = ingress.json.labels("metadata.annotations")["kubernetes.io/ingress.class"]
+        let name = annotated ?? ingress.json.text("spec.ingressClassName")
         let candidates = classes.first { $0.name == name }.map { [$0] } ?? classes
-        return candidates.contains { $0.json.text("spec.controller") == IngressNames.controller } ? verdicts : []
+        return candidates.contains { $0.json.text("spec.controller") == IngressNames.controller }
     }
 
     /// Returns the cause if some annotations of an Ingress are not carried out.

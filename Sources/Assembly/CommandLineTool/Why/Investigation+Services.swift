@@ -29,10 +29,13 @@ extension Investigation {
         guard port == .none, service.json.text("spec.type") == "LoadBalancer",
             service.json.list("status.loadBalancer.ingress").isEmpty
         else { return nil }
+        let advice = service.json.text("spec.loadBalancerClass").nonEmpty.map {
+            ": install the one for its loadBalancerClass \($0), or create the Service without that field"
+        }
         return Cause(
             service,
             "NoAddress",
-            message: "no load balancer has given it an address",
+            message: "no load balancer has given it an address" + (advice ?? ""),
             details: [await self.evidence.event(about: service) ?? ""]
         )
     }
@@ -165,6 +168,7 @@ extension Investigation {
                 )
             }
             if let cause = await self.service(service, port: port) { causes.append(cause) }
+            if let cause = await self.policy(against: ingress, service: service, port: port) { causes.append(cause) }
         }
         if let chain = Self.chain(ingress, "BackendUnwell", message: "a backend does not answer", to: causes) {
             return chain

@@ -37,6 +37,17 @@ extension Investigation {
         )
     }
 
+    /// Returns the end of the verdict on a workload that wakes on request. A `CannotSleep` event is not a cause, since
+    /// the workload serves, and the event outlives its reason.
+    func sleepNote(for workload: Manifest) async -> String? {
+        guard workload.json.labels("metadata.annotations")["martlet.io/sleep-after"] != nil else { return nil }
+        let latest = await self.evidence.event("CannotSleep", "Sleeping", about: workload)
+        if let latest, await latest == self.evidence.event("CannotSleep", about: workload) {
+            return ", but it has lately been unable to sleep: \(latest)"
+        }
+        return workload.json[at: "spec.replicas"] == 0 ? ": it sleeps until a client connects" : nil
+    }
+
     func job(_ job: Manifest) async -> Cause? {
         let failure = job.condition("Failed")
         if failure["status"] == "True" {

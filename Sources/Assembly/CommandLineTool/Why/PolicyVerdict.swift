@@ -38,6 +38,21 @@ struct PolicyVerdict {
         return isAllowed ? [] : isolating
     }
 
+    /// Returns the first obstacle as a cause, with the missing rule as its fix; nil if there is none.
+    func cause(among policies: [Manifest], _ direction: Direction, from source: String, to target: String) -> Cause? {
+        let obstacles = self.obstacles(among: policies, direction)
+        guard let policy = obstacles.first else { return nil }
+        let (rule, hasRules) = (self.rule(direction), policy.json.has("spec.\(direction)"))
+        return Cause(
+            policy,
+            "PolicyDenies",
+            message: "it has no \(direction) rule that lets \(source) reach \(target) "
+                + "at port \(self.port)/\(self.transport)",
+            details: obstacles.dropFirst().map { "\($0.shortTitle) applies too, and has none either" },
+            fix: policy.setting("/spec/\(direction)" + (hasRules ? "/-" : ""), to: hasRules ? rule : [rule])
+        )
+    }
+
     /// Returns a rule that allows this connection, and as little else as labels can say.
     func rule(_ direction: Direction) -> JSONValue {
         let other = direction == .egress ? self.destination : self.source

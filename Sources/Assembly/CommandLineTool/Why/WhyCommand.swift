@@ -105,6 +105,7 @@ struct WhyCommand: SessionCommand {
             {
                 verdict += ": it waits for a pod that uses it, or for its new volume"
             }
+            if objects.count == 1, let note = await investigation.sleepNote(for: objects[0]) { verdict += note }
             return (await investigation.causes(of: objects), verdict)
         }
         var causes = await investigation.causes(of: evidence.list("nodes") ?? [])

@@ -19,3 +19,10 @@ for target in hello.default:80 hello:80 helo.default.svc.cluster.local:80 hello.
 echo "== policies"
 deny default Ingress; check hello.default:80; allow
 deny clients Egress; check hello.default:80; allow; allow
+echo "== ingress under a policy"
+k create -f - >/dev/null <<< '---
+{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: own}, spec: {controller: martlet.io/ingress}}'
+k create ingress isolated --class own --rule 'isolated.test/*=hello:80' >/dev/null
+denials() { mctl why ingress/isolated -o json | grep -c PolicyDenies; }
+denials; mend ingress/isolated; denials
+k delete ingress/isolated ingressclass/own >/dev/null

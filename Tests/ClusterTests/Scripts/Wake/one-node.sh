@@ -6,7 +6,10 @@ deploy ''
 until_true eval "m get -n kube-node-lease leases -o yaml | grep services-in-use"
 echo "== node port"; replicas; get 192.0.2.1:30081
 echo "== ingress"; until_true holds $D/state; until_true get 192.0.2.1; sleeps
-$M status $F > $D/status; get 192.0.2.1
+m why deploy/web > $D/why; $M status $F > $D/status; get 192.0.2.1
 echo "== status"; awk '$1 == "sleeping" { print $2 }' $D/status
+echo "== why"; grep -o 'it sleeps' $D/why
+m annotate --overwrite deploy/web martlet.io/sleep-after=15 >/dev/null
+until_true eval "m why deploy/web | grep 'not a duration'" && echo told
 echo "== opted out"; m annotate deploy/web martlet.io/sleep-after- >/dev/null
 until_true eval '[ $(traces) = 0 ]'; traces; eventually get 192.0.2.1:30081
