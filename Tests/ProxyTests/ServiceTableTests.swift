@@ -143,6 +143,18 @@ struct ServiceTableTests {
         #expect(port?.guardedAddresses == [.of("192.0.2.2")])
     }
 
+    @Test func theAnnotationOfSourceRangesGuardsOnlyMartletsOwnBalancers() {
+        var service = self.service {
+            $0.metadata.annotations["service.beta.kubernetes.io/load-balancer-source-ranges"] = "::/0, 10.9.0.0/16"
+            $0.status.loadBalancer.ingress = [CoreV1.LoadBalancerIngress { $0.ip = "192.0.2.2" }]
+        }
+        #expect(self.table.ports(of: service, slices: []).first?.guardedAddresses == [])
+        service.status.conditions = [MetaV1.Condition { $0.type = BalancerAddressSource.pool.rawValue }]
+        let port = self.table.ports(of: service, slices: []).first
+        #expect(port?.sourceRanges.map(\.description) == ["10.9.0.0/16"])
+        #expect(port?.guardedAddresses == [.of("192.0.2.2")])
+    }
+
     @Test func balancersThatAreProxiesAreNotSteppedOver() {
         let service = self.service {
             $0.status.loadBalancer.ingress = [CoreV1.LoadBalancerIPMode.vip, .proxy, nil].enumerated().map {

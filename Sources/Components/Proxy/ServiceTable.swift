@@ -8,6 +8,8 @@ struct ServiceTable {
     private static let proxyNameLabel = "service.kubernetes.io/service-proxy-name"
     /// The sleep controller's annotation of a Service that wakes on request.
     private static let wakeAnnotation = "martlet.io/wake-on-request"
+    /// The predecessor of `spec.loadBalancerSourceRanges`.
+    private static let sourceRangesAnnotation = "service.beta.kubernetes.io/load-balancer-source-ranges"
     /// The default session affinity timeout.
     private static let affinitySeconds: Int32 = 10_800
     /// The limit on the table entries of one Service.
@@ -23,7 +25,17 @@ struct ServiceTable {
         let spec = service.spec
         let addresses = 2 + spec.externalIPs.count + service.status.loadBalancer.ingress.count
         let endpoints = slices.reduce(1) { $0 + $1.endpoints.count }
-        return addresses.times(endpoints).plus(spec.loadBalancerSourceRanges.count).times(spec.ports.count)
+        return addresses.times(endpoints).plus(Self.sourceRanges(of: service).count).times(spec.ports.count)
+    }
+
+    /// Returns the ranges that may reach a load balancer. As in Kubernetes, the annotation is left to the load balancer,
+    /// so it counts only for Martlet's own.
+    private static func sourceRanges(of service: CoreV1.Service) -> [String] {
+        let ranges = service.spec.loadBalancerSourceRanges
+        guard ranges.isEmpty, let list = service.metadata.annotations[Self.sourceRangesAnnotation],
+            BalancerAddressSource(of: service) != nil
+        else { return ranges }
+        return list.trimmed.split(separator: ",").map { String($0) }
     }
 
     /// The ports of a Service, for each of its cluster addresses.
@@ -46,6 +58,7 @@ struct ServiceTable {
     ) -> [ServicePort] {
         let (spec, family) = (service.spec, address.family)
         let idleTime = service.metadata.annotations[Self.wakeAnnotation].flatMap(DurationText.decode)
+        let sourceRanges = Self.sourceRanges(of: service)
         return spec.ports.compactMap { port in
             let name = port.protocol.isEmpty ? "tcp" : port.protocol.rawValue.lowercased()
             guard let transport = ServicePort.TransportProtocol(rawValue: name),
@@ -62,10 +75,10 @@ struct ServiceTable {
             // With `ipMode: Proxy`, the node's own connections must reach the load balancer too.
             let balancerAddresses = service.ingressPoints(of: port).filter { $0.ipMode != .proxy }.map(\.ip)
             result.externalAddresses = Self.addresses(spec.externalIPs + balancerAddresses, of: family)
-            result.sourceRanges = spec.loadBalancerSourceRanges.compactMap { CIDR($0.filter { !$0.isWhitespace }) }
+            result.sourceRanges = sourceRanges.compactMap { CIDR($0.filter { !$0.isWhitespace }) }
                 .filter { $0.family == family && !$0.address.isMapped }
             // Ranges of one family close the other, which kube-proxy would leave open to everybody.
-            if !spec.loadBalancerSourceRanges.isEmpty {
+            if !sourceRanges.isEmpty {
                 result.guardedAddresses = Self.addresses(balancerAddresses, of: family)
             }
             if spec.sessionAffinity == .clientIP {

@@ -59,6 +59,13 @@ struct RoamingDecisionTests {
         #expect(free.map(FamilyList.text).joined(separator: " ") == expected)
     }
 
+    @Test func gatewaysAndTheEndsOfNetworksAreReserved() {
+        let networks = ["192.0.2.1/25", "198.51.100.0/31", "2001:db8::1/64"].compactMap { CIDR($0) }
+        let routes = "Iface\tDestination\tGateway \neth0\t00000000\t020200C0\neth0\t000200C0\t00000000"
+        let reserved = ReservedAddress.all(networks: networks, routes: routes)
+        #expect(reserved.map(\.address.description) == ["192.0.2.2", "192.0.2.0", "192.0.2.127", "2001:db8::"])
+    }
+
     @Test func aStartIsAwaitedWhileItMakesProgress() {
         var progress = StartProgress(now: self.begin)
         progress.read("  … store                        is taking long", now: self.begin + .seconds(30))

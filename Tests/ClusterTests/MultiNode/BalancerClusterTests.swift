@@ -20,6 +20,8 @@ struct BalancerClusterTests {
                 the next has its turn
                 no annotation
                 """,
+                "class": "loadBalancerClass example.com/other",
+                "reserved": "192.0.2.255, the broadcast",
                 "pool": "answers at 192.0.2.100\n192.0.2.100\n"
                     + "status.loadBalancer: the pool has no free IPv4 address; enlarge loadBalancers.pool",
                 "source ranges": "kept out\nanswers at 192.0.2.100",

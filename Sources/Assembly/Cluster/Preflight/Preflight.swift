@@ -138,7 +138,10 @@ struct Preflight {
             guard !self.options.isWorker, self.options.externalStore == nil else { return [] }
             return [try StoreRoom(path: layout.store).problem()].compactMap(\.self)
         // A restored cluster has the ranges of its backup.
-        case .ranges: return self.replacesCluster ? [] : try self.options.rangeProblems(isJoining: self.isJoining)
+        case .ranges:
+            guard !self.replacesCluster else { return [] }
+            let pool = self.isJoining ? [] : try self.options.poolProblems()
+            return try self.options.rangeProblems(isJoining: self.isJoining) + pool
         case .nameResolution, .virtualIP, .clock, .versionSkew: return []
         }
     }

@@ -13,8 +13,14 @@ until_true prints 192 addresses second && lacks . addresses web && echo "the nex
 k delete service web second >/dev/null
 until_true lacks load-balancer-ports k get nodes -o yaml && echo "no annotation"
 balance web 80
-echo "== pool"
+echo "== class"
+k expose deployment hello --name other --type LoadBalancer --port 8080 \
+    --overrides '{"spec": {"loadBalancerClass": "example.com/other"}}' >/dev/null
+k why service/other 2>&1 | grep -o 'loadBalancerClass example.com/other'
 $M stop $F >/dev/null
+echo "== reserved"
+timeout 100 $M up $F --detach --load-balancer-pool 192.0.2.240/28 2>&1 | grep -o -m 1 '192.0.2.255, the broadcast'
+echo "== pool"
 timeout 100 $M up $F --detach --load-balancer-pool 192.0.2.100 > $D/up 2>&1 || cat $D/up
 answers 192.0.2.100; addresses web; balance second 80; problem second
 echo "== source ranges"
