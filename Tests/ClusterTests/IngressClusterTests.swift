@@ -26,6 +26,7 @@ struct IngressClusterTests {
                 "served": "hello\nOK\nhello\n1.1\nhello\n2\nhello\n1", "status": address,
                 "problem": "spec.tls[0].secretName: the Secret default/gone does not exist",
                 "own address": "404", "gateway": "OK\nAccepted ResolvedRefs",
+                "why": "Nothing is wrong with 2 objects.\nno Gateway wep\nAccepted is False\none of its routes",
                 "under load": "hello\nhello\nOK\necho\necho",
                 "repaired": "hello", "unused": "0", "reset": "hello\nNothing of the cluster is left.\n0",
             ]

@@ -58,6 +58,14 @@ struct AnnotationTests {
         #expect(scene.translate().whole.problems.values.joined().first?.message.contains("has no key auth") == true)
     }
 
+    @Test func theDetectionOfLoopsCannotBeSwitchedOff() {
+        let snippet = "proxy_set_header CDN-Loop '';"
+        let annotations = Self.read(["auth-url": "http://a.test", "auth-snippet": snippet, "server-snippet": snippet])
+        #expect(annotations.access.external?.check.headers.contains { $0.name == "CDN-Loop" } == false)
+        #expect(annotations.action.options.requestHeaders == nil)
+        #expect(Self.read(["auth-url": "http://a.test", "auth-response-headers": "cdn_loop"]).isClosed)
+    }
+
     @Test func slowHashesAreLeftOut() {
         let file = PasswordFile("a:$2y$13$x\nb:$6$rounds=999999$x$y\nc:clear\nd:$2y$10$x\n")
         #expect(file.users.map(\.name) == ["d"] && file.flaws == 3 && file.charge > 250_000)

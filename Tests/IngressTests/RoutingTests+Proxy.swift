@@ -41,7 +41,9 @@ extension RoutingTests {
                 #expect(try proxy.get("strip.test" + path, "--path-as-is") == answer)
             }
             #expect(try proxy.get("h2c.test/x?y", write: "%header{x-url}") == "http://h2c.test/x?y")
-            #expect(try proxy.get("h2c.test", "-H", "Host: h2c.test/x") == "400")
+            for (host, answer) in ["h2c.test/x": "400", "web.test:@a": "400", "web.test/x": "400", "[::1]:80": "404"] {
+                #expect(try proxy.get("web.test", "-H", "Host: \(host)") == answer, "\(host)")
+            }
         }
     }
 

@@ -14,6 +14,9 @@ struct IngressLog {
         let parts = target.split(separator: "/").map { String($0) }
         guard parts.count == 2 else { return nil }
         let type = parts[0].prefix { $0 != "." }.lowercased()
+        guard !["gateway", "gateways", "gtw"].contains(type) else {
+            throw CommandError("a Gateway has no log of its own: name one of its routes, such as httproute/NAME")
+        }
         self.session = session
         if let kind = Self.routeKinds.first(where: { [$0.lowercased(), $0.lowercased() + "s"].contains(type) }) {
             self.origin = "\(kind):\(session.namespace):\(parts[1]):"

@@ -36,6 +36,7 @@ struct Investigation {
                 message: "some of its objects are unwell",
                 to: await self.survey(object.name)
             )
+        case _ where object.resource.group == Self.gatewayGroup: return await self.gatewayObject(object)
         default: return Self.conditions(of: object)
         }
     }

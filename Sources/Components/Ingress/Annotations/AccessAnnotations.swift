@@ -85,8 +85,8 @@ struct AccessAnnotations {
         }
         reader.read("auth-response-headers") { value in
             check.copiedHeaders = try value.items(max: NginxSnippet.headersMax).map { try $0.name().lowercased() }
-            guard !check.copiedHeaders.contains(where: NginxSnippet.connectionFields.contains) else {
-                throw value.invalid("must not name a field that belongs to the connection")
+            guard !check.copiedHeaders.contains(where: NginxSnippet.isReserved) else {
+                throw value.invalid("must not name a field that the proxy writes itself")
             }
         }
         reader.read("auth-request-redirect") {

@@ -87,7 +87,7 @@ struct AnnotationObjects {
             throw .unsupported(reference.field, text)
         }
         var headers: [RequestTemplate.Header] = []
-        for name in data.keys.sorted() where !NginxSnippet.connectionFields.contains(name.lowercased()) {
+        for name in data.keys.sorted() where !NginxSnippet.isReserved(name) {
             let text = data[name]?.trimmed ?? ""
             try TableBuilder.check(value: text, at: reference.field)
             headers.append(

@@ -2,8 +2,10 @@ internal import KubernetesAPI
 
 /// A piece of nginx's configuration, of which the directives that set header fields are understood.
 struct NginxSnippet {
-    /// The fields that belong to one connection, which the proxy writes itself.
-    static let connectionFields = ["connection", "content-length", "keep-alive", "te", "transfer-encoding", "upgrade"]
+    /// The fields that the proxy writes itself: those of one connection, and the one by which it detects loops.
+    private static let reservedFields = [
+        "cdn-loop", "connection", "content-length", "keep-alive", "te", "transfer-encoding", "upgrade",
+    ]
     static let headersMax = 64
     private static let needless = [
         "proxy_http_version", "proxy_buffer", "proxy_request_buffering", "proxy_cache_bypass", "server_tokens",
@@ -34,6 +36,11 @@ struct NginxSnippet {
         if directives == nil || guarding != nil { self.problem?.reason = AnnotationReader.unguarded }
     }
 
+    /// True for any spelling of a field that annotations cannot change.
+    static func isReserved(_ name: String) -> Bool {
+        Self.reservedFields.contains(name.lowercased().replacing("_", with: "-").replacing(".", with: "-"))
+    }
+
     /// True if a directive may keep clients out.
     /// - Parameter diverts: true if the snippet answers or redirects some requests.
     private static func guards(_ words: [String], diverts: Bool) -> Bool {
@@ -61,7 +68,7 @@ struct NginxSnippet {
             }
         default: return Self.needless.contains(where: words[0].hasPrefix)
         }
-        fields.removeAll { Self.connectionFields.contains($0.name.lowercased()) }
+        fields.removeAll { Self.isReserved($0.name) }
         for (name, text) in fields {
             try TableBuilder.check(name: name, at: "")
             guard self.requestHeaders.count + self.responseHeaders.count < Self.headersMax else { return false }

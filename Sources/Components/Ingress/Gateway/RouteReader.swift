@@ -267,8 +267,8 @@ struct RouteReader {
     private static func changes(_ field: DocumentField) throws(FieldProblem) -> [RoutingAction.HeaderChange] {
         func name(_ field: DocumentField) throws(FieldProblem) -> String {
             let name = try field.name().lowercased()
-            guard !["content-length", "transfer-encoding"].contains(name) else {
-                throw .unsupported(field.path, "the framing of a message cannot be changed")
+            guard !["cdn-loop", "content-length", "transfer-encoding"].contains(name) else {
+                throw .unsupported(field.path, "the framing of a message, and CDN-Loop, cannot be changed")
             }
             return name
         }

@@ -23,7 +23,7 @@ struct RequestRules {
     var lines: [String] {
         let rules =
             Self.removals + self.forwarding + Self.checks + [
-                "set-var(txn.host) req.fhdr(host),field(1,:/),rtrim(.),lower"
+                "set-var(txn.host) req.fhdr(host),field(1,:),rtrim(.),lower"
             ]
             + Self.pathNormalization
         // The address is formatted once for a connection, and not twice for each request.
@@ -43,6 +43,8 @@ struct RequestRules {
             + "{ req.fhdr(host),lower,strcmp(txn.authority) eq 0 }",
         "deny deny_status 400 unless { req.ver 1.1 2.0 1.0 }",
         #"deny deny_status 400 if { req.hdr_names(:) -m reg '[^-\w:!#$%&\x27*+.^`|~]' }"#,
+        // A backend could find another host or a path in it.
+        #"deny deny_status 400 if { req.fhdr(host) -m reg '^(?!([-\w.]*|\[[\w:.]+\])(:\d*)?$)' }"#,
         // The requests within a tunnel would pass no rule.
         "deny deny_status 405 if METH_CONNECT",
         // An endpoint may lead back here (RFC 8586).

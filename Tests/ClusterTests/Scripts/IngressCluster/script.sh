@@ -22,6 +22,12 @@ object Gateway 'gatewayClassName: web, listeners: [{name: grpc, port: 8000, prot
 object GRPCRoute 'parentRefs: [{name: web}], rules: [{backendRefs: [{name: web, port: 2379}]}]'
 k wait gateway/web --for condition=Programmed --timeout 140s >/dev/null; eventually call 8000
 eventually eval "k get grpcroute web -o jsonpath='{..reason}' | grep ."
+echo "== why"; $MCTL why gateway/web grpcroute/web
+for parent in 'name: wep' 'name: web, port: 1'; do
+    apply "{apiVersion: gateway.networking.k8s.io/v1, kind: GRPCRoute, metadata: {name: lost}, spec: {parentRefs: [{$parent}]}}"
+    eventually eval "$MCTL why grpcroute/lost | grep -oE 'no Gateway wep|Accepted is False'"
+done
+$MCTL logs gateway/web 2>&1 | grep -o 'one of its routes'
 echo "== own address"
 apply '{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: yard},
     spec: {gatewayClassName: web, listeners: [{name: http, port: 8000, protocol: HTTP}]}}'
