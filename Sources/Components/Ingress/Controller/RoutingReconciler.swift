@@ -19,6 +19,9 @@ struct RoutingReconciler {
     /// The pause after a quota or a policy has refused a Gateway's Service. Any tenant can bring that about.
     private static let refusalInterval = Duration.seconds(30)
     private static let eventsPerObjectMax = 10
+    /// When a node fails, all Ingresses need a new status, for which changes of routes must not wait. The writes
+    /// themselves bring about the next pass.
+    private static let statusesPerPassMax = 200
     private static let component = "ingress-controller"
     private static let claimsScope = InformerScope(
         CoreV1.ConfigMap.resource,
@@ -40,6 +43,7 @@ struct RoutingReconciler {
     /// The times at which the Services of Gateways were refused, by the Gateways' UIDs and generations.
     private var refusals: [String: Instant] = [:]
     private var hasFailed = false
+    private var statusesWritten = 0
 
     init(
         settings: IngressSettings,
@@ -143,7 +147,8 @@ struct RoutingReconciler {
         let uids = Set(ingresses.map(\.metadata.uid))
         self.reported = self.reported.filter { uids.contains($0.key) }
         let (problems, addresses) = (translation.problems, translation.addresses)
-        for ingress in ingresses {
+        self.statusesWritten = 0
+        for ingress in ingresses where self.statusesWritten < Self.statusesPerPassMax {
             await self.attempt {
                 try await $0.report(problems[ObjectKey(ingress.metadata)], of: ingress, addresses: addresses)
             }
@@ -267,5 +272,6 @@ struct RoutingReconciler {
             NetworkingV1.IngressLoadBalancerIngress { $0.ip = address }
         }
         try await self.client.updateStatus(updated)
+        self.statusesWritten += 1
     }
 }
