@@ -39,8 +39,8 @@ ask_ingresses() {
     done 2>&1
 }
 # A control plane that does not know the guard answers 503, and a node that does not know it 403.
-are_right_answers() { ! grep -vE '^(open 200|guarded (401|403|503)) ' "$@"; }
-ingresses_work() { ask_ingresses | are_right_answers; }
+are_right_answers() { ! grep -vE '^(open 200|guarded (401|403|503)) ' "$1"; }
+ingresses_work() { ask_ingresses | are_right_answers -; }
 step() {
     local program=$1; shift
     for name; do
