@@ -176,13 +176,30 @@ struct BalancerAddressTests {
 
     @Test(arguments: [
         ("default", "metallb.io/loadBalancerIPs", true), ("other", "metallb.io/loadBalancerIPs", false),
-        ("other", "kube-vip.io/loadbalancerIPs", true),
+        ("default", "kube-vip.io/loadbalancerIPs", true), ("other", "kube-vip.io/loadbalancerIPs", false),
     ])
     mutating func servicesWithoutAKeyShareAnAddressThatBothName(namespace: String, key: String, isShared: Bool) throws {
         try self.use(pool: "192.0.2.8/30")
         self.add("first") { ($0.metadata.namespace, $0.metadata.annotations[key]) = (namespace, "192.0.2.9") }
         self.add("web", port: 81) { $0.metadata.annotations[key] = "192.0.2.9" }
         #expect((self.state("web") == "192.0.2.9") == isShared)
+    }
+
+    @Test(arguments: ["port", "key", "policy"])
+    mutating func theServiceThatChangesLeavesASharedAddressEvenIfItIsOlder(change: String) throws {
+        try self.use(pool: "192.0.2.8/30")
+        self.add("old", port: 81) { ($0.metadata.annotations, $0.spec.selector) = (Self.sharing, ["app": "old"]) }
+        self.add("web") { ($0.metadata.annotations, $0.spec.externalTrafficPolicy) = (Self.sharing, "Local") }
+        #expect([self.state("old"), self.state("web")] == ["192.0.2.8", "192.0.2.8"])
+        self.cluster.change(CoreV1.Service.self, Self.key("old")) {
+            switch change {
+            case "port": $0.spec.ports[0].port = 80
+            case "key": $0.metadata.annotations = [:]
+            default: $0.spec.externalTrafficPolicy = "Local"
+            }
+        }
+        #expect([self.state("old"), self.state("web")] == ["192.0.2.9", "192.0.2.8"])
+        #expect(self.cluster.events.last == "UpdatedLoadBalancer: Moved load balancer from 192.0.2.8 to 192.0.2.9")
     }
 
     @Test mutating func servicesWithTheLocalPolicyShareAnAddressOnlyForTheSamePods() throws {

@@ -51,7 +51,9 @@ struct BalancerAddOn: AddOn {
             func refusal(_ problem: String) -> BootstrapError {
                 BootstrapError(.badOption, "--load-balancer-pool \(self.loadBalancerPool) \(problem)")
             }
-            guard let pool = AddressPool(self.loadBalancerPool.split(separator: ",").map(String.init)) else {
+            // MetalLB allows spaces around the hyphen of a range.
+            let entries = self.loadBalancerPool.replacing(" - ", with: "-").split(separator: ",")
+            guard let pool = AddressPool(entries.map { String($0).trimmed }) else {
                 throw refusal("is not a list of unicast addresses, CIDRs and ranges")
             }
             guard self.loadBalancers, !options.hasCloudProvider else {

@@ -10,6 +10,8 @@ struct AddressGrant {
 
     let service: CoreV1.Service
     let source: BalancerAddressSource
+    /// The digest of the request to a pool that this answers.
+    var requestDigest: String?
     var addresses: [IPAddress] = []
     var problems: [String] = []
 
@@ -20,7 +22,7 @@ struct AddressGrant {
         let former = self.service.status.conditions.first { $0.type == self.source.rawValue }
         let condition = self.condition(after: former, now: now)
         let ownership = StatusOwnership(self.service)
-        let conditions = [condition, ownership.condition(for: self.addresses, now: now)]
+        let conditions = [condition, ownership.condition(for: self.addresses, now: now)] + self.requestRecord(now: now)
         if !conditions.allSatisfy(updated.status.conditions.contains) {
             updated.status.conditions = ownership.withoutConditions.status.conditions + conditions
         }
@@ -28,6 +30,15 @@ struct AddressGrant {
         var write = Write.updateStatus(updated).tolerating(.notFound)
         write.onSuccess = self.event(after: former, problems: condition.message)
         return write
+    }
+
+    private func requestRecord(now: Instant) -> [MetaV1.Condition] {
+        guard let digest = self.requestDigest else { return [] }
+        let former = self.service.status.conditions.first { $0.type == AddressRequest.conditionType }
+        var record = former ?? MetaV1.Condition { $0.lastTransitionTime = MetaV1.Time(now) }
+        (record.type, record.status) = (AddressRequest.conditionType, .true)
+        (record.reason, record.message) = ("Answered", digest)
+        return [record]
     }
 
     private func ingress(at address: IPAddress) -> CoreV1.LoadBalancerIngress {
@@ -67,6 +78,11 @@ struct AddressGrant {
             return problems == former?.message ? nil : note("SyncLoadBalancerFailed", message)
         }
         if self.addresses.isEmpty { return note("EnsuringLoadBalancer", "Ensuring load balancer") }
+        if self.source == .pool, let lost = self.service.ingressAddresses.first(where: { !self.addresses.contains($0) })
+        {
+            let addresses = self.addresses.map(\.description).joined(separator: ", ")
+            return note("UpdatedLoadBalancer", "Moved load balancer from \(lost) to \(addresses)")
+        }
         return former?.status == .true && self.source == .nodes
             ? note("UpdatedLoadBalancer", "Updated load balancer with new hosts")
             : note("EnsuredLoadBalancer", "Ensured load balancer")

@@ -1,4 +1,5 @@
 internal import Core
+internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
@@ -6,9 +7,10 @@ internal import Wire
 /// A Service's request to the pool: the addresses that it names, and the terms on which it shares them. The annotations
 /// are those of MetalLB and kube-vip.
 struct AddressRequest {
-    private static let kubeVIPAnnotation = "kube-vip.io/loadbalancerIPs"
+    /// The condition whose message is the `digest` of the request that was answered last.
+    static let conditionType = "martlet.io/AnsweredRequest"
     private static let addressAnnotations = [
-        "metallb.io/loadBalancerIPs", "metallb.universe.tf/loadBalancerIPs", Self.kubeVIPAnnotation,
+        "metallb.io/loadBalancerIPs", "metallb.universe.tf/loadBalancerIPs", "kube-vip.io/loadbalancerIPs",
     ]
     private static let sharingAnnotations = ["metallb.io/allow-shared-ip", "metallb.universe.tf/allow-shared-ip"]
     private static let quotedBytesMax = 100
@@ -35,6 +37,19 @@ struct AddressRequest {
 
     /// The path of the field that names the addresses.
     var field: String { self.annotation.map { "metadata.annotations[\($0)]" } ?? "spec.loadBalancerIP" }
+
+    /// A hash of all that decides whether the Service can share an address. A Service has no `metadata.generation`.
+    var digest: String {
+        let spec = self.service.spec
+        let pods = spec.externalTrafficPolicy == .local ? ["Local"] + spec.selector.map { "\($0.key)=\($0.value)" } : []
+        let terms = [self.addresses.map(\.description), self.ports.sorted(), pods.sorted(), [self.sharingKey ?? ""]]
+        return String(HashName.sha256(terms.map { $0.joined(separator: ",") }.joined(separator: ";")).prefix(32))
+    }
+
+    /// True if the Service's addresses were given for this very request.
+    var isUnchanged: Bool {
+        self.service.status.conditions.contains { $0.type == Self.conditionType && $0.message == self.digest }
+    }
 
     /// Reads a list of addresses, and returns the first mistake in it.
     private mutating func read(_ list: String) -> String? {
@@ -69,11 +84,11 @@ struct AddressRequest {
         return "\(inUse): Services with externalTrafficPolicy Local share an address only if they select the same pods"
     }
 
-    /// True if both Services consent to sharing. kube-vip has no sharing key: naming the same address is enough.
+    /// True if both Services consent to sharing. Within a namespace, naming the same address is enough.
     private func agrees(with other: AddressRequest, on address: IPAddress) -> Bool {
         guard self.sharingKey == nil, other.sharingKey == nil else { return self.sharingKey == other.sharingKey }
         guard self.addresses.contains(address), other.addresses.contains(address) else { return false }
-        return self.isInNamespace(of: other) || [self, other].allSatisfy { $0.annotation == Self.kubeVIPAnnotation }
+        return self.isInNamespace(of: other)
     }
 
     private func isInNamespace(of other: AddressRequest) -> Bool {

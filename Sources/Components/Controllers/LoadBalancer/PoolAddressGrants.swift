@@ -45,7 +45,9 @@ struct PoolAddressGrants {
         let requests = services.map(AddressRequest.init)
         // An address is free only once the status that names it has been rewritten.
         var ledger = Ledger()
-        for request in requests {
+        // A changed request comes last, so that nobody can push another Service off an address that they share.
+        let byIsUnchanged = Dictionary(grouping: requests, by: \.isUnchanged)
+        for request in byIsUnchanged[true, default: []] + byIsUnchanged[false, default: []] {
             for address in request.service.ingressAddresses where ledger.conflict(of: request, at: address) == nil {
                 ledger.give(address, to: request)
             }
@@ -63,7 +65,7 @@ struct PoolAddressGrants {
 
     private func grant(_ request: AddressRequest, ledger: inout Ledger, named: Set<IPAddress>) -> AddressGrant {
         let (service, families) = (request.service, request.service.spec.ipFamilies)
-        var grant = AddressGrant(service: service, source: .pool)
+        var grant = AddressGrant(service: service, source: .pool, requestDigest: request.digest)
         let refusals = request.addresses.compactMap { address in
             self.refusal(of: address, to: request, ledger: ledger).map { "\(address) \($0)" }
         }
@@ -103,5 +105,5 @@ extension CoreV1.Service {
     /// The Service as messages name it.
     var title: String { "service \(self.metadata.namespace)/\(self.metadata.name)" }
 
-    fileprivate var ingressAddresses: [IPAddress] { self.status.loadBalancer.ingress.compactMap { IPAddress($0.ip) } }
+    var ingressAddresses: [IPAddress] { self.status.loadBalancer.ingress.compactMap { IPAddress($0.ip) } }
 }

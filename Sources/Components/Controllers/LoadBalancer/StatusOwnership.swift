@@ -82,7 +82,8 @@ struct StatusOwnership {
     var withoutConditions: CoreV1.Service {
         var service = self.service
         service.status.conditions.removeAll {
-            $0.type == Self.conditionType || BalancerAddressSource(rawValue: $0.type) != nil
+            [Self.conditionType, AddressRequest.conditionType].contains($0.type)
+                || BalancerAddressSource(rawValue: $0.type) != nil
         }
         return service
     }

@@ -19,7 +19,7 @@ k expose deployment hello --name other --type LoadBalancer --port 8080 \
 k why service/other 2>&1 | grep -o 'loadBalancerClass example.com/other'
 $M stop $F >/dev/null
 echo "== reserved"
-timeout 100 $M up $F --detach --load-balancer-pool 192.0.2.240/28 2>&1 | grep -o -m 1 '192.0.2.255, the broadcast'
+timeout 100 $M up $F --detach --load-balancer-pool '192.0.2.240 - 192.0.2.255' 2>&1 | grep -o -m 1 '192.0.2.255, the broadcast'
 echo "== pool"
 timeout 100 $M up $F --detach --load-balancer-pool 192.0.2.100 > $D/up 2>&1 || cat $D/up
 answers 192.0.2.100; addresses web; balance second 80; problem second
