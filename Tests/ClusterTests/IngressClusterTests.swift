@@ -28,7 +28,8 @@ struct IngressClusterTests {
                 "own address": "404", "gateway": "OK\nAccepted ResolvedRefs",
                 "why": "Nothing is wrong with 2 objects.\nno Gateway wep\nAccepted is False\none of its routes",
                 "under load": "hello\nhello\nOK\necho\necho",
-                "repaired": "hello", "unused": "0", "reset": "hello\nNothing of the cluster is left.\n0",
+                "repaired": "hello", "unused": "0", "port taken": "port 80 is taken",
+                "reset": "hello\nNothing of the cluster is left.\n0",
             ]
         )
     }

@@ -37,7 +37,9 @@ extension RoutingTests {
                     "400", "400", "a /",
                 ]
             )
-            for (path, answer) in ["/app/a%2Fb//c?d": "a /base/a%2Fb//c?d", "/app/..%2Fapp/x": "a /base/x"] {
+            for (path, answer) in [
+                "/app/a%2Fb//c?d": "a /base/a%2Fb//c?d", "/app/..%2Fapp/x": "400", "/app/..;/x": "400",
+            ] {
                 #expect(try proxy.get("strip.test" + path, "--path-as-is") == answer)
             }
             #expect(try proxy.get("h2c.test/x?y", write: "%header{x-url}") == "http://h2c.test/x?y")

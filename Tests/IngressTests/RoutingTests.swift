@@ -104,7 +104,7 @@ struct RoutingTests {
             try await proxy.apply()
             for (path, answer) in [
                 "/admin/x": "403", "//admin/x": "403", "/./admin": "403", "/x/../admin": "403", "/%61dmin": "403",
-                "/x/%2e%2e/admin": "403", "/x%2F..%2fadmin": "403", "/admin%2fx": "403", "/../admin": "403",
+                "/x/%2e%2e/admin": "403", "/x%2F..%2fadmin": "400", "/admin%2fx": "403", "/../admin": "403",
                 "/ops/v1": "503", "/private": "503", "/a%2Fb//c?d=%61%": "a /a%2Fb//c?d=%61%", "/admin/../x": "a /x",
                 "//app/x?y": "a /base/x?y", "/app/../app/x": "a /base/x",
             ] {

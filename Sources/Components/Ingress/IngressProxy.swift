@@ -49,6 +49,7 @@ package struct IngressProxy: Sendable {
 
     /// Runs until cancelled; HAProxy goes on after that.
     package func run(seed: UInt64) async throws {
+        self.save(omissions: [])
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
         let key = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.proxyRole)
         let bindings = try informers.informer(
@@ -120,6 +121,7 @@ package struct IngressProxy: Sendable {
         var driver = HAProxyDriver(process: self.process, clock: self.clock)
         var published: (version: String, table: RoutingTable)?
         var reported: Set<String> = []
+        defer { self.save(omissions: []) }
         let (coder, resolver) = (TableCoder(), ExternalResolver(clock: self.clock) { loop.noteChange() })
         try await loop.run(with: informers) {
             var problems: [String] = []
@@ -159,6 +161,7 @@ package struct IngressProxy: Sendable {
             } else {
                 self.logger.failed(to: "serve all routes", cause: problems.joined(separator: "; "), patience: .zero)
             }
+            if reported != Set(problems) { self.save(omissions: driver.omissions) }
             reported = Set(problems)
             return .atTick(every: Self.checkInterval)
         }
@@ -182,6 +185,16 @@ package struct IngressProxy: Sendable {
         let (hosts, problems) = finder.withLock { ($0.hosts, $0.problems) }
         resolver.refresh(hosts)
         return Array(problems.sorted().prefix(Self.externalProblemsMax))
+    }
+
+    /// Keeps the omissions for `martlet status`. A failure is not reported, since the log and events have them too.
+    private func save(omissions: [String]) {
+        let (path, text) = (self.process.omissionsPath, omissions.joined(separator: "\n"))
+        if text.isEmpty {
+            try? Files.remove(path)
+        } else {
+            try? Files.replace(path, with: Array(text.utf8), durable: false)
+        }
     }
 
     private func serveMetrics(at host: String) async {

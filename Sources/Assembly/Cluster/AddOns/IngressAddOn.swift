@@ -204,6 +204,15 @@ struct IngressAddOn: AddOn {
         HAProxyProcess(directory: "\(options.stateDirectory)/ingress", cgroup: Self.cgroupName(options))
     }
 
+    /// Returns the findings about the ports and certificates that a running node's HAProxy cannot serve.
+    static func findings(_ options: ClusterOptions) -> [Finding] {
+        guard options.addOns.ingress.isEnabled else { return [] }
+        let remedy = "mctl get events -n default --field-selector reason=FailedToServeIngress"
+        return SavedLines(path: Self.haproxy(options).omissionsPath).lines.prefix(3).map {
+            Finding("the ingress does not serve all routes", cause: $0, remedy: remedy)
+        }
+    }
+
     private static func cgroupName(_ options: ClusterOptions) -> String { options.cgroupName + "-ingress" }
 
     /// Returns the controller's settings. The ports of SSH and of the cluster, and the NodePort range, are reserved:

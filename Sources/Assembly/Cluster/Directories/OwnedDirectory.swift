@@ -127,6 +127,7 @@ extension OwnedDirectory {
             summary: "the runtime state of its pods and its process",
             names: [
                 "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image", "ingress",
+                "ingress.omissions",
                 "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci", "nodes", "log-level",
                 "health", "published-ports",
             ],

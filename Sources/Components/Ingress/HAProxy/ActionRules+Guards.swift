@@ -61,7 +61,9 @@ extension ActionRules {
         self.files["\(list).map"] = secrets.passwords[name]?.map ?? ""
         self.sections["userlist \(list)"] = secrets.passwords[name]?.users ?? []
         self.request("set-var(txn.hash) http_auth_user,base64,map_str(\(list).map)")
-        self.request("lua.check_password \(list) if !admitted")
+        // The prefix keeps a namespace such as `if` from being a keyword.
+        let budget = "of-" + HAProxyText.name(String(name.prefix { $0 != "/" }))
+        self.request("lua.check_password \(list) \(budget) if !admitted")
         let challenge = HAProxyText.literal("Basic realm=\"\(realm.filter { !"\"\\".contains($0) })\"")
         let isKnown = "admitted || { var(txn.authenticated) -m found }"
         self.request("return status 401 hdr www-authenticate \(challenge) unless \(isKnown)")

@@ -82,10 +82,9 @@ struct BackendSection: Hashable, Sendable {
         case .replacePrefix(let old, let new):
             let length = HAProxyText.matchedPath(old).utf8.count + (new.isEmpty ? 1 : 0)
             let start = new.isEmpty ? "/" : HAProxyText.literal(HAProxyText.path(new))
-            // The rest is kept as it was sent. The matched form takes its place if the prefix is spelled otherwise, or
-            // if a backend that decodes `%2F` would find a `..` that leads out of the new prefix.
+            // The rest is kept as it was sent. The matched form takes its place if the prefix is spelled otherwise.
             let prefix = HAProxyText.pattern(matching: HAProxyText.matchedPath(old))
-            let isLiteral = "{ path -m reg '^\(prefix)/' } !{ path -i -m reg '(/|%2f)[.][.](/|%2f|$)' }"
+            let isLiteral = "{ path -m reg '^\(prefix)/' }"
             return [
                 "http-request set-path %[var(txn.path)] unless \(isLiteral)",
                 "http-request set-path \(start)%[path,bytes(\(length))]",

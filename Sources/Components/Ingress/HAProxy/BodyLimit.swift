@@ -24,10 +24,12 @@ enum BodyLimit {
     static func rules(bytesMax: Int) -> [String] {
         let size = min(bytesMax, 1 << 60)
         return [
-            "deny deny_status 413 if { req.hdr_val(content-length) gt \(size) }", "set-var(txn.body_max) int(\(size))",
+            // `req.hdr_val` has only 32 bits.
+            "deny deny_status 413 if { req.fhdr(content-length) -m int gt \(size) }",
+            "set-var(txn.body_max) int(\(size))",
             // In HTTP/2 no header field tells whether a GET has a body. One without does not wait.
             "wait-for-body time 10s at-least 1 if \(Self.isUnsizedStream) METH_GET",
-            "deny deny_status 411 if \(Self.isUnsizedStream) METH_GET { req.body_size gt 0 }",
+            "return status 411 if \(Self.isUnsizedStream) METH_GET { req.body_size gt 0 }",
         ]
     }
 

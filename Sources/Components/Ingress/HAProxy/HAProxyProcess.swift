@@ -26,6 +26,8 @@ package struct HAProxyProcess: Sendable {
     private var candidatePath: String { "\(self.directory)/candidate.cfg" }
     private var socketPath: String { "\(self.directory)/master.sock" }
     private var pidPath: String { "\(self.directory)/haproxy.pid" }
+    /// The file with a line for each part of the table that HAProxy does not serve. It outlasts the directory.
+    package var omissionsPath: String { self.directory + ".omissions" }
     /// The named pipe of the access log.
     var logPipe: String { "\(self.directory)/access.pipe" }
 

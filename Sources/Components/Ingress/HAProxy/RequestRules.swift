@@ -115,13 +115,17 @@ struct RequestRules {
         let decoding = #"set-path %[path,regsub(\'%(?!\#(delimiters))\',%25,gi),url_dec]"#
         let matched =
             [decoding, "normalize-uri percent-to-uppercase strict"]
-            + ["normalize-uri path-merge-slashes"] + dots
+            + ["normalize-uri path-merge-slashes", "normalize-uri path-strip-dot"]
         let (isOdd, invalid) = (" if { var(txn.query) -m found }", "[^!-~]|#")
         return [
             "set-var(txn.query) pathq,regsub(^[^?]*,) if { path -m reg '/[/.]|%|\(invalid)' }",
             "deny deny_status 400\(isOdd) { path -m reg '\(invalid)' }",
             "return status 414\(isOdd) { path_len gt \(Self.oddPathBytesMax) }",
         ] + (sent + ["set-var(txn.sent) path"] + matched).map { $0 + isOdd }
-            + ["set-var(txn.path) path", "set-pathq %[var(txn.sent)]%[var(txn.query)]" + isOdd]
+            + [
+                // Backends disagree on whether these dots lead to the parent, so no rule is safe for them.
+                "deny deny_status 400\(isOdd) { path -m reg '/[.][.]([/;]|$)' }", "set-var(txn.path) path",
+                "set-pathq %[var(txn.sent)]%[var(txn.query)]" + isOdd,
+            ]
     }()
 }

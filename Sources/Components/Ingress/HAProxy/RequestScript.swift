@@ -118,13 +118,14 @@ enum RequestScript {
             return hash == "{PLAIN}" .. password or hash == "{SHA}" .. txn.c:base64(txn.c:sha1(password))
         end
 
-        -- Hashing blocks the thread. One password file may take a tenth of its time, and all together a third.
+        -- Hashing blocks the thread. One namespace may take a tenth of its time, and the busy ones together a third.
         local busy_until = {}
-        local function matches_within_budget(txn, password, hash, userlist)
+        local function matches_within_budget(txn, password, hash, userlist, namespace)
             local now, start = core.now().sec, os.clock()
-            if math.max(busy_until[userlist] or 0, busy_until.all or 0) > now + 5 then return false end
+            local own, all = busy_until[namespace] or 0, busy_until["*"] or 0
+            if own > now + 5 or own > now + 1 and all > now + 5 then return false end
             local result = matches(txn, password, hash, userlist)
-            for name, factor in pairs({[userlist] = 10, all = 3}) do
+            for name, factor in pairs({[namespace] = 10, ["*"] = 3}) do
                 busy_until[name] = math.max(busy_until[name] or 0, now) + factor * (os.clock() - start)
             end
             return result
@@ -132,15 +133,15 @@ enum RequestScript {
 
         -- A digest of the right password for each hash, because hashes are slow by design.
         local known = {}
-        core.register_action("check_password", {"http-req"}, function(txn, userlist)
+        core.register_action("check_password", {"http-req"}, function(txn, userlist, namespace)
             local hash, password = txn:get_var("txn.hash"), txn.sf:http_auth_pass()
             if not hash or #password > 256 then return end
             local digest = txn.c:digest(hash .. password, "sha256")
-            if known[hash] ~= digest and matches_within_budget(txn, password, hash, userlist) then
+            if known[hash] ~= digest and matches_within_budget(txn, password, hash, userlist, namespace) then
                 known[hash] = digest
             end
             if known[hash] == digest then txn:set_var("txn.authenticated", 1) end
-        end, 1)
+        end, 2)
 
         """#
 }

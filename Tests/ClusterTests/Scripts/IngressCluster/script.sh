@@ -74,7 +74,11 @@ eventually get http://web.test
 echo "== unused"
 k delete ingress --all >/dev/null; k delete crd gateways.gateway.networking.k8s.io >/dev/null
 until_true eval '! haproxies'; haproxies
-echo "== reset"
-k create ingress web --default-backend web:http >/dev/null; eventually get http://any.test
+echo "== port taken"
+/usr/bin/python3 -c 'import signal, socket; s = socket.create_server(("", 80)); signal.pause()' & holder=$!
+until_true eval 'ss -Hltn sport 80 | grep .'
+k create ingress web --default-backend web:http >/dev/null
+eventually eval "$M status $F | grep -o 'port 80 is taken'"; kill $holder
+echo "== reset"; eventually get http://any.test
 groups=$(grep -o 'martlet.*-ingress$' /proc/$(cat $D/state/ingress/haproxy.pid)/cgroup | head -n 1)
 $M reset $F | tail -n 1; haproxies; ss -Hltn; find /sys/fs/cgroup -maxdepth 2 -name "$groups"

@@ -53,6 +53,7 @@ package struct StatusSurvey: Sendable {
             self.addManifests(to: &status) + ManifestDirectory(self.options).staticPodFindings
             + ImageArchives(directory: self.node.layout.images).findings
         status.attention = await preflight + status.findings + files
+        if isRunning { status.attention += IngressAddOn.findings(self.options) }
         return status
     }
 
