@@ -37,11 +37,15 @@ extension RoutingTests {
                     "400", "400", "a /",
                 ]
             )
-            for (path, answer) in ["/app/a%2Fb//c?d": "a /base/a%2Fb//c?d", "/app/..%2Fapp/x": "a /base/x"] {
+            for (path, answer) in [
+                "/app/a%2Fb//c?d": "a /base/a%2Fb//c?d", "/app/..%2Fapp/x": "400", "/app/..;/x": "400",
+            ] {
                 #expect(try proxy.get("strip.test" + path, "--path-as-is") == answer)
             }
             #expect(try proxy.get("h2c.test/x?y", write: "%header{x-url}") == "http://h2c.test/x?y")
-            #expect(try proxy.get("h2c.test", "-H", "Host: h2c.test/x") == "400")
+            for (host, answer) in ["h2c.test/x": "400", "web.test:@a": "400", "web.test/x": "400", "[::1]:80": "404"] {
+                #expect(try proxy.get("web.test", "-H", "Host: \(host)") == answer, "\(host)")
+            }
         }
     }
 

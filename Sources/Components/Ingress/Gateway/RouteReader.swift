@@ -281,8 +281,8 @@ struct RouteReader {
     {
         func name(_ field: DocumentField<String>) throws(FieldProblem) -> String {
             let name = try field.asName().lowercased()
-            guard !["content-length", "transfer-encoding"].contains(name) else {
-                throw .unsupported(field.location, "the framing of a message cannot be changed")
+            guard !["cdn-loop", "content-length", "transfer-encoding"].contains(name) else {
+                throw .unsupported(field.location, "the framing of a message, and CDN-Loop, cannot be changed")
             }
             return name
         }

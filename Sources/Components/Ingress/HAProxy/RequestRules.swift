@@ -23,7 +23,7 @@ struct RequestRules {
     var lines: [String] {
         let rules =
             Self.removals + self.forwarding + Self.checks + [
-                "set-var(txn.host) req.fhdr(host),field(1,:/),rtrim(.),lower"
+                "set-var(txn.host) req.fhdr(host),field(1,:),rtrim(.),lower"
             ]
             + Self.pathNormalization
         // The address is formatted once for a connection, and not twice for each request.
@@ -43,6 +43,8 @@ struct RequestRules {
             + "{ req.fhdr(host),lower,strcmp(txn.authority) eq 0 }",
         "deny deny_status 400 unless { req.ver 1.1 2.0 1.0 }",
         #"deny deny_status 400 if { req.hdr_names(:) -m reg '[^-\w:!#$%&\x27*+.^`|~]' }"#,
+        // A backend could find another host or a path in it.
+        #"deny deny_status 400 if { req.fhdr(host) -m reg '^(?!([-\w.]*|\[[\w:.]+\])(:\d*)?$)' }"#,
         // The requests within a tunnel would pass no rule.
         "deny deny_status 405 if METH_CONNECT",
         // An endpoint may lead back here (RFC 8586).
@@ -113,13 +115,17 @@ struct RequestRules {
         let decoding = #"set-path %[path,regsub(\'%(?!\#(delimiters))\',%25,gi),url_dec]"#
         let matched =
             [decoding, "normalize-uri percent-to-uppercase strict"]
-            + ["normalize-uri path-merge-slashes"] + dots
+            + ["normalize-uri path-merge-slashes", "normalize-uri path-strip-dot"]
         let (isOdd, invalid) = (" if { var(txn.query) -m found }", "[^!-~]|#")
         return [
             "set-var(txn.query) pathq,regsub(^[^?]*,) if { path -m reg '/[/.]|%|\(invalid)' }",
             "deny deny_status 400\(isOdd) { path -m reg '\(invalid)' }",
             "return status 414\(isOdd) { path_len gt \(Self.oddPathBytesMax) }",
         ] + (sent + ["set-var(txn.sent) path"] + matched).map { $0 + isOdd }
-            + ["set-var(txn.path) path", "set-pathq %[var(txn.sent)]%[var(txn.query)]" + isOdd]
+            + [
+                // Backends disagree on whether these dots lead to the parent, so no rule is safe for them.
+                "deny deny_status 400\(isOdd) { path -m reg '/[.][.]([/;]|$)' }", "set-var(txn.path) path",
+                "set-pathq %[var(txn.sent)]%[var(txn.query)]" + isOdd,
+            ]
     }()
 }

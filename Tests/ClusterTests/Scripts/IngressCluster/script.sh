@@ -22,6 +22,12 @@ object Gateway 'gatewayClassName: web, listeners: [{name: grpc, port: 8000, prot
 object GRPCRoute 'parentRefs: [{name: web}], rules: [{backendRefs: [{name: web, port: 2379}]}]'
 k wait gateway/web --for condition=Programmed --timeout 140s >/dev/null; eventually call 8000
 eventually eval "k get grpcroute web -o jsonpath='{..reason}' | grep ."
+echo "== why"; $MCTL why gateway/web grpcroute/web
+for parent in 'name: wep' 'name: web, port: 1'; do
+    apply "{apiVersion: gateway.networking.k8s.io/v1, kind: GRPCRoute, metadata: {name: lost}, spec: {parentRefs: [{$parent}]}}"
+    eventually eval "$MCTL why grpcroute/lost | grep -oE 'no Gateway wep|Accepted is False'"
+done
+$MCTL logs gateway/web 2>&1 | grep -o 'one of its routes'
 echo "== own address"
 apply '{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: yard},
     spec: {gatewayClassName: web, listeners: [{name: http, port: 8000, protocol: HTTP}]}}'
@@ -68,7 +74,11 @@ eventually get http://web.test
 echo "== unused"
 k delete ingress --all >/dev/null; k delete crd gateways.gateway.networking.k8s.io >/dev/null
 until_true eval '! haproxies'; haproxies
-echo "== reset"
-k create ingress web --default-backend web:http >/dev/null; eventually get http://any.test
+echo "== port taken"
+/usr/bin/python3 -c 'import signal, socket; s = socket.create_server(("", 80)); signal.pause()' & holder=$!
+until_true eval 'ss -Hltn sport 80 | grep .'
+k create ingress web --default-backend web:http >/dev/null
+eventually eval "$M status $F | grep -o 'port 80 is taken'"; kill $holder
+echo "== reset"; eventually get http://any.test
 groups=$(grep -o 'martlet.*-ingress$' /proc/$(cat $D/state/ingress/haproxy.pid)/cgroup | head -n 1)
 $M reset $F | tail -n 1; haproxies; ss -Hltn; find /sys/fs/cgroup -maxdepth 2 -name "$groups"
