@@ -19,7 +19,7 @@ extension Scene {
             (members["apiVersion"], members["kind"]) = (.string("\(GatewayKind.group)/v1"), .string(kind.rawValue))
             let object = try DynamicObject(json: .object(members))
             (self.kind, self.json, self.key, self.message) = (
-                kind, json, ObjectKey(object.metadata), try object.encoded()
+                kind, json, ObjectKey(object.metadata), object.encoded()
             )
         }
     }

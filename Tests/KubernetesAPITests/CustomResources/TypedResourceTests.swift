@@ -85,7 +85,7 @@ struct TypedResourceTests {
     }
 
     @Test func aTypeWithoutASchemaIsExplained() {
-        enum Unlisted: String, Codable { case one }
+        enum Unlisted: Int, Codable { case one }
         enum Union: Codable { case one(Int) }
         let cases: [(any CustomResource.Type, String)] = [
             (Box<[Unlisted]>.self, "spec.*: the cases of Unlisted are unknown; make it CaseIterable"),
@@ -101,9 +101,9 @@ struct TypedResourceTests {
     @Test func unknownFieldsSurviveAChange() throws {
         let read = try self.aviary(
             """
-            {size: 1, note: old, u: 1, opened: '2026-01-02T03:04:05Z', perches: [{height: 1, u: 2}, {height: 2, u: 3}],
+            {size: 1, note: old, u: 1, opened: '2026-01-02T03:04:05.5+02:00', perches: [{height: 1, u: 2}, {height: 2, u: 3}],
              birds: [{name: a, u: 4}, {name: b, u: 5}, {name: c, chicks: [{name: d, u: 6}]}],
-             template: {metadata: {name: t}, spec: {containers: [{name: c, resources: {}, u: 7}]}}}
+             template: {metadata: {name: t}, spec: {containers: [{name: c, u: 7}]}}}
             """
         )
         var aviary = try read.decoded(as: Aviary.self)
@@ -116,14 +116,36 @@ struct TypedResourceTests {
         aviary.spec.template?.spec.containers[0].image = "i"
         let written = try self.aviary(
             """
-            {size: 1, u: 1, opened: '2026-01-02T03:04:05Z', perches: [{height: 1, u: 2}, {height: 9, u: 3}],
+            {size: 1, u: 1, opened: '2026-01-02T03:04:05.5+02:00', perches: [{height: 1, u: 2}, {height: 9, u: 3}],
              birds: [{name: c, chicks: [{name: d, u: 6}]}, {name: b, diet: seeds, u: 5}, {name: new}],
-             template: {metadata: {name: t}, spec: {containers: [{name: c, image: i, resources: {}, u: 7}]}}}
+             template: {metadata: {name: t}, spec: {containers: [{name: c, image: i, u: 7}]}}}
             """
         )
         #expect(try DynamicObject(aviary) == written)
         #expect(aviary.metadata == read.metadata)
         #expect(try DynamicObject(Box(metadata: aviary.metadata, spec: 1)).json.object?.count == 4)
+    }
+
+    @Test func unknownFieldsStayWithTheirElement() throws {
+        struct Server: Codable, Hashable { var host: String, port: Int? }
+        var object = DynamicObject(apiVersion: "example.com/v1", kind: "Box")
+        object["spec"] = try self.yaml("[{host: a, u: 1}, {host: b, u: 2}, {host: c, u: 3}]")
+        var list = try object.decoded(as: Box<[Server]>.self)
+        list.spec[2].port = 1
+        list.spec = list.spec.dropFirst() + [Server(host: "new", port: nil)]
+        #expect(
+            try DynamicObject(list)["spec"] == self.yaml("[{host: b, u: 2}, {host: c, port: 1, u: 3}, {host: new}]")
+        )
+        var set = try object.decoded(as: Box<Set<Server>>.self)
+        set.spec = set.spec.filter { $0.host == "b" }
+        #expect(try DynamicObject(set)["spec"] == self.yaml("[{host: b, u: 2}]"))
+    }
+
+    @Test func freeFormValuesAreFoundInEveryContainer() throws {
+        var object = DynamicObject(apiVersion: "example.com/v1", kind: "Box")
+        object["spec"] = try self.yaml("[{a: {'1': [[2], {b: 3}]}}, {'0': {'7': [null, 1.5, []]}}]")
+        let spec = try object.decoded(as: Box<[[String: [Int: [JSONValue?]]]]>.self).spec
+        #expect(try JSONValue(encoding: spec) == object["spec"])
     }
 
     @Test(arguments: [

@@ -4,8 +4,9 @@ internal import FoundationEssentials
 enum CodableJSON {
     static func decode<Decoded: Decodable>(_ type: Decoded.Type, from bytes: [UInt8]) throws -> Decoded {
         let decoder = JSONDecoder()
+        if let key = ParsedDocument.key { decoder.userInfo[key] = try ParsedDocument(bytes) }
         decoder.dateDecodingStrategy = .custom { decoder in
-            guard let time = TimeText.decode(try String(from: decoder)) else {
+            guard let time = TimeText.decode(try String(from: decoder).uppercased()) else {
                 let rule = "must be a time such as 2006-01-02T15:04:05Z"
                 throw DecodingError.dataCorrupted(.init(codingPath: decoder.codingPath, debugDescription: rule))
             }
@@ -16,7 +17,15 @@ enum CodableJSON {
 
     static func encode(_ value: some Encodable) throws -> JSONValue {
         let encoder = JSONEncoder()
-        encoder.dateEncodingStrategy = .iso8601
+        encoder.dateEncodingStrategy = .custom { date, encoder in
+            guard let seconds = Int64(exactly: date.timeIntervalSince1970.rounded(.down)) else {
+                throw EncodingError.invalidValue(
+                    date,
+                    .init(codingPath: encoder.codingPath, debugDescription: "must be finite")
+                )
+            }
+            try TimeText.encode(seconds: seconds).encode(to: encoder)
+        }
         return try JSONParser.parse([UInt8](try encoder.encode(value)))
     }
 

@@ -2,7 +2,8 @@ extension CustomResource {
     /// Derives the CustomResourceDefinition, which a cluster needs before it serves this type.
     ///
     /// A property is required unless it is optional or a ``FieldRule`` gives it a default. A `CaseIterable` enum allows
-    /// only its cases. A `status` property becomes the status subresource.
+    /// only its cases. A `status` property becomes the status subresource. Of a hand-written `init(from:)` only
+    /// the path for empty values is seen, so a type that branches there or uses `try?` needs ``SchemaProviding``.
     /// - Throws: ``SchemaError`` if a property's type has no schema, or a column or rule names no field.
     public static func definition() throws(SchemaError) -> APIExtensionsV1.CustomResourceDefinition {
         let schema = try Self.derivedSchema()

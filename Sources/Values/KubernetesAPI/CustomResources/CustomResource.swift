@@ -4,7 +4,9 @@
 /// like a built-in kind, and ``definition()`` derives its CustomResourceDefinition.
 ///
 /// Fields that the type does not declare survive when an object is read, changed and written. They travel with the
-/// `metadata`, so change that value rather than replacing it.
+/// `metadata`, so change that value rather than replacing it. An element of an array is recognized by its `name`, `id`,
+/// `key` or `type`, so that with another one it is a new element. One without such a key is recognized by its place and
+/// its other fields, so that replacing it in place counts as changing it.
 public protocol CustomResource: KubernetesObject, Codable {
     /// The API group, which is a domain name: `example.com`.
     static var group: String { get }

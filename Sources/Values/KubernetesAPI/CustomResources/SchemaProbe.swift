@@ -28,11 +28,17 @@ final class SchemaProbe {
                 throw probe.unsupported("\(type) requires itself")
             }
             let value = try type.init(from: probe)
+            // Probing has seen only one of the cases.
+            guard Mirror(reflecting: value).displayStyle != .enum else {
+                throw DecodingError.dataCorruptedError(in: probe, debugDescription: "an enum")
+            }
             return (probe.result, value)
         } catch let error as SchemaError {
             throw error
         } catch {
-            guard type is any RawRepresentable.Type else { throw probe.unsupported("\(type) refuses empty values") }
+            guard type is any RawRepresentable.Type else {
+                throw probe.unsupported("\(type) has several forms or refuses empty values")
+            }
             throw probe.failure("the cases of \(type) are unknown; make it CaseIterable")
         }
     }

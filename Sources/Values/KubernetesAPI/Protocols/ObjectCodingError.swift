@@ -15,7 +15,8 @@ public struct ObjectCodingError: Error, Hashable, Sendable, CustomStringConverti
 }
 
 extension ObjectCodingError {
-    init(_ object: Message, reason: String) {
+    /// Describes the fault of an object.
+    package init(_ object: Message, reason: String) {
         self.init(kind: object.objectKind.kind, metadata: ObjectMetadata.of(object), reason: reason)
     }
 }
