@@ -28,8 +28,8 @@ struct ServiceTable {
         return addresses.times(endpoints).plus(Self.sourceRanges(of: service).count).times(spec.ports.count)
     }
 
-    /// Returns the ranges that may reach a load balancer. As in Kubernetes, the annotation is left to the load balancer,
-    /// so it counts only for Martlet's own.
+    /// Returns the ranges that may reach a load balancer. As in Kubernetes, the annotation is left to the load
+    /// balancer, so it counts only for Martlet's own.
     private static func sourceRanges(of service: CoreV1.Service) -> [String] {
         let ranges = service.spec.loadBalancerSourceRanges
         guard ranges.isEmpty, let list = service.metadata.annotations[Self.sourceRangesAnnotation],

@@ -16,7 +16,7 @@ balance web 80
 echo "== class"
 k expose deployment hello --name other --type LoadBalancer --port 8080 \
     --overrides '{"spec": {"loadBalancerClass": "example.com/other"}}' >/dev/null
-k why service/other 2>&1 | grep -o 'loadBalancerClass example.com/other'
+$MCTL why service/other 2>&1 | grep -o 'loadBalancerClass example.com/other'
 $M stop $F >/dev/null
 echo "== reserved"
 timeout 100 $M up $F --detach --load-balancer-pool '192.0.2.240 - 192.0.2.255' 2>&1 | grep -o -m 1 '192.0.2.255, the broadcast'
