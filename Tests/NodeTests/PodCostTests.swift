@@ -84,6 +84,8 @@ import Wire
             let id = try await self.start("pod", in: runtime).id
             let script = "cat /proc/self/oom_score_adj; grep -c '/dev/shm .*nosuid,nodev,noexec' /proc/mounts"
             #expect(try await runtime.exec(id, script).output == "987\n1\n")
+            let ignored = try await runtime.exec(id, "grep SigIgn /proc/1/status").output
+            #expect(ignored.hasPrefix("SigIgn:\t000000000"), "no real-time signal is ignored")
             // Only cgroup v1 shows its rules.
             let rules = try await runtime.exec(id, "cat /sys/fs/cgroup/devices/devices.list").output
             #expect(!rules.contains("c 5:1 r"))

@@ -117,6 +117,7 @@ import Wire
     func aMissingCommandIsReportedInRuncsWords(command: String, expected: String) {
         let message = "executable file `\(command)` not found in $PATH: No such file or directory"
         #expect(OCIRuntime.inRuncsWords(message) == "unable to start container process: " + expected)
+        #expect(OCIRuntime.inRuncsWords("open executable: Permission denied").hasSuffix("file: permission denied"))
         #expect(OCIRuntime.inRuncsWords("open `\(command)`: Is a directory") == "open `\(command)`: Is a directory")
     }
 

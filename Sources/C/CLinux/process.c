@@ -66,8 +66,9 @@ static int set_standard(int number, int descriptor) {
 
 /* Runs in the child of vfork, with all signals blocked, and returns only on failure, with errno set. */
 static void execute(const struct martlet_spawn *request) {
-    struct sigaction action = {.sa_handler = SIG_DFL};
-    for (int number = 1; number < NSIG; number++) sigaction(number, &action, NULL);
+    /* glibc's sigaction refuses its own two signals, which its posix_spawn leaves ignored. All zeros mean SIG_DFL. */
+    const unsigned long action[4] = {0};
+    for (int number = 1; number < NSIG; number++) syscall(SYS_rt_sigaction, number, action, NULL, NSIG / 8L);
     if (request->new_session && setsid() < 0) return;
     for (int i = 0; i < 3; i++)
         if (set_standard(i, request->standard[i]) < 0) return;

@@ -77,8 +77,11 @@ struct OCIRuntime: Equatable {
         return LogMessage.last(in: bytes).map(Self.inRuncsWords)
     }
 
-    /// Rewords crun's error for a missing command. Clients look for runc's words, to try another shell for example.
+    /// Rewords crun's errors for a bad command. Clients look for runc's words, to try another shell for example.
     static func inRuncsWords(_ message: String) -> String {
+        if ["open executable: Permission denied", "open executable: Operation not permitted"].contains(message) {
+            return "unable to start container process: exec: the command is not an executable file: permission denied"
+        }
         let parts = message.utf8.split(separator: UInt8(ascii: "`"))
         guard parts.count == 3, parts[0].elementsEqual("executable file ".utf8),
             parts[2].starts(with: " not found".utf8)
