@@ -165,6 +165,8 @@ struct SettingTests {
         ("--etcd-cafile /a", "need --etcd-servers with https"), ("--etcd-servers a:1", "is not a URL"),
         ("--etcd-servers http://a:1 --quota-backend-bytes 99999999", "is for the built-in store"),
         ("--container-runtime-endpoint /a --oci-runtime crun", "are for the built-in runtime"),
+        ("--oci-runtime bin/crun", "an absolute path"), ("--oci-runtime /usr/bin/containerd", "not an OCI runtime"),
+        ("--pod-cidr 10.244.0.0/11", "did you mean 10.224.0.0/11?"),
         ("--kubelet-arg max-pods=-1", "must not be negative"), ("--node-taints a:Never", "must end in one of"),
         ("--kube-apiserver-arg authorization-mode=RBAC", "must include Node and RBAC"),
         ("--kube-apiserver-arg max-requests-inflight=\(Int.max)", "is too large"),

@@ -64,7 +64,8 @@ extension Setting.Form {
         guard let text = self.text(of: value, name: path.split(separator: ".").last ?? "") else {
             let hasTexts =
                 self.schema["type"] == "object" && self != .features || self.schema["items"]?["type"] == "string"
-            let hint = hasTexts ? "; quote values such as true, and use no commas in them" : ""
+            let isCollection = value.array != nil || value.object != nil
+            let hint = hasTexts && isCollection ? "; quote values such as true, and use no commas in them" : ""
             throw BootstrapError(.badOption, "\(path) must be \(self.summary), not \(value.text.prefix(200))\(hint)")
         }
         switch self {

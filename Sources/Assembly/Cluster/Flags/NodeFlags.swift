@@ -92,6 +92,7 @@ struct RuntimeFlags: ParsableArguments {
             throw BootstrapError(.badOption, "--image-sharing \(self.imageSharing): use auto, trusting, strict or none")
         }
         options.imageSharing = sharing
+        if let program = self.ociRuntime { try Self.check(ociRuntime: program) }
         (options.ociRuntime, options.foreignShimPath) = (self.ociRuntime, self.runtimeShim)
         guard let endpoint = self.containerRuntimeEndpoint else { return }
         let path = String(endpoint.trimmingPrefix("unix://"))
@@ -108,6 +109,19 @@ struct RuntimeFlags: ParsableArguments {
             )
         }
         options.externalRuntime = ExternalRuntime(socket: path)
+    }
+
+    private static func check(ociRuntime program: String) throws {
+        guard program.hasPrefix("/") || !program.contains("/") else {
+            throw BootstrapError(.badOption, "--oci-runtime \(program) must be a program's name or an absolute path")
+        }
+        let name = String(program.split(separator: "/").last ?? "")
+        guard ["containerd", "crio", "docker", "dockerd", "podman"].contains(name) else { return }
+        throw BootstrapError(
+            .badOption,
+            "--oci-runtime \(program) is not an OCI runtime like runc: a CRI runtime goes into "
+                + "--container-runtime-endpoint"
+        )
     }
 }
 

@@ -4,6 +4,9 @@ internal import Core
 package enum FamilyList {
     /// Parses CIDR ranges that are separated by a comma, at most one of each IP family. The error names the flag.
     package static func ranges(_ text: String, flag: String) throws(BootstrapError) -> [CIDR] {
+        if let range = Self.parts(text).compactMap({ CIDR($0) }).first(where: { $0 != $0.masked }) {
+            throw BootstrapError(.badOption, "\(flag) \(range) has host bits set: did you mean \(range.masked)?")
+        }
         let ranges = Self.parts(text).compactMap(CIDR.init(network:))
         guard Set(ranges.map(\.family)).count == Self.parts(text).count else {
             throw BootstrapError(.badOption, "\(flag) \(text) is not a CIDR, or one of IPv4 and one of IPv6")
