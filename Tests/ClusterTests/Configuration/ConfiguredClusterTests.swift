@@ -57,9 +57,9 @@ struct ConfiguredClusterTests {
             output,
             [
                 "stored": "/registry/configmaps/default/kept", "no network": "False", "backup": "saved",
-                "replaced": "noticed",
+                "status": "etcd at https://192.0.2.1:9 is not healthy", "replaced": "noticed",
                 "without": "has its objects in an external etcd", "another": "holds another cluster",
-                "reset": "The cluster's objects stay in the etcd at https://192.0.2.1:31379.",
+                "reset": "The cluster's objects stay in the etcd at https://192.0.2.1:9, https://192.0.2.1:31379.",
                 "restored": """
                 The backup is of an external etcd. The restored cluster has the built-in store instead.
                 configmap/kept

@@ -43,7 +43,7 @@ struct StoreMembership: Sendable {
     }
 
     /// Runs `body` with a client for the members at these URLs, by default this machine's member. If the cluster has an
-    /// external etcd, the client connects to that.
+    /// external etcd, the default is all its servers.
     func withClient<Result>(
         of urls: [String]? = nil,
         _ body: (EtcdStore) async throws -> Result
@@ -51,7 +51,11 @@ struct StoreMembership: Sendable {
         let endpoints = (urls ?? []).compactMap { HTTPURL(origin: $0)?.endpoint }
         let own = HTTPEndpoint.tcp(host: "127.0.0.1", port: self.options.storePort)
         let client =
-            try self.options.externalStore?.client(CertificateFiles(self.logger), logger: self.logger)
+            try self.options.externalStore?.client(
+                of: endpoints.isEmpty ? nil : urls,
+                CertificateFiles(self.logger),
+                logger: self.logger
+            )
             ?? EtcdStore(endpoints: endpoints.isEmpty ? [own] : endpoints, tls: self.tls, logger: self.logger)
         do {
             let result = try await body(client)

@@ -31,9 +31,13 @@ extension ControlPlaneNode {
         } _: { store, etcd in
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addPart("API server") { try await body(store) }
-                // An etcd that was emptied or replaced must not be hidden by the cache.
+                // An etcd that was emptied, replaced or restored must not be hidden by the cache.
                 group.addPart("external etcd") {
+                    var known: Int64 = 0
                     while true {
+                        let revision = (try? await etcd.currentRevision()) ?? known
+                        guard revision >= known else { throw external.wentBack(from: known, to: revision) }
+                        known = revision
                         try await self.clock.tick(every: .seconds(10))
                         try await self.claim(etcd, of: external, logger: logger)
                     }

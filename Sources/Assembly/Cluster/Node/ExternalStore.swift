@@ -58,8 +58,9 @@ package struct ExternalStore: Hashable, Sendable {
     var name: String { "the etcd at \(self.urls.joined(separator: ", "))" }
 
     /// Returns a client whose certificate is reloaded by `files`. The caller must shut it down.
-    func client(_ files: CertificateFiles, logger: Logger) throws -> EtcdStore {
-        let endpoints = self.urls.compactMap { HTTPURL(origin: $0)?.endpoint }
+    /// - Parameter urls: the servers to use; nil for all.
+    func client(of urls: [String]? = nil, _ files: CertificateFiles, logger: Logger) throws -> EtcdStore {
+        let endpoints = (urls ?? self.urls).compactMap { HTTPURL(origin: $0)?.endpoint }
         return try EtcdStore(endpoints: endpoints, tls: self.tls(files), logger: logger)
     }
 
@@ -96,6 +97,12 @@ package struct ExternalStore: Hashable, Sendable {
         }
         await etcd.shutdown()
         if let failure { throw failure }
+    }
+
+    /// Returns the error for an etcd that was restored under a running cluster, whose caches are then wrong.
+    func wentBack(from known: Int64, to revision: Int64) -> BootstrapError {
+        let remedy = "restart Martlet on all nodes, and the pods that watch the API"
+        return BootstrapError(.notReady, "\(self.name) went back from revision \(known) to \(revision): \(remedy)")
     }
 
     /// Marks an empty etcd as this cluster's. Two clusters with different CAs in one etcd would ruin each other.

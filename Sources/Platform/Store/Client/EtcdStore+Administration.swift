@@ -26,6 +26,8 @@ extension EtcdStore {
 
     /// Passes a snapshot to `receive`, chunk by chunk; its last 32 bytes are the SHA-256 of the others.
     package func snapshot(to receive: ([UInt8]) throws -> Void) async throws {
+        // A stream cannot be repeated, so this call moves on to a server that answers.
+        _ = try await self.status()
         let chunks = self.endpoints.pick().client.serverStream(Etcd.MaintenanceService.snapshot, Etcd.SnapshotRequest())
         for try await chunk in chunks { try receive(chunk.blob) }
     }

@@ -68,6 +68,10 @@ extension NodeStatus {
     private var storeFindings: [Finding] {
         self.store.compactMap { member -> Finding? in
             let name = "the store's member \(member.name)"
+            // The servers of an external etcd go by their URLs.
+            if member.name.contains("://"), let cause = member.failure ?? member.alarms.first {
+                return Finding("the etcd at \(member.name) is not healthy", cause: cause, remedy: "see that etcd's log")
+            }
             if let failure = member.failure {
                 let step = "run `martlet status` on \(member.name)"
                 let isOwn = member.name == self.name

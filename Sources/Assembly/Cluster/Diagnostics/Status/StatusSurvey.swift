@@ -204,7 +204,8 @@ package struct StatusSurvey: Sendable {
             return []
         }
         let others: [(name: String, urls: [String])] = store.others.map { ($0.name, [$0.url]) }
-        let all = self.options.externalStore == nil ? [(self.options.nodeName, [])] + others : [("external etcd", [])]
+        let external = self.options.externalStore?.urls.map { (name: $0, urls: [$0]) }
+        let all = external ?? [(self.options.nodeName, [])] + others
         return await all.mapAtOnce { name, urls in
             do {
                 let answer = try await withTimeLimit { try await store.withClient(of: urls) { try await $0.status() } }
