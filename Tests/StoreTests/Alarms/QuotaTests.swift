@@ -47,6 +47,18 @@ struct QuotaTests {
         }
     }
 
+    @Test func aMemberCanDisarmItsAlarmOnlyWithRoom() async throws {
+        try await withServedStore(configure: { $0.quotaBytes = 2 << 20 }) { port, member in
+            let etcdctl = Etcdctl(endpoint: "127.0.0.1:\(port)")
+            let last = try await Self.fill(member)
+            #expect(try await etcdctl.run("alarm", "list").text.contains("alarm:NOSPACE"))
+            #expect(try await !member.disarmSpaceAlarmIfThereIsRoom())
+            #expect(try await etcdctl.run("compact", "--physical", "\(last)").status == 0)
+            #expect(try await member.disarmSpaceAlarmIfThereIsRoom())
+            #expect(try await etcdctl.run("put", "k", "v").text == "OK\n")
+        }
+    }
+
     @Test func aStoreThatIsStillFullRaisesTheAlarmAgain() async throws {
         try await withServedStore(configure: { $0.quotaBytes = 2 << 20 }) { port, member in
             let etcdctl = Etcdctl(endpoint: "127.0.0.1:\(port)")

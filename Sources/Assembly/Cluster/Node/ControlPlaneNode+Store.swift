@@ -33,6 +33,7 @@ extension ControlPlaneNode {
         let result = await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("store") { try await member.waitForEnd() }
             group.addPart("store's peers") { for try await _ in peerFailure {} }
+            group.addPart("quota watch") { try await self.watchQuota(of: member) }
             if self.options.isMultiNode {
                 let watch = FullDiskWatch(options: self.options, member: member)
                 group.addPart("disk watch") { try await watch.run(clock: self.clock, logger: self.logger.of("store")) }
@@ -57,6 +58,17 @@ extension ControlPlaneNode {
             throw BootstrapError(.notReady, "this control plane was removed from its cluster: \(remedy)")
         }
         try result?.get()
+    }
+
+    /// Lets a store that was full take writes again, once objects were deleted or its quota was raised.
+    private func watchQuota(of member: StoreMember) async throws {
+        let logger = self.logger.of("store")
+        while true {
+            await Self.attempt(logger) {
+                if try await member.disarmSpaceAlarmIfThereIsRoom() { logger.notice("the store has room again") }
+            }
+            try await self.clock.tick(every: .seconds(10))
+        }
     }
 
     /// Makes the keys for Secrets if the cluster is new, and throws if those that it has do not fit the store.

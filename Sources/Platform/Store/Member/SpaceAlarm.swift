@@ -1,4 +1,5 @@
 internal import MVCC
+internal import Storage
 internal import Synchronization
 
 /// Raises the NOSPACE alarm when this member's state is full, so that all members refuse writes that add data.
@@ -36,5 +37,17 @@ final class SpaceAlarm: Sendable {
             self?.isUnderWay.withLock { $0 = false }
         }
         if !self.log.put(.propose(proposal)) { self.isUnderWay.withLock { $0 = false } }
+    }
+}
+
+extension StoreMember {
+    /// Disarms this member's NOSPACE alarm if a twentieth of its quota is free again. etcd leaves that to an operator.
+    /// - Returns: true if it did so.
+    package func disarmSpaceAlarmIfThereIsRoom() async throws -> Bool {
+        guard self.status.alarms.contains(Alarm(.noSpace, of: self.memberID)),
+            try self.state.sizeInUse() < self.quotaBytes / 20 * 19
+        else { return false }
+        _ = try await self.submit(.alarm(.deactivate(member: self.memberID, kind: .noSpace)))
+        return true
     }
 }
