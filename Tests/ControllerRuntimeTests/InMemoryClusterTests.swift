@@ -48,6 +48,29 @@ struct InMemoryClusterTests {
         #expect(try cluster.list(AppsV1.Deployment.self).isEmpty)
     }
 
+    @Test func anObjectOfSomebodyElseIsNotTakenOver() async throws {
+        var cluster = InMemoryCluster(running: WebsiteController())
+        let service = CoreV1.Service(metadata: .init(name: "website-a", namespace: "default"))
+        try await cluster.perform(
+            .create(service),
+            .create(Website(metadata: self.bucket.metadata, spec: .init(text: "")))
+        )
+        #expect(try cluster.list(CoreV1.Service.self).map(\.metadata.ownerReferences.count) == [0])
+        #expect(cluster.events.last?.message == #"services "website-a" exists, and does not belong to this owner"#)
+    }
+
+    @Test func writesWithoutANameOrANamespaceAreRefused() async {
+        var cluster = InMemoryCluster(running: WebsiteController())
+        let writes: [String: Write] = [
+            "a Secret needs a metadata.name": .delete(CoreV1.Secret(metadata: .init(namespace: "default"))),
+            #"Secret "a" needs a metadata.namespace"#: .apply(CoreV1.Secret(metadata: .init(name: "a"))),
+        ]
+        for (message, write) in writes {
+            let error = await #expect(throws: StatusError.self) { try await cluster.perform(write) }
+            #expect(error?.message == message)
+        }
+    }
+
     @Test func aFinalizerStaysUntilTheCleanupSucceeds() async throws {
         let cloud = Cloud()
         var cluster = InMemoryCluster(running: BucketController(cloud: cloud))

@@ -8,6 +8,17 @@ import Testing
 @testable import WebsiteOperator
 
 struct OperatorTests {
+    /// Shows that the order of the watches does not matter.
+    private struct SecretsFirst: Controller {
+        static let name = "secrets-first"
+        let base: BucketController
+        var watches: [Watch<ObjectKey>] { [.reading(CoreV1.Secret.self)] + self.base.watches }
+
+        func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+            self.base.reconcile(key, world, now: now)
+        }
+    }
+
     private let martlet =
         ProcessInfo.processInfo.environment["MARTLET_PROGRAM"] ?? Bundle.main.bundleURL.appending(path: "martlet").path
 
@@ -26,7 +37,7 @@ struct OperatorTests {
 
     @Test func anObjectThatDoesNotDecodeHoldsUpNoOther() async throws {
         let cloud = Cloud()
-        var buckets = Operator(name: "buckets", controllers: [BucketController(cloud: cloud)])
+        var buckets = Operator(name: "buckets", controllers: [SecretsFirst(base: BucketController(cloud: cloud))])
         buckets.watchedNamespace = "default"
         #expect(try !buckets.manifests(image: "a", namespace: "b").contains { $0 is RBACV1.ClusterRole })
         try await TestAPIServer.run(program: self.martlet) { [buckets] server in
@@ -71,14 +82,13 @@ struct OperatorTests {
             )
             @Sendable func expect(_ text: String, at path: String) async throws {
                 try await eventually("\(path) must show \(text)") {
-                    let page = try? await Program("curl")?.output(["-sf", "--noproxy", "*", "127.0.0.1:\(port)\(path)"])
+                    let page = try? await Program("curl")?.output(["-s", "--noproxy", "*", "127.0.0.1:\(port)\(path)"])
                     return page?.contains(text) == true
                 }
             }
             var lease = CoordinationV1.Lease(metadata: .init(name: "websites", namespace: "default"))
             (lease.spec.holderIdentity, lease.spec.leaseDurationSeconds) = ("another", 3600)
             try await server.client.create(lease)
-            try await server.install(Website.self)
             var websites = Main.websites
             (websites.client, websites.monitoringPort) = (server.client, UInt16(port))
             websites.additionalMetrics = { "visitors_total 3\n" }
@@ -89,6 +99,7 @@ struct OperatorTests {
             try await server.client.delete(CoordinationV1.Lease.self, namespace: "default", name: "websites")
             try await expect(#"workqueue_depth{name="website-controller"} 0"#, at: "/metrics")
             try await expect("\nvisitors_total 3\n", at: "/metrics")
+            try await expect("the CRD websites.example.com is not installed", at: "/readyz")
             await group.triggerGracefulShutdown()
             try await running
             lease = try await server.client.get(namespace: "default", name: "websites")

@@ -32,7 +32,8 @@ struct WebsiteController: Controller {
         let metadata = MetaV1.ObjectMeta(name: "website-\(key.name)", labels: labels, ownedBy: site)
 
         var server = CoreV1.Container(name: "server", image: "martlet.local/hello:1", workingDir: "/www")
-        server.command = ["sh", "-c", #"echo "$0" > index.html; trap exit TERM; httpd -f & wait"#, site.spec.text]
+        server.command = ["sh", "-c", #"echo "$0" > index.html; trap exit TERM; httpd -f & wait"#]
+        server.args = [site.spec.text.replacing("$", with: "$$")]  // Kubernetes expands $(NAME) in arguments.
         var deployment = AppsV1.Deployment(metadata: metadata)
         deployment.spec = .init(replicas: site.spec.replicas, selector: .init(matchLabels: labels))
         deployment.spec.template = .init(metadata: .init(labels: labels), spec: .init(containers: [server]))
@@ -42,7 +43,9 @@ struct WebsiteController: Controller {
         var conditions = site.status?.conditions ?? []
         conditions.set("Available", to: ready > 0, reason: ready > 0 ? "Serving" : "NoReadyPod", now: now)
         site.status = Website.Status(readyReplicas: ready, conditions: conditions)
-        return Reconciliation([.apply(deployment), .apply(service), .updateStatus(site)])
+        let warning = EventNote(object: site, type: .warning, reason: "ApplyFailed", message: "", suffix: .error)
+        let dependents: [Write] = [.apply(service, onFailure: warning), .apply(deployment, onFailure: warning)]
+        return Reconciliation([.updateStatus(site)] + dependents)
     }
 }
 

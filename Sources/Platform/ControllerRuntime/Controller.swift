@@ -12,8 +12,9 @@ public protocol Controller: Sendable {
     /// The component that the controller's events come from. The default is ``name``.
     static var eventSource: String { get }
 
-    /// The kinds that the controller reads, and the keys that their changes affect. The first is the kind that it
-    /// reconciles. A kind that no controller watches looks empty.
+    /// The kinds that the controller reads, and the keys that their changes affect.
+    ///
+    /// A kind that no controller watches looks empty. The controller starts once all of its kinds are served.
     var watches: [Watch<Key>] { get }
 
     /// Returns the actions that bring one key up to date.

@@ -11,8 +11,8 @@ final class ControllerRunner<C: Controller>: Sendable {
     private static var sleepMax: Duration { .seconds(60) }
 
     private let controller: C
-    /// The scope of the first watch, whose objects an `ObjectKey` stands for.
-    private let scope: InformerScope?
+    /// The scopes whose objects an `ObjectKey` stands for.
+    private let scopes: [InformerScope]
     private let informers: SharedInformers
     private let executor: WriteExecutor
     private let recorder: EventRecorder
@@ -20,6 +20,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     private let logger: Logger
     private let loop: ReconcileLoop
     private let queue = Mutex(WorkQueue<C.Key>())
+    private let throttle = Mutex(Throttle<C.Key>())
 
     /// Registers with the informers, which must not run yet.
     init(
@@ -39,7 +40,10 @@ final class ControllerRunner<C: Controller>: Sendable {
         self.logger = logger
         self.loop = ReconcileLoop(clock: clock)
         let watches = controller.watches
-        self.scope = watches.first?.scope(in: namespace)
+        let reconciled = watches.filter { $0.role == .reconciled }
+        self.scopes = (reconciled.isEmpty ? Array(watches.prefix(1)) : reconciled).compactMap {
+            $0.scope(in: namespace)
+        }
         for watch in watches {
             let handler: SharedInformers.CustomHandler = { [unowned self] resource, change in
                 guard let work = change.latest.map({ GuardedWork(C.name, on: $0) }) else { return }
@@ -72,6 +76,7 @@ final class ControllerRunner<C: Controller>: Sendable {
                 let now = self.clock.now()
                 switch self.queue.withLock({ $0.next(now: now) }) {
                 case .key(let key):
+                    if self.postpone(key, now: now) { return .atOnce }
                     if workers == Self.workersMax {
                         await group.next()
                         workers -= 1
@@ -98,6 +103,16 @@ final class ControllerRunner<C: Controller>: Sendable {
         self.loop.noteChange()
     }
 
+    /// Puts a key back if it is throttled.
+    private func postpone(_ key: C.Key, now: Instant) -> Bool {
+        guard let wait = self.throttle.withLock({ $0.wait(of: key, now: self.clock.steady()) }) else { return false }
+        self.queue.withLock { queue in
+            queue.add(key, at: now + wait)
+            queue.finish(key, now: now)
+        }
+        return true
+    }
+
     private func work(on key: C.Key) async {
         let now = self.clock.now()
         let decision = await self.decide(key, now: now)
@@ -116,6 +131,14 @@ final class ControllerRunner<C: Controller>: Sendable {
     private static func patience(with error: any Error, _ decision: Reconciliation) -> Duration {
         if let wait = error as? WriteExecutor.NotYet, wait.description != decision.failure { return .seconds(300) }
         guard let status = error as? StatusError else { return .seconds(5) }
+        let creates = decision.writes.contains {
+            switch $0.action {
+            case .create, .apply: true
+            default: false
+            }
+        }
+        // The namespace or the CRD of a new object is missing.
+        if status.isNotFound, creates { return .seconds(5) }
         let isRace = status.isConflict || status.isAlreadyExists || status.isNotFound || status.isNamespaceTerminating
         return .seconds(isRace ? 300 : 5)
     }
@@ -155,18 +178,22 @@ final class ControllerRunner<C: Controller>: Sendable {
 
     /// Skips an object that does not decode, which the controller would take for deleted.
     private func refusal(of key: C.Key, in world: borrowing World) -> Reconciliation? {
-        guard let scope, let key = key as? ObjectKey, let error = world.decodingError(of: key, in: scope),
-            let object = world[scope][key]
-        else { return nil }
-        var refusal = Reconciliation()
-        let reference = CoreV1.ObjectReference(to: object)
-        refusal.events = [EventNote(object: reference, type: .warning, reason: "DecodingFailed", message: error.reason)]
-        return refusal
+        guard let key = key as? ObjectKey else { return nil }
+        for scope in self.scopes {
+            guard let error = world.decodingError(of: key, in: scope), let message = world[scope][key] else { continue }
+            var refusal = Reconciliation()
+            let object = CoreV1.ObjectReference(to: message)
+            refusal.events = [
+                EventNote(object: object, type: .warning, reason: "DecodingFailed", message: error.reason)
+            ]
+            return refusal
+        }
+        return nil
     }
 
     private func guardedWork(on key: C.Key, in world: borrowing World) -> GuardedWork {
         let subject: (scope: InformerScope, key: ObjectKey)? =
-            if let key = key as? ObjectKey { self.scope.map { ($0, key) } } else {
+            if let key = key as? ObjectKey { self.scopes.first.map { ($0, key) } } else {
                 (key as? any ResourceKey)?.subject.map { (InformerScope($0.resource), $0.key) }
             }
         guard let subject, let object = world[subject.scope][subject.key] else {
@@ -218,6 +245,8 @@ final class ControllerRunner<C: Controller>: Sendable {
     }
 
     private func finish(_ key: C.Key, decidedAt: Instant, requeueAt: Instant?, failed: Bool) {
+        let cameToRest = !failed && requeueAt.map { $0 > decidedAt } ?? true
+        self.throttle.withLock { $0.record(key, cameToRest: cameToRest, now: self.clock.steady()) }
         let now = self.clock.now()
         self.queue.withLock { queue in
             if failed { queue.addRateLimited(key, now: now) } else { queue.forget(key) }

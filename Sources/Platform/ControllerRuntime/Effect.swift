@@ -63,6 +63,8 @@ private struct ClosureEffect: Effect {
             group.addTask { try await self.work(client) }
             group.addTask {
                 try await clock.sleep(for: self.timeout)
+                // The failure is only reported once the work has ended, which it may never do.
+                client.logger.warning("cancelling a controller's I/O", metadata: ["timeout": "\(self.timeout)"])
                 return Reconciliation(failure: "the work did not finish within its timeout of \(self.timeout)")
             }
             defer { group.cancelAll() }

@@ -1,3 +1,4 @@
+internal import Dispatch
 internal import Glibc
 internal import Linux
 internal import ServiceLifecycle
@@ -12,14 +13,17 @@ extension Operator {
     /// | `crds` | Prints the definitions of ``customResources`` as YAML. |
     /// | `manifests IMAGE NAMESPACE` | Prints ``manifests(image:namespace:)`` as YAML. |
     ///
-    /// The exit status is 1 after a failure, and 2 for other arguments.
+    /// The exit status is 1 after a failure, and 2 for other arguments. Work that ignores its cancellation gets four
+    /// seconds, so that the process is gone before another can take over a lost Lease.
     public func main() async -> Never {
         let arguments = Array(CommandLine.arguments.dropFirst())
         do {
             switch (arguments.first ?? "", arguments.count) {
             case (_, 0):
+                var service = self
+                service.willStop = { self.exitSoon() }
                 let signals: [UnixSignal] = [.sigterm, .sigint]
-                try await ServiceGroup(services: [self], gracefulShutdownSignals: signals, logger: self.logger).run()
+                try await ServiceGroup(services: [service], gracefulShutdownSignals: signals, logger: self.logger).run()
             case ("crds", 1):
                 try Self.show(self.customResources.map { try $0.definition() })
             case ("manifests", 3):
@@ -33,6 +37,14 @@ extension Operator {
             exit(1)
         }
         exit(0)
+    }
+
+    /// Uses a queue of its own, because blocking work may occupy the cooperative pool.
+    private func exitSoon() {
+        DispatchQueue(label: "exit").asyncAfter(deadline: .now() + .seconds(4)) {
+            self.logger.error("exiting, although a controller's work has not ended after its cancellation")
+            CurrentProcess.exit(1)
+        }
     }
 
     private var usage: String {

@@ -44,6 +44,8 @@ public struct Operator: Service {
     package var clientOfController: @Sendable (_ name: String) -> KubernetesClient? = { _ in nil }
     /// Returns the `name` label of a controller's `workqueue_` metrics.
     package var queueOfController: @Sendable (_ name: String) -> String = { $0 }
+    /// Called when the controllers are cancelled.
+    var willStop: @Sendable () -> Void = {}
 
     /// Creates an operator, which does not contact the cluster until it runs.
     ///
@@ -96,7 +98,11 @@ public struct Operator: Service {
             group.addTask {
                 try await self.lead(with: client) {
                     pages.isLeading.store(true, ordering: .relaxed)
-                    try await self.runControllers(on: informers)
+                    try await withTaskCancellationHandler {
+                        try await self.runControllers(on: informers)
+                    } onCancel: {
+                        self.willStop()
+                    }
                 }
             }
             defer { group.cancelAll() }
@@ -133,6 +139,17 @@ public struct Operator: Service {
         }
     }
 
+    /// The custom types that controllers watch, without those that any watch of the operator marks as optional.
+    private func requiredTypes(of controllers: [any Controller]) -> [any KubernetesObject.Type] {
+        func types(of controller: some Controller, optional: Bool) -> [any KubernetesObject.Type] {
+            controller.watches.filter { $0.versions.isEmpty != optional }.compactMap { $0.scope()?.customType }
+        }
+        let watched = controllers.flatMap { types(of: $0, optional: false) }
+        guard !watched.isEmpty else { return [] }
+        let optional = self.controllers.flatMap { types(of: $0, optional: true) }.map { $0.resource }
+        return watched.filter { !optional.contains($0.resource) }
+    }
+
     /// Registers a controller with the informers, and returns its name, its work and its queue's metrics.
     private func prepare<C: Controller>(
         _ controller: C,
@@ -151,7 +168,12 @@ public struct Operator: Service {
             clock: self.clock,
             logger: logger
         )
+        let required = self.requiredTypes(of: [controller])
         let run: @Sendable () async -> Void = {
+            await informers.waitForSync()
+            while informers.unserved(among: required) != nil, !Task.isCancelled {
+                try? await self.clock.sleep(for: .seconds(1))
+            }
             await withTaskGroup(of: Void.self) { group in
                 group.addTask { await runner.run() }
                 group.addTask { await recorder.run() }
@@ -191,6 +213,10 @@ extension Operator {
             // A candidate that waits is ready, or else a rolling update would never replace the leader.
             case "/readyz" where isLeading && !self.informers.hasSynced:
                 return PageServer.Page(status: 503, text: "the watched objects have not been listed yet\n")
+            case "/readyz" where isLeading:
+                let required = self.owner.requiredTypes(of: self.owner.controllers)
+                guard let missing = self.informers.unserved(among: required) else { fallthrough }
+                return PageServer.Page(status: 503, text: "the CRD \(missing) is not installed\n")
             case "/healthz", "/readyz":
                 return PageServer.Page(text: "ok")
             case "/metrics":
@@ -206,5 +232,13 @@ extension Operator {
                 return .notFound
             }
         }
+    }
+}
+
+extension SharedInformers {
+    /// Returns the first of the watched types whose CRD is missing.
+    fileprivate func unserved(among types: [any KubernetesObject.Type]) -> GroupResource? {
+        for type in types where self.world.servedResource(of: type) == nil { return type.resource.groupResource }
+        return nil
     }
 }

@@ -10,7 +10,7 @@ extension Write {
     public static func addFinalizer<T: KubernetesObject>(_ finalizer: String, to object: T) -> Write {
         var all = object.metadata.finalizers
         if !all.contains(finalizer) { all.append(finalizer) }
-        return .patchFinalizers(all, of: object.metadata, in: T.resource).typed(T.self)
+        return .patchFinalizers(all, of: object.metadata, in: T.resource).aimed(at: object)
     }
 
     /// Removes a finalizer. A deleted object disappears with its last one.
@@ -20,7 +20,7 @@ extension Write {
     ///   - object: The object. The write fails if it has changed since it was read.
     public static func removeFinalizer<T: KubernetesObject>(_ finalizer: String, from object: T) -> Write {
         let rest = object.metadata.finalizers.filter { $0 != finalizer }
-        return .patchFinalizers(rest, of: object.metadata, in: T.resource).typed(T.self)
+        return .patchFinalizers(rest, of: object.metadata, in: T.resource).aimed(at: object)
     }
 
     /// Patches an object's metadata, provided that the object is unchanged since it was read. It is a patch because the

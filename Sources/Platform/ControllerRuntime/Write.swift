@@ -43,6 +43,12 @@ public struct Write: Hashable, Sendable {
     /// The error reasons that count as success, because nothing is left to do.
     package var tolerated: Set<MetaV1.StatusReason> = []
 
+    /// The reason why the write can never succeed.
+    private var flaw: String?
+    /// The UID of the owner that must control the object if it exists, and the scopes that may have it cached.
+    private var requiredOwner: String?
+    private var scopes: [InformerScope] = []
+
     /// Describes a change.
     package init(_ action: Action, onSuccess: EventNote? = nil, onFailure: EventNote? = nil) {
         self.action = action
@@ -52,17 +58,36 @@ public struct Write: Hashable, Sendable {
 
     private init<T: KubernetesObject>(encoding object: T, _ action: (Message) -> Action) {
         do {
-            self = Write(action(try object.encoded())).typed(T.self)
+            self = Write(action(try object.encoded())).aimed(at: object)
         } catch {
             self.init(.fail(error))
         }
     }
 
-    /// Returns this write for an object of a type.
-    func typed<T: KubernetesObject>(_ type: T.Type) -> Write {
+    /// Returns this write with what follows from the type and the name of its object.
+    func aimed<T: KubernetesObject>(at object: T) -> Write {
         var write = self
         if T.messageSchema == Unstructured.Object.schema { write.customResource = T.resource }
+        let metadata = object.metadata
+        let generatesName = if case .create = self.action { !metadata.generateName.isEmpty } else { false }
+        if metadata.name.isEmpty, !generatesName {
+            write.flaw = "a \(T.groupVersionKind.kind) needs a metadata.name"
+        } else if T.isNamespaced, metadata.namespace.isEmpty {
+            write.flaw = "\(T.groupVersionKind.kind) \"\(metadata.name)\" needs a metadata.namespace"
+        }
         return write
+    }
+
+    /// Throws if the write must not be sent.
+    package func check(in world: @autoclosure () -> World) throws(StatusError) {
+        if let flaw { throw .badRequest(flaw) }
+        guard let requiredOwner, case .apply(let resource, let key, _, _, _) = self.action else { return }
+        let world = world()
+        for object in self.scopes.compactMap({ world[$0][key] }) {
+            let metadata: MetaV1.ObjectMeta = object[1]
+            guard metadata.controllerReference?.uid != requiredOwner else { continue }
+            throw .badRequest("\(resource.groupResource) \"\(key.name)\" exists, and does not belong to this owner")
+        }
     }
 
     /// Creates an object. The write fails if the name is taken.
@@ -94,13 +119,23 @@ public struct Write: Hashable, Sendable {
     /// Creates an object, or sets its fields, by a server-side apply with the controller as the field manager.
     ///
     /// Fields that the controller applied before and now leaves out are removed, and those that only others set stay.
-    /// The controller wins all conflicts, so it takes over an existing object of that name.
+    /// The controller wins all conflicts. If the object has a controlling owner, the write fails rather than take over
+    /// a watched object of that name which has none or another.
     ///
-    /// - Parameter object: A new value with just the fields that the controller cares about, not one that was read.
-    public static func apply<T: KubernetesObject>(_ object: T) -> Write {
-        Write(encoding: object) {
+    /// In a built-in kind, a field that is not optional counts as left out while it is false, zero or empty. Enforce
+    /// such a value with ``patch(_:merging:subresource:)``.
+    ///
+    /// - Parameters:
+    ///   - object: A new value with just the fields that the controller cares about, not one that was read.
+    ///   - onFailure: The event to record if the write is rejected.
+    public static func apply<T: KubernetesObject>(_ object: T, onFailure: EventNote? = nil) -> Write {
+        var write = Write(encoding: object) {
             .apply(T.resource, ObjectKey(object.metadata), $0.applyConfiguration, subresource: nil, manager: nil)
         }
+        write.onFailure = onFailure
+        write.requiredOwner = object.metadata.controllerReference?.uid
+        write.scopes = [InformerScope(T.self), InformerScope(T.self, namespace: object.metadata.namespace)]
+        return write
     }
 
     /// Changes an object by a JSON merge patch, even if it has changed since it was read.
@@ -115,8 +150,8 @@ public struct Write: Hashable, Sendable {
         subresource: String? = nil
     ) -> Write {
         let key = ObjectKey(object.metadata)
-        guard let subresource else { return Write(.patch(T.resource, key, changes)).typed(T.self) }
-        return Write(.patchSubresource(T.resource, key, changes, subresource)).typed(T.self)
+        guard let subresource else { return Write(.patch(T.resource, key, changes)).aimed(at: object) }
+        return Write(.patchSubresource(T.resource, key, changes, subresource)).aimed(at: object)
     }
 
     /// Applies fields to an object, if it is still the one that was read. Those that the manager applied before and
@@ -140,7 +175,7 @@ public struct Write: Hashable, Sendable {
     /// Deletes an object, if it is still the one that was read. An object that is gone counts as deleted.
     ///
     /// - Parameters:
-    ///   - object: The object.
+    ///   - object: The object. Without a UID it stands for any object of its name.
     ///   - propagation: The fate of the object's dependents, or nil for the default of its kind.
     ///   - gracePeriodSeconds: The time that a pod may take to stop, or nil for its own grace period.
     ///   - onSuccess: The event to record on success.
@@ -155,7 +190,7 @@ public struct Write: Hashable, Sendable {
         let metadata = object.metadata
         let options = DeleteOptions(
             propagation: propagation,
-            uid: metadata.uid,
+            uid: metadata.uid.nonEmpty,
             gracePeriodSeconds: gracePeriodSeconds
         )
         var write = Write(
@@ -164,7 +199,7 @@ public struct Write: Hashable, Sendable {
             onFailure: onFailure
         )
         write.tolerated = [.notFound]
-        return write.typed(T.self)
+        return write.aimed(at: object)
     }
 
     /// True if the error means that there is nothing left to do. An object rejected by a terminating namespace would be

@@ -14,6 +14,7 @@ struct WriteExecutor: Sendable {
 
     /// Makes a write and returns the name of the object that was written.
     func perform(_ write: Write) async throws -> String {
+        try write.check(in: self.informers.world)
         guard let resource = write.customResource else { return try await self.execute(write.action) }
         var custom = self
         (custom.client, custom.served) = (self.client.inJSON, self.informers.servedResource(for: resource))

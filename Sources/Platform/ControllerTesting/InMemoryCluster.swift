@@ -136,6 +136,7 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
 
     private mutating func execute(_ write: Write, as manager: String) throws {
         do {
+            try write.check(in: self.world)
             let name = try self.store.perform(write, as: manager)
             if let event = write.onSuccess { self.events.append(event.completed(name: name)) }
         } catch let error as StatusError where write.tolerates(error) {
