@@ -66,4 +66,18 @@ struct LeaderElectorTests {
             }
         }
     }
+
+    @Test(.timeLimit(.minutes(1))) func aCancelledLeaderRenewsUntilItsWorkHasEnded() async throws {
+        let (clock, server) = (ManualWallClock(), LeaseServer())
+        let elector = LeaderElector(client: KubernetesClient(transport: server), name: "a", clock: clock)
+        let work = Task { try await untilCancelled() }
+        let leading = Task { try await elector.run { try await work.value } }
+        try await clock.waitForSleeper()
+        let first = server.lease.withLock { $0 }
+        leading.cancel()
+        clock.advance(by: LeaderElection.retryPeriod)
+        try await eventually { server.lease.withLock { $0 } != first }
+        work.cancel()
+        _ = await leading.result
+    }
 }

@@ -26,6 +26,24 @@ struct ReflectorTests {
         #expect(reflector.next(now: self.start) == .list)
     }
 
+    @Test func aVersionThatExpiresAtOnceIsNotListedAtOnce() {
+        var reflector = Reflector(seed: 1)
+        for _ in 0..<2 {
+            #expect(reflector.next(now: self.start) == .list)
+            reflector.listed(resourceVersion: "7")
+            _ = reflector.next(now: self.start)
+            reflector.received(resourceVersion: "8")
+            reflector.failed(isExpired: true, now: self.start)
+        }
+        #expect(reflector.next(now: self.start) != .list)
+    }
+
+    @Test func theServerMayAskForALongerPause() {
+        var reflector = Reflector(seed: 1)
+        reflector.failed(isExpired: false, retryAfter: .seconds(7), now: self.start)
+        #expect(reflector.next(now: self.start) == .pause(until: self.start + .seconds(7)))
+    }
+
     @Test func failuresPauseLongerAndLonger() {
         var reflector = Reflector(seed: 1)
         var now = self.start

@@ -1,6 +1,3 @@
-package import KubernetesAPI
-internal import Wire
-
 extension DiscoveryV1.EndpointSlice {
     /// The Service that the slice belongs to; nil if it lacks the service name label.
     package var service: ObjectKey? {

@@ -1,5 +1,3 @@
-internal import KubernetesAPI
-internal import Logging
 internal import Logs
 
 /// Logs the failures of one `ObjectFeed`, and their end.
@@ -41,6 +39,12 @@ struct FeedLog {
         self.isOpen = false
         let status = error as? StatusError
         let isUnserved = status?.isNotFound == true
+        if status?.isExpired == true {
+            self.logger?.info(
+                "the watch has expired, so the objects are listed again",
+                metadata: ["object": "\(self.object)"]
+            )
+        }
         if status?.isExpired == true || isUnserved && self.allowsUnserved { return self.recover() }
         self.isFailing = true
         // The informer of a custom resource outlives its definition for a moment.

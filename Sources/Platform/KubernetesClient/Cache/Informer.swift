@@ -1,7 +1,7 @@
-package import Wire
-
-/// A read-only view of one scope of shared informers, as objects of their own type.
-package struct Informer<T: TypedMessage>: Sendable {
+/// The cached objects of one type, which ``SharedInformers`` keeps up to date. Reading them sends no request.
+///
+/// Objects that do not fit the type are left out, and ``undecodable`` names them.
+public struct Informer<T: KubernetesObject>: Sendable {
     private let informers: SharedInformers
     private let scope: InformerScope
 
@@ -10,33 +10,37 @@ package struct Informer<T: TypedMessage>: Sendable {
         self.scope = scope
     }
 
-    /// Finds an object by name.
-    package func get(_ key: ObjectKey) -> T? {
-        self.read { $0[key].map(T.init(underlying:)) }
+    private var store: ObjectStore { self.informers.world[self.scope] }
+
+    /// The number of objects, with those that do not fit the type.
+    public var count: Int { self.store.count }
+
+    /// The metadata and the flaw of each object that exists, but does not fit the type.
+    public var undecodable: [ObjectCodingError] { self.store.cached(namespace: nil).compactMap(\.error) }
+
+    /// The resource that the objects come from; nil before the first list, and while a custom resource's
+    /// CustomResourceDefinition is not installed.
+    public var servedResource: GroupVersionResource? { self.store.servedResource }
+
+    /// Returns the object with a name; nil if there is none.
+    public func get(_ key: ObjectKey) -> T? { self.store.cached(key)?.value(as: T.self) }
+
+    /// Returns all objects, or those of a namespace, in the order of their keys.
+    public func list(namespace: String? = nil) -> [T] {
+        self.store.cached(namespace: namespace).compactMap { $0.value(as: T.self) }
     }
 
-    /// All objects, or those of a namespace, in the order of their names.
-    package func list(namespace: String? = nil) -> [T] {
-        self.read { store in
-            let objects = namespace.map { store.objects(by: ObjectIndex.namespace.name, $0) } ?? store.all
-            return objects.map(T.init(underlying:))
-        }
+    /// Returns the objects that an index finds by a value, in the order of their keys.
+    ///
+    /// Unless the informer was made with this index, the call looks at all objects.
+    public func list(by index: ObjectIndex, _ value: String) -> [T] {
+        self.store.cached(by: index, value).compactMap { $0.value(as: T.self) }
     }
 
-    /// The objects that an index finds, in the order of their names.
-    package func list(by index: ObjectIndex, _ value: String) -> [T] {
-        self.read { $0.objects(by: index.name, value).map(T.init(underlying:)) }
-    }
-
-    /// Registers a handler that gets the old and the new object of each change. Call it before the informers run.
-    package func onChange(_ handler: @escaping @Sendable (_ old: T?, _ new: T?) -> Void) {
-        self.informers.onChange(self.scope) { change in
-            handler(change.old.map(T.init(underlying:)), change.new.map(T.init(underlying:)))
-        }
-    }
-
-    private func read<R: Sendable>(_ body: (borrowing ObjectStore) -> R) -> R {
-        let scope = self.scope
-        return self.informers.withWorld { body($0[scope]) }
+    /// Registers a handler for each later change. If the informers do not run yet, it also gets every existing object.
+    /// - Parameter handler: Takes the object before and after the change. Each is nil if the object does not exist or
+    ///   does not fit the type. The watch waits for the handler, which should therefore only note what there is to do.
+    public func onChange(_ handler: @escaping @Sendable (_ old: T?, _ new: T?) -> Void) {
+        self.informers.onChange(self.scope) { handler($0.old(as: T.self), $0.new(as: T.self)) }
     }
 }

@@ -1,5 +1,3 @@
-package import KubernetesAPI
-
 /// The scope of one informer: all of a resource, or a subset.
 package struct InformerScope: Hashable, Sendable {
     /// The watched resource.
@@ -10,6 +8,20 @@ package struct InformerScope: Hashable, Sendable {
     package var labelSelector = ""
     /// The field selector; empty selects all objects.
     package var fieldSelector = ""
+    /// The type of a custom resource's objects. Without one, only their metadata is watched.
+    package private(set) var customType: (any KubernetesObject.Type)?
+
+    /// Describes a scope of a built-in or custom type.
+    package init<T: KubernetesObject>(
+        _ type: T.Type,
+        namespace: String? = nil,
+        labelSelector: String = "",
+        fieldSelector: String = ""
+    ) {
+        let namespace = namespace.flatMap { T.isNamespaced ? $0.nonEmpty : nil }
+        self.init(T.resource, namespace: namespace, labelSelector: labelSelector, fieldSelector: fieldSelector)
+        if T.messageSchema == Unstructured.Object.schema { self.customType = type }
+    }
 
     /// Describes a scope.
     package init(
@@ -27,6 +39,26 @@ package struct InformerScope: Hashable, Sendable {
     /// Describes the scope of a single object.
     package init(_ resource: GroupVersionResource, object key: ObjectKey) {
         self.init(resource, namespace: key.namespace.nonEmpty, fieldSelector: "metadata.name=\(key.name)")
+    }
+
+    /// The scope of all objects of the same resource and type.
+    var whole: InformerScope {
+        var whole = self
+        (whole.namespace, whole.labelSelector, whole.fieldSelector) = (nil, "", "")
+        return whole
+    }
+
+    /// True if an object of the resource is certain to be in the scope. Field selectors are left to the server.
+    func surelyContains(_ metadata: MetaV1.ObjectMeta) -> Bool {
+        self.namespace ?? metadata.namespace == metadata.namespace && self.fieldSelector.isEmpty
+            && (self.labelSelector.isEmpty
+                || (try? LabelSelector(self.labelSelector))?.matches(metadata.labels) == true)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        left.resource == right.resource && left.namespace == right.namespace
+            && left.labelSelector == right.labelSelector
+            && left.fieldSelector == right.fieldSelector && left.customType == right.customType
     }
 
     /// Hashes only the resource's name, which tells nearly all scopes apart: every read of a cache pays for it.

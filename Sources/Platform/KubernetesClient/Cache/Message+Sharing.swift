@@ -1,6 +1,3 @@
-internal import Core
-internal import Wire
-
 extension Message {
     /// The number of objects from which on the memory that sharing saves is worth its time.
     static let sharedCountMin = 2_048

@@ -1,11 +1,7 @@
-package import Documents
-package import KubernetesAPI
-package import Wire
-
 /// The requests and encodings that a feed can read.
 extension ObjectFeed {
     /// The page size of the feeds of whole resources, which never hold more than a page of whole objects.
-    private static var smallPageSize: Int { 500 }
+    static var smallPageSize: Int { 500 }
 
     /// A feed of a scope, which is listed in pages of `pageSize` objects, or at once if that is 0.
     package init(
@@ -16,63 +12,29 @@ extension ObjectFeed {
     ) {
         self.scope = scope
         self.pageSize = pageSize
-        self.page = { options in
-            var list = try await client.list(scope.resource, namespace: scope.namespace, options)
-            // Siblings have similar names, and so are neighbors.
-            for place in list.items.indices.dropFirst() where list.items.count >= Message.sharedCountMin {
-                list.items[place] = list.items[place].sharingStorage(with: list.items[place - 1])
-            }
-            return list.compactMap(digest)
-        }
-        self.watch = { options, receive in
-            let events = try await client.watch(scope.resource, namespace: scope.namespace, options)
-            guard receive(nil, nil) else { return }
-            for try await event in events {
-                let goesOn =
-                    switch event {
-                    case .added(let object), .modified(let object):
-                        receive(Self.version(of: object), .upsert(digest(object)))
-                    case .deleted(let object): receive(Self.version(of: object), .remove(digest(object)))
-                    case .bookmark(let version, _): receive(version, nil)
-                    }
-                guard goesOn else { return }
+        let client = scope.customType == nil ? client : client.inJSON
+        self.page = { try await client.list(scope.resource, namespace: scope.namespace, $0).map { digest($0) } }
+        self.watch = { options in
+            var events = try await client.watch(scope.resource, namespace: scope.namespace, options).makeAsyncIterator()
+            return {
+                switch try await events.next() {
+                case .added(let object), .modified(let object): (Self.version(of: object), .upsert(digest(object)))
+                case .deleted(let object): (Self.version(of: object), .remove(digest(object)))
+                case .bookmark(let version, _): (version, nil)
+                case nil: nil
+                }
             }
         }
     }
 
     /// A feed of all objects of a built-in type.
-    package init<T: TypedMessage>(
+    package init<T: BuiltInObject>(
         of type: T.Type,
         client: KubernetesClient,
         digest: @escaping @Sendable (T) -> Digest
     ) throws {
-        let scope = InformerScope(try KubernetesClient.resource(of: T.self))
+        let scope = InformerScope(T.resource)
         self.init(scope, pageSize: Self.smallPageSize, client: client) { digest(T(underlying: $0)) }
-    }
-
-    /// A feed of a custom resource, in JSON.
-    package init(
-        of resource: GroupVersionResource,
-        client: KubernetesClient,
-        digest: @escaping @Sendable (JSONValue) -> Digest
-    ) {
-        self.scope = InformerScope(resource)
-        self.pageSize = Self.smallPageSize
-        self.page = { options in
-            var request = APIRequest(.list, resource)
-            request.query = options.query
-            let list = try await client.json(request)
-            return ObjectList(
-                items: (list["items"]?.array ?? []).map(digest),
-                resourceVersion: list["metadata"]?["resourceVersion"]?.string ?? "",
-                continueToken: list["metadata"]?["continue"]?.string ?? ""
-            )
-        }
-        self.watch = { options, receive in
-            var request = APIRequest(.watch, resource)
-            request.query = options.query
-            try await Self.read(client.jsonEvents(request), digest: digest, into: receive)
-        }
     }
 
     /// A feed in JSON whose lists are empty: the watch that follows one begins with an event for every object.
@@ -86,18 +48,19 @@ extension ObjectFeed {
         self.scope = scope
         self.pageSize = 0
         self.page = { _ in ObjectList(items: [], resourceVersion: "") }
-        self.watch = { options, receive in
+        self.watch = { options in
             var request = APIRequest(.watch, scope.resource, namespace: scope.namespace)
             request.query = options.query
             request.accept = accept
-            try await Self.read(client.jsonEvents(request), digest: digest, into: receive)
+            return Self.read(try await client.jsonEvents(request), digest: digest)
         }
     }
 
-    private static func read(_ events: JSONEvents, digest: (JSONValue) -> Digest, into receive: Receiver) async throws {
-        guard receive(nil, nil) else { return }
-        for try await event in events {
-            guard let object = event["object"] else { continue }
+    private static func read(_ events: JSONEvents, digest: @escaping (JSONValue) -> Digest) -> Events {
+        var events = events.makeAsyncIterator()
+        return {
+            guard let event = try await events.next() else { return nil }
+            guard let object = event["object"] else { return (nil, nil) }
             let row = object["kind"] == "Table" ? object["rows"]?.array?.last?["object"] : nil
             let version = (row?["metadata"] ?? object["metadata"])?["resourceVersion"]?.string
             let change: Change? =
@@ -106,7 +69,7 @@ extension ObjectFeed {
                 case "DELETED": .remove(digest(object))
                 default: nil
                 }
-            guard receive(version, change) else { return }
+            return (version, change)
         }
     }
 

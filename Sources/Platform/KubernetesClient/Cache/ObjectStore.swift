@@ -1,16 +1,18 @@
 internal import HashTreeCollections
-internal import KubernetesAPI
-package import Wire
 
 /// The cached objects of one resource, with indexes. It is a value type, so a copy is an unchanging snapshot.
 package struct ObjectStore: Sendable {
     // Persistent trees let a write copy one path, not every entry, while a snapshot exists.
-    private var objects = TreeDictionary<ObjectKey, Message>()
+    private var objects = TreeDictionary<ObjectKey, CachedObject>()
     private var indexes: [ObjectIndex]
     private var tombstones = Tombstones()
     /// The object that was written last.
     private var latest: ObjectKey?
     private var places: [String: TreeDictionary<String, TreeSet<ObjectKey>>] = [:]
+    /// The type that the objects of a custom resource are decoded as.
+    var customType: (any KubernetesObject.Type)?
+    /// The resource that the objects were listed from; nil while the server does not serve it.
+    var servedResource: GroupVersionResource?
 
     /// An empty store. Every store is indexed by namespace.
     package init(indexes: [ObjectIndex] = []) {
@@ -28,7 +30,22 @@ package struct ObjectStore: Sendable {
     package var all: [Message] { self.messages(self.keys) }
 
     /// Finds an object by name.
-    package subscript(key: ObjectKey) -> Message? { self.objects[key] }
+    package subscript(key: ObjectKey) -> Message? { self.objects[key]?.message }
+
+    func cached(_ key: ObjectKey) -> CachedObject? { self.objects[key] }
+
+    /// All objects, or those of a namespace, in the order of their names.
+    func cached(namespace: String?) -> [CachedObject] {
+        namespace.map { self.cached(by: .namespace, $0) } ?? self.keys.compactMap { self.objects[$0] }
+    }
+
+    /// The objects that an index finds, in the order of their names. If the store lacks the index, it looks at all.
+    func cached(by index: ObjectIndex, _ value: String) -> [CachedObject] {
+        guard self.indexes.contains(where: { $0.name == index.name }) else {
+            return self.cached(namespace: nil).filter { index.values($0).contains(value) }
+        }
+        return self.keys(by: index.name, value).compactMap { self.objects[$0] }
+    }
 
     /// The names of the objects that an index finds, in order.
     package func keys(by index: String, _ value: String) -> [ObjectKey] {
@@ -54,12 +71,14 @@ package struct ObjectStore: Sendable {
     ///
     /// Stale versions are ignored: this process's own writes reach the store before the watch reports them, and older
     /// events may still be on their way.
-    package mutating func upsert(_ object: Message) -> ObjectChange? { self.upsert(object, listedAt: nil) }
+    package mutating func upsert(_ object: Message) -> ObjectChange? {
+        self.upsert(CachedObject(object, as: self.customType), listedAt: nil)
+    }
 
     /// - Parameter listed: the version of the list that the object is from. A list overrules all that was known before
     ///   it, even with an older version of the object, as after the restore of a backup.
-    private mutating func upsert(_ object: Message, listedAt listed: ResourceVersion?) -> ObjectChange? {
-        let metadata: MetaV1.ObjectMeta = object[1]
+    mutating func upsert(_ object: CachedObject, listedAt listed: ResourceVersion?) -> ObjectChange? {
+        let metadata = ObjectMetadata.of(object.message)
         let key = ObjectKey(metadata)
         let version = ResourceVersion(metadata.resourceVersion)
         if let end = self.tombstones[key] {
@@ -75,49 +94,55 @@ package struct ObjectStore: Sendable {
         self.objects[key] = object
         self.latest = key
         self.reindex(key, from: old, to: object)
-        return old == object ? nil : ObjectChange(old: old, new: object)
+        return old == object ? nil : ObjectChange(before: old, after: object)
     }
 
     /// Returns an object that shares storage with those that are likely to resemble it: the one written last, and its
     /// own former version or else an object with the same owner.
-    private func compacted(_ object: Message, replacing old: Message?) -> Message {
+    private func compacted(_ object: CachedObject, replacing old: CachedObject?) -> CachedObject {
         guard self.count >= Message.sharedCountMin else { return object }
         let sibling = ObjectIndex.owner.values(object).first.flatMap { self.places[ObjectIndex.owner.name]?[$0]?.first }
-        return object.sharingStorage(with: self.latest.flatMap { self.objects[$0] })
-            .sharingStorage(with: old ?? sibling.flatMap { self.objects[$0] })
+        var object = object
+        object.message = object.message.sharingStorage(with: self.latest.flatMap { self[$0] })
+            .sharingStorage(with: old?.message ?? sibling.flatMap { self[$0] })
+        return object
     }
 
     /// Removes an object. Returns nil if the store has none, or has a newer version.
     /// - Parameter final: the object's final state, which may be newer than the cached one.
     package mutating func remove(_ key: ObjectKey, final: Message? = nil) -> ObjectChange? {
+        self.remove(key, endingAs: final.map { CachedObject($0, as: self.customType) })
+    }
+
+    mutating func remove(_ key: ObjectKey, endingAs final: CachedObject?) -> ObjectChange? {
         let end = final.flatMap(Self.version)
         if let end { self.tombstones.insert(key, at: end) }
         guard let old = self.objects[key] else { return nil }
         if let end, let known = Self.version(of: old), known > end { return nil }
         self.objects[key] = nil
         self.reindex(key, from: old, to: nil)
-        return ObjectChange(old: final ?? old, new: nil)
+        return ObjectChange(before: final?.error == nil ? final ?? old : old, after: nil)
     }
 
     /// Removes an object that this process deleted, before the watch reports it. The UID must match, because another
     /// object may have the name by now.
     package mutating func removeDeleted(_ key: ObjectKey, uid: String) -> ObjectChange? {
-        let metadata: MetaV1.ObjectMeta? = self.objects[key].map { $0[1] }
+        let metadata: MetaV1.ObjectMeta? = self[key].map { $0[1] }
         guard metadata?.uid == uid, let change = self.remove(key) else { return nil }
-        if let version = change.old.flatMap(Self.version) { self.tombstones.insert(key, at: version) }
+        if let version = change.before.flatMap(Self.version) { self.tombstones.insert(key, at: version) }
         return change
     }
 
     /// Replaces the contents with a list taken at `resourceVersion`, keeping objects written after it. Returns the
     /// changes: first the deletions, then the rest, in name order.
     package mutating func replace(_ objects: [Message], resourceVersion: String = "") -> [ObjectChange] {
-        let listed = ResourceVersion(resourceVersion)
+        self.replace(objects.map { CachedObject($0, as: self.customType) }, listedAt: ResourceVersion(resourceVersion))
+    }
+
+    mutating func replace(_ objects: [CachedObject], listedAt listed: ResourceVersion?) -> [ObjectChange] {
         self.tombstones.removeAll(through: listed)
         var gone = Set(self.objects.keys)
-        for object in objects {
-            let metadata: MetaV1.ObjectMeta = object[1]
-            gone.remove(ObjectKey(metadata))
-        }
+        for object in objects where !gone.isEmpty { gone.remove(ObjectKey(ObjectMetadata.of(object.message))) }
         gone = gone.filter { key in
             guard let listed, let version = self.objects[key].flatMap(Self.version) else { return true }
             return version <= listed
@@ -132,16 +157,16 @@ package struct ObjectStore: Sendable {
     /// Forgets the deletions that were known at the previous call. Calls must be further apart than any request takes.
     package mutating func forgetOldDeletions() { self.tombstones.beginGeneration() }
 
-    private static func version(of object: Message) -> ResourceVersion? {
-        guard case .message(let metadata) = object[1], case .string(let text) = metadata[6] else { return nil }
+    private static func version(of object: CachedObject) -> ResourceVersion? {
+        guard case .message(let metadata) = object.message[1], case .string(let text) = metadata[6] else { return nil }
         return ResourceVersion(text)
     }
 
     private func messages(_ keys: [ObjectKey]) -> [Message] {
-        keys.compactMap { self.objects[$0] }
+        keys.compactMap { self[$0] }
     }
 
-    private mutating func reindex(_ key: ObjectKey, from old: Message?, to new: Message?) {
+    private mutating func reindex(_ key: ObjectKey, from old: CachedObject?, to new: CachedObject?) {
         for index in self.indexes {
             self.move(key, in: index.name, from: old.map(index.values) ?? [], to: new.map(index.values) ?? [])
         }

@@ -1,5 +1,3 @@
-package import Core
-
 /// A pure state machine that keeps a cache up to date by listing a collection and then watching it. `next` returns the
 /// action to take, which `ObjectFeed` carries out, and the other methods report its result.
 ///
@@ -26,8 +24,12 @@ package struct Reflector: Sendable {
     /// The version to watch from; nil when the collection has to be listed.
     private var resourceVersion: String?
     private var failures = 0
+    /// The number of versions in a row that expired before a watch got anywhere with them.
+    private var expirations = 0
     private var pausedUntil: Instant?
     private var watchStart: Instant?
+    /// True if the current watch has had an event.
+    private var hasReceived = false
     private var random: SeededGenerator
 
     /// True once the first list has succeeded.
@@ -44,6 +46,7 @@ package struct Reflector: Sendable {
             if now < until { return .pause(until: until) }
             self.pausedUntil = nil
         }
+        self.hasReceived = false
         guard let version = self.resourceVersion else { return .list }
         self.watchStart = now
         return .watch(resourceVersion: version)
@@ -53,23 +56,35 @@ package struct Reflector: Sendable {
     package mutating func listed(resourceVersion: String) {
         self.resourceVersion = resourceVersion
         self.hasSynced = true
-        self.failures = 0
+        self.failures = self.expirations
     }
 
     /// Records the version of a watch event.
     package mutating func received(resourceVersion: String) {
         self.resourceVersion = resourceVersion
-        self.failures = 0
+        self.hasReceived = true
     }
+
+    /// True if the watch is old enough to count as a success.
+    func hasWatchLasted(now: Instant) -> Bool { self.watchStart.map { now - $0 >= Self.watchDurationMin } ?? true }
 
     /// Records that the watch ended without an error.
     package mutating func watchEnded(now: Instant) {
-        if let start = self.watchStart, now - start < Self.watchDurationMin { self.pause(now: now) }
+        guard self.hasWatchLasted(now: now) else { return self.pause(now: now) }
+        (self.failures, self.expirations) = (0, 0)
+    }
+
+    /// Ends a pause, because the cause of the failures is likely gone.
+    package mutating func resume() {
+        (self.pausedUntil, self.failures, self.expirations) = (nil, 0, 0)
     }
 
     /// Records a failed list or watch. `isExpired` means that the resource version is too old, which forces a relist.
-    package mutating func failed(isExpired: Bool, now: Instant) {
+    /// - Parameter retryAfter: the pause that the server has asked for.
+    package mutating func failed(isExpired: Bool, retryAfter: Duration = .zero, now: Instant) {
+        if self.hasReceived, self.hasWatchLasted(now: now) { (self.failures, self.expirations) = (0, 0) }
         if isExpired {
+            if self.resourceVersion != nil { self.expirations += 1 }
             self.resourceVersion = nil
             // Relist at once the first time; back off only if the new version expires immediately too.
             if self.failures == 0 {
@@ -78,6 +93,7 @@ package struct Reflector: Sendable {
             }
         }
         self.pause(now: now)
+        self.pausedUntil = self.pausedUntil.map { max($0, now + min(retryAfter, Self.maxDelay)) }
     }
 
     private mutating func pause(now: Instant) {

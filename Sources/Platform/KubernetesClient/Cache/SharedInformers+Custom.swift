@@ -1,6 +1,4 @@
-internal import KubernetesAPI
 internal import Synchronization
-internal import Wire
 
 extension SharedInformers {
     /// The informer state for custom resources.

@@ -1,14 +1,11 @@
-package import Core
-package import KubernetesAPI
-package import Logging
 internal import Synchronization
-package import Wire
 
-/// The informers of one process, with one watch per resource however many components use it.
+/// The caches of one process, with one watch for each type however many readers it has.
 ///
-/// Register everything with `require` and `onChange`, then call `run`. State: `Mutex`; handlers run after the lock is
-/// released, in the order of their resource's changes.
-package final class SharedInformers: Sendable {
+/// Ask for each ``informer(_:namespace:labelSelector:fieldSelector:indexes:)`` first, then call ``run()`` in a task of
+/// its own, and ``waitForSync()`` before the first read. Any thread may use the informers. Their handlers run outside
+/// of any lock, in the order of their type's changes.
+public final class SharedInformers: Sendable {
     /// A callback for every change to the objects of a scope.
     package typealias Handler = @Sendable (ObjectChange) -> Void
 
@@ -21,6 +18,8 @@ package final class SharedInformers: Sendable {
     struct State {
         var custom = Custom()
         var world = World()
+        var isRunning = false
+        var availability: [InformerScope: Availability] = [:]
         var handlers: [InformerScope: [Handler]] = [:]
         var transforms: [InformerScope: Transform] = [:]
         var scopes: Set<InformerScope> = []
@@ -30,32 +29,41 @@ package final class SharedInformers: Sendable {
 
     /// The least time for which the cache remembers a deletion: several times the timeout of a request.
     private static let deletionMemory = Duration.seconds(240)
-    /// The most objects that are held as the server sent them, before they are trimmed and share their storage.
+    /// The most objects that are held as the server sent them, before they are trimmed.
     private static let pageSize = 5_000
 
     /// The client for all lists and watches.
     package let client: KubernetesClient
     private let clock: any WallClock
-    private let logger: Logger
+    let logger: Logger
     let seed: UInt64
     let state = Mutex(State())
     let definitionChanges: AsyncStream<Void>
     let definitionsChanged: AsyncStream<Void>.Continuation
 
-    /// Informers that watch nothing yet.
-    package init(client: KubernetesClient, clock: any WallClock, seed: UInt64, logger: Logger) {
+    /// Creates informers that watch nothing yet.
+    /// - Parameters:
+    ///   - client: The client for all lists and watches.
+    ///   - clock: The clock for the pauses after failures.
+    ///   - seed: The seed by which those pauses vary, so that many clients do not come back at the same moment.
+    ///   - logger: The logger for failures; nil for that of the client.
+    public init(
+        client: KubernetesClient,
+        clock: any WallClock = SystemWallClock(),
+        seed: UInt64 = .random(in: 0 ... .max),
+        logger: Logger? = nil
+    ) {
         self.client = client
         self.clock = clock
         self.seed = seed
         (self.definitionChanges, self.definitionsChanged) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
-        self.logger = logger
+        self.logger = logger ?? client.logger
     }
 
     /// Registers a scope to be watched. Call it before `run`.
     package func require(_ scope: InformerScope, indexes: [ObjectIndex] = []) {
         self.state.withLock { state in
-            state.scopes.insert(scope)
-            state.unsynced.insert(scope)
+            if state.scopes.insert(scope).inserted { state.unsynced.insert(scope) }
             for index in indexes { state.world[scope].add(index) }
         }
     }
@@ -76,35 +84,55 @@ package final class SharedInformers: Sendable {
         return { $0 }
     }
 
-    /// Registers a scope and returns a typed informer for it. Call it before `run`.
-    package func informer<T: TypedMessage>(
+    /// Returns the informer for a built-in or custom type. Informers with equal arguments share one cache.
+    ///
+    /// While the CustomResourceDefinition of a custom type is not installed, the informer is empty and counts as
+    /// synced. It looks for the definition at least every 30 seconds.
+    /// - Parameters:
+    ///   - type: The type of the objects.
+    ///   - namespace: The namespace to watch; nil for all namespaces.
+    ///   - labelSelector: A selector such as `app=web`; empty for all objects.
+    ///   - fieldSelector: A selector such as `spec.nodeName=a`; empty for all objects.
+    ///   - indexes: The indexes to keep.
+    /// - Throws: ``ClientError`` if the informers already run without this one.
+    public func informer<T: KubernetesObject>(
         _ type: T.Type = T.self,
         namespace: String? = nil,
         labelSelector: String = "",
         fieldSelector: String = "",
         indexes: [ObjectIndex] = []
     ) throws -> Informer<T> {
-        let resource = try KubernetesClient.resource(of: T.self)
         let scope = InformerScope(
-            resource,
+            type,
             namespace: namespace,
             labelSelector: labelSelector,
             fieldSelector: fieldSelector
         )
+        guard self.state.withLock({ !$0.isRunning || $0.scopes.contains(scope) }) else {
+            throw ClientError(.invalidConfiguration, "ask for the informer of \(T.self) before you call run()")
+        }
         self.require(scope, indexes: indexes)
         return Informer(self, scope)
     }
 
+    /// A snapshot of all caches. Taking one copies no objects.
+    public var world: World { self.state.withLock { $0.world } }
+
     /// Calls `body` with a snapshot of all caches. It runs outside the lock and does not see later changes.
     package func withWorld<R: Sendable>(_ body: (borrowing World) -> R) -> R {
-        body(self.state.withLock { $0.world })
+        body(self.world)
     }
 
-    /// True once every scope has been listed.
-    package var hasSynced: Bool { self.state.withLock { $0.unsynced.isEmpty } }
+    /// True once every informer has listed its objects.
+    public var hasSynced: Bool { self.state.withLock { $0.unsynced.isEmpty } }
 
-    /// Suspends until every scope has been listed, or the task is cancelled.
-    package func waitForSync() async {
+    /// Suspends until every informer has listed its objects, or the task is cancelled.
+    public func waitForSync() async {
+        // The cancellation of one waiter releases all.
+        while !self.hasSynced, !Task.isCancelled { await self.waitForRelease() }
+    }
+
+    private func waitForRelease() async {
         await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in
                 let isReady = self.state.withLock { state -> Bool in
@@ -119,8 +147,11 @@ package final class SharedInformers: Sendable {
         }
     }
 
-    /// Watches until cancelled.
-    package func run() async throws {
+    /// Lists and watches until the task is cancelled. Failures are logged, and retried with backoff.
+    /// - Throws: Only `CancellationError`.
+    public func run() async throws {
+        self.state.withLock { $0.isRunning = true }
+        defer { self.state.withLock { $0.isRunning = false } }
         let scopes = self.state.withLock { $0.scopes }.sorted { $0.sortKey < $1.sortKey }
         try await withThrowingTaskGroup(of: Void.self) { group in
             for (number, scope) in scopes.enumerated() {
@@ -131,74 +162,134 @@ package final class SharedInformers: Sendable {
         }
     }
 
+    func feed(of scope: InformerScope, version: String) -> ObjectFeed<CachedObject> {
+        let transform = self.transform(of: scope)
+        var requested = scope
+        requested.resource = GroupVersionResource(
+            group: scope.resource.group,
+            version: version,
+            resource: scope.resource.resource
+        )
+        let pageSize = scope.customType == nil ? Self.pageSize : ObjectFeed<CachedObject>.smallPageSize
+        return ObjectFeed(requested, pageSize: pageSize, client: self.client) {
+            CachedObject(transform($0), as: scope.customType)
+        }
+    }
+
     func reflect(_ scope: InformerScope, seed: UInt64) async throws {
-        let feed = ObjectFeed(scope, pageSize: Self.pageSize, client: self.client, digest: self.transform(of: scope))
+        let isTyped = scope.customType != nil
+        let feed = isTyped ? self.feedOfServedVersion(scope) : self.feed(of: scope, version: scope.resource.version)
+        let cursor = ObjectFeed.Cursor(
+            feed,
+            clock: self.clock,
+            seed: seed,
+            allowsUnserved: isTyped,
+            logger: self.logger
+        )
+        if isTyped { cursor.wakeup = self.signalOfDefinition(scope) }
         var lastForgotten = self.clock.steady()
-        try await feed.follow(clock: self.clock, seed: seed, logger: self.logger) { report in
-            switch report {
+        while true {
+            switch try await cursor.next() {
             case .changed(let change):
                 self.apply(change, to: scope)
-                return true
-            case .listed(let list):
+                continue
+            case .listed(var list):
+                // All that is cached is then void, even what seems to be newer than the list.
+                if cursor.wasRewound { list.resourceVersion = "\(UInt64.max)" }
                 self.replace(scope, with: list)
                 self.triedToList(scope)
-            case .failed(_, let whileListing):
-                if whileListing { self.triedToList(scope) }
+            case .failed(let error, let whileListing):
+                guard whileListing else { break }
+                if isTyped, (error as? StatusError)?.isNotFound == true { self.replace(scope, with: nil) }
+                self.triedToList(scope)
             case .watchEnded: break
             }
-            guard self.clock.steady() - lastForgotten >= Self.deletionMemory else { return true }
+            guard self.clock.steady() - lastForgotten >= Self.deletionMemory else { continue }
             lastForgotten = self.clock.steady()
             self.apply(to: scope) { store in
                 store.forgetOldDeletions()
                 return nil
             }
-            return true
         }
     }
 
-    private func replace(_ scope: InformerScope, with list: ObjectList<Message>) {
-        let (changes, handlers) = self.state.withLock { state in
-            (state.world[scope].replace(list.items, resourceVersion: list.resourceVersion), state.handlers[scope] ?? [])
+    /// - Parameter list: nil if the server does not serve the resource.
+    private func replace(_ scope: InformerScope, with list: ObjectList<CachedObject>?) {
+        let (changes, handlers, isNews) = self.state.withLock { state in
+            let served = list == nil ? nil : state.availability[scope]?.listed ?? scope.resource
+            let former = state.world[scope].servedResource
+            // An object looks different in another API version, although it has the same resource version.
+            var changes = former == nil || former == served ? [] : state.world[scope].replace([])
+            if let list {
+                changes += state.world[scope].replace(list.items, listedAt: ResourceVersion(list.resourceVersion))
+            }
+            state.world[scope].servedResource = served
+            return (changes, state.handlers[scope] ?? [], former != served || state.unsynced.contains(scope))
         }
-        for change in changes {
-            for handler in handlers { handler(change) }
-        }
+        for change in changes { self.announce(change, to: handlers) }
+        if isNews, list == nil { self.logAbsence(of: scope) }
         self.synced(scope)
+    }
+
+    private func announce(_ change: ObjectChange, to handlers: [Handler]) {
+        if let error = change.after?.error, error.reason != change.before?.error?.reason { self.logger.skipped(error) }
+        for handler in handlers { handler(change) }
     }
 
     /// One attempt is enough: controllers must not wait for a resource that cannot be listed.
     private func triedToList(_ scope: InformerScope) {
+        if self.state.withLock({ $0.availability[scope]?.versions.isEmpty == false }) { self.synced(scope) }
+        guard scope.customType == nil else { return }
         self.state.withLock { _ = $0.world.unlisted.remove(scope.resource) }
     }
 
     /// Caches an object that this process wrote, without waiting for the watch. Later decisions then see the write, so
     /// nothing is written twice.
     package func observe(written object: Message, in resource: GroupVersionResource) {
-        self.apply(to: InformerScope(resource)) { $0.upsert(object) }
+        let isCustom = object.schema == Unstructured.Object.schema
+        for scope in self.scopes(of: resource, typed: isCustom)
+        where scope.surelyContains(ObjectMetadata.of(object)) {
+            self.apply(.upsert(CachedObject(object, as: scope.customType)), to: scope)
+        }
+    }
+
+    /// The scopes that `World` reads for a resource: those with a custom type, or the others.
+    private func scopes(of resource: GroupVersionResource, typed: Bool) -> [InformerScope] {
+        self.state.withLock { state in
+            if typed {
+                return state.availability.filter { $0.key.resource == resource || $0.value.listed == resource }.map(
+                    \.key
+                )
+            }
+            if state.scopes.contains(InformerScope(resource)) { return [InformerScope(resource)] }
+            return state.scopes.filter { $0.customType == nil && $0.resource == resource }
+        }
     }
 
     /// Fetches an object from the server and caches it, for cases in which the watch may lag.
     /// - Returns: nil when there is no such object.
     package func refresh(_ key: ObjectKey, in resource: GroupVersionResource) async throws -> Message? {
         let options = ListOptions(fieldSelector: "metadata.name=\(key.name)")
-        let found = try await self.client.list(resource, namespace: key.namespace.nonEmpty, options).items.first
-        if let found { self.apply(to: InformerScope(resource)) { $0.upsert(found) } }
+        let client = self.scopes(of: resource, typed: true).isEmpty ? self.client : self.client.inJSON
+        let found = try await client.list(resource, namespace: key.namespace.nonEmpty, options).items.first
+        if let found { self.observe(written: found, in: resource) }
         return found
     }
 
     /// Removes an object that this process deleted from the cache, without waiting for the watch.
     package func observe(deleted key: ObjectKey, uid: String, in resource: GroupVersionResource) {
-        self.apply(to: InformerScope(resource)) { $0.removeDeleted(key, uid: uid) }
+        for scope in self.scopes(of: resource, typed: false) + self.scopes(of: resource, typed: true) {
+            self.apply(to: scope) { $0.removeDeleted(key, uid: uid) }
+        }
     }
 
-    private func apply(_ change: ObjectFeed<Message>.Change, to scope: InformerScope) {
+    private func apply(_ change: ObjectFeed<CachedObject>.Change, to scope: InformerScope) {
         self.apply(to: scope) { store in
             switch change {
             case .replace: return nil
-            case .upsert(let object): return store.upsert(object)
+            case .upsert(let object): return store.upsert(object, listedAt: nil)
             case .remove(let object):
-                let metadata: MetaV1.ObjectMeta = object[1]
-                return store.remove(ObjectKey(metadata), final: object)
+                return store.remove(ObjectKey(ObjectMetadata.of(object.message)), endingAs: object)
             }
         }
     }
@@ -208,8 +299,7 @@ package final class SharedInformers: Sendable {
             guard state.scopes.contains(scope) else { return (nil, []) }
             return (body(&state.world[scope]), state.handlers[scope] ?? [])
         }
-        guard let change else { return }
-        for handler in handlers { handler(change) }
+        if let change { self.announce(change, to: handlers) }
     }
 
     private func synced(_ scope: InformerScope) {

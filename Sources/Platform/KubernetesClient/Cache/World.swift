@@ -1,17 +1,18 @@
 internal import HashTreeCollections
-package import KubernetesAPI
-package import Wire
 
 /// A snapshot of all informer caches of a process, from which controllers decide. A copy does not change.
-package struct World: Sendable {
+///
+/// A world holds only the types that are watched; reading another type finds nothing. Objects that do not fit
+/// their type are left out, and ``undecodable(_:)`` names them.
+public struct World: Sendable {
     private var stores = TreeDictionary<InformerScope, ObjectStore>()
     /// The resources that CRDs add, sorted by CRD name.
-    package private(set) var customResources: [CustomResource] = []
+    package private(set) var customResources: [DefinedResource] = []
     /// The custom resources whose first list has not finished yet.
     package internal(set) var unlisted: Set<GroupVersionResource> = []
 
-    /// A world without any store. Reading a resource that has no store finds nothing.
-    package init() {}
+    /// Creates an empty world, which a test can fill with ``insert(_:indexes:)``.
+    public init() {}
 
     /// The store of a scope.
     package subscript(scope: InformerScope) -> ObjectStore {
@@ -19,6 +20,7 @@ package struct World: Sendable {
         _modify {
             // Take the store out of the dictionary, so that it is modified in place without a copy.
             var store = self.stores.removeValue(forKey: scope) ?? ObjectStore()
+            store.customType = scope.customType
             defer { self.stores[scope] = store }
             yield &store
         }
@@ -30,33 +32,62 @@ package struct World: Sendable {
         _modify { yield &self[InformerScope(resource)] }
     }
 
-    /// Finds an object by name.
-    package func get<T: TypedMessage>(_ type: T.Type = T.self, _ key: ObjectKey) -> T? {
-        self.store(of: T.self)?[key].map(T.init(underlying:))
+    /// Returns the object with a name; nil if there is none.
+    public func get<T: KubernetesObject>(_ type: T.Type = T.self, _ key: ObjectKey) -> T? {
+        let scope = InformerScope(type)
+        if let store = self.stores[scope] { return store.cached(key)?.value(as: type) }
+        return self.parts(of: scope).compactMap { $0.cached(key) }.first?.value(as: type)
     }
 
-    /// All objects of a type, or those of a namespace, in the order of their names.
-    package func list<T: TypedMessage>(_ type: T.Type = T.self, namespace: String? = nil) -> [T] {
-        guard let store = self.store(of: T.self) else { return [] }
-        let objects = namespace.map { store.objects(by: ObjectIndex.namespace.name, $0) } ?? store.all
-        return objects.map(T.init(underlying:))
+    /// Returns all objects of a type, or those of a namespace, in the order of their keys.
+    public func list<T: KubernetesObject>(_ type: T.Type = T.self, namespace: String? = nil) -> [T] {
+        self.select(from: InformerScope(type)) { $0.cached(namespace: namespace) }.compactMap { $0.value(as: type) }
     }
 
-    /// The objects that an index finds, in the order of their names.
-    package func list<T: TypedMessage>(_ type: T.Type = T.self, by index: ObjectIndex, _ value: String) -> [T] {
-        (self.store(of: T.self)?.objects(by: index.name, value) ?? []).map(T.init(underlying:))
+    /// Returns the objects that an index finds by a value, in the order of their keys.
+    ///
+    /// Unless the type is watched with this index, the call looks at all of its objects.
+    public func list<T: KubernetesObject>(_ type: T.Type = T.self, by index: ObjectIndex, _ value: String) -> [T] {
+        self.select(from: InformerScope(type)) { $0.cached(by: index, value) }.compactMap { $0.value(as: type) }
     }
 
-    /// Inserts an object. Tests use it to build worlds.
-    package mutating func insert(_ object: some TypedMessage, indexes: [ObjectIndex] = [.owner, .nodeName, .uid]) {
-        guard let resource = type(of: object).resourceDefinition?.groupVersionResource else { return }
-        if self.stores[InformerScope(resource)] == nil { self[resource] = ObjectStore(indexes: indexes) }
-        _ = self[resource].upsert(object.underlying)
+    /// Returns the metadata and the flaw of each object that exists, but does not fit its type.
+    public func undecodable<T: KubernetesObject>(_ type: T.Type) -> [ObjectCodingError] {
+        self.select(from: InformerScope(type)) { $0.cached(namespace: nil) }.compactMap(\.error)
+    }
+
+    /// The flaw of an object that exists, but does not fit the type of its scope.
+    package func decodingError(of key: ObjectKey, in scope: InformerScope) -> ObjectCodingError? {
+        self.stores[scope]?.cached(key)?.error
+    }
+
+    /// Returns the resource that a type's objects come from; nil while its CustomResourceDefinition is not installed.
+    public func servedResource<T: KubernetesObject>(of type: T.Type) -> GroupVersionResource? {
+        self.parts(of: InformerScope(type)).compactMap(\.servedResource).first
+    }
+
+    /// Adds or replaces an object in this copy of the world, as a test does. A replacement that has a resource version
+    /// must have a higher one.
+    /// - Precondition: The object can be encoded.
+    public mutating func insert<T: KubernetesObject>(_ object: T, indexes: [ObjectIndex] = [.owner, .nodeName, .uid]) {
+        let scope = InformerScope(T.self)
+        if self.stores[scope] == nil { self[scope] = ObjectStore(indexes: indexes) }
+        self[scope].servedResource = scope.resource
+        do {
+            _ = self[scope].upsert(try object.encoded())
+        } catch {
+            preconditionFailure("\(error)")
+        }
+    }
+
+    /// Removes an object that was inserted from this copy of the world.
+    public mutating func remove<T: KubernetesObject>(_ type: T.Type, _ key: ObjectKey) {
+        if self.stores[InformerScope(type)] != nil { _ = self[InformerScope(type)].remove(key) }
     }
 
     /// Updates `customResources` from the cached CRDs.
     package mutating func readDefinitions() {
-        self.customResources = self.list(APIExtensionsV1.CustomResourceDefinition.self).compactMap(CustomResource.init)
+        self.customResources = self.list(APIExtensionsV1.CustomResourceDefinition.self).compactMap(DefinedResource.init)
     }
 
     mutating func forget(_ scope: InformerScope) {
@@ -64,8 +95,14 @@ package struct World: Sendable {
         self.unlisted.remove(scope.resource)
     }
 
-    private func store<T: TypedMessage>(of type: T.Type) -> ObjectStore? {
-        guard let resource = T.resourceDefinition?.groupVersionResource else { return nil }
-        return self.stores[InformerScope(resource)]
+    /// Selects objects from the store of a whole resource, or else from those of its parts, which may overlap.
+    private func select(from whole: InformerScope, _ selection: (ObjectStore) -> [CachedObject]) -> [CachedObject] {
+        if let store = self.stores[whole] { return selection(store) }
+        let found = self.parts(of: whole).flatMap(selection).map { (ObjectKey(ObjectMetadata.of($0.message)), $0) }
+        return Dictionary(found) { first, _ in first }.sorted { $0.key < $1.key }.map(\.value)
+    }
+
+    private func parts(of whole: InformerScope) -> [ObjectStore] {
+        Array(self.stores.keys).filter { $0.whole == whole }.sorted { $0.sortKey < $1.sortKey }.map { self[$0] }
     }
 }

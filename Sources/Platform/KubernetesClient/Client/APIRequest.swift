@@ -1,5 +1,3 @@
-internal import Core
-package import KubernetesAPI
 package import NIOCore
 
 /// One request to an API server, in structured form, so that a fake server can answer it without parsing HTTP.
@@ -64,6 +62,7 @@ extension APIRequest {
     /// Throws if the name or the namespace would lead to another path. Servers decode `%2F` before they route, so a
     /// deletion of the name `/` would delete the whole collection.
     func checkNames() throws(StatusError) {
+        if self.verb == .delete, self.name == "" { throw StatusError.badRequest("resource name may not be empty") }
         for (what, value) in [("resource name", self.name), ("namespace", self.namespace)] {
             guard let value, let problem = NameRules.pathSegment(value).first else { continue }
             throw StatusError.badRequest("invalid \(what) \(GoSyntax.quoted(value)): [\(problem)]")

@@ -28,6 +28,8 @@ package struct APIResponse: Sendable {
     package var contentType: String
     /// The server's warnings about the request.
     package var warnings: [String]
+    /// The pause that the server asks for before the request is sent again.
+    package var retryAfter: Duration?
     /// The body; may be read once.
     package var body: APIBody
 

@@ -1,9 +1,19 @@
 /// A failure to send a request or to read its response. Error responses are `StatusError`s.
-package struct ClientError: Error, Sendable {
+public struct ClientError: Error, Sendable {
     /// The kinds of failure.
-    package enum Code: String, Sendable, CaseIterable {
+    public enum Code: String, Sendable, CaseIterable {
         /// The configuration names no server or holds broken credentials.
         case invalidConfiguration
+        /// The kubeconfig has no context of the given name.
+        case unknownContext
+        /// The kubeconfig's credential plugin gave no credentials.
+        case credentialPlugin
+        /// No connection could be made, so that the request was not sent.
+        case unreachable
+        /// The connection broke or the time ran out. The server may or may not have acted on the request.
+        case interrupted
+        /// A command could not be run in a container, or wrote more than its limit.
+        case commandFailed
         /// The kind is not one that the API server serves.
         case unknownResource
         /// The connection could not be upgraded to WebSocket.
@@ -13,11 +23,11 @@ package struct ClientError: Error, Sendable {
     }
 
     /// The kind.
-    package var code: Code
+    public var code: Code
     /// The failed operation and its target.
-    package var message: String
+    public var message: String
     /// The underlying error, if any.
-    package var cause: (any Error)?
+    public var cause: (any Error)?
 
     /// An error.
     package init(_ code: Code, _ message: String, cause: (any Error)? = nil) {
@@ -28,7 +38,8 @@ package struct ClientError: Error, Sendable {
 }
 
 extension ClientError: CustomStringConvertible {
-    package var description: String {
+    /// The code, the message and the cause in one line.
+    public var description: String {
         self.cause.map { "\(self.code.rawValue): \(self.message): \($0)" } ?? "\(self.code.rawValue): \(self.message)"
     }
 }

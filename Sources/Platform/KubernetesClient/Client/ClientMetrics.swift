@@ -1,4 +1,3 @@
-internal import Core
 internal import Transport
 
 /// The `rest_client_` metrics of client-go, for the requests to one server.

@@ -1,21 +1,18 @@
-package import KubernetesAPI
-internal import Wire
-
 /// The options of a delete request.
-package struct DeleteOptions: Hashable, Sendable {
+public struct DeleteOptions: Hashable, Sendable {
     /// The propagation policy; nil for the kind's default.
-    package var propagation: MetaV1.DeletionPropagation?
+    public var propagation: MetaV1.DeletionPropagation?
     /// The time that a pod may take to stop; nil for the pod's own grace period.
-    package var gracePeriodSeconds: Int64?
+    public var gracePeriodSeconds: Int64?
     /// Only delete the object with this uid.
-    package var uid: String?
+    public var uid: String?
     /// Only delete the object if it has this resource version.
-    package var resourceVersion: String?
+    public var resourceVersion: String?
     /// True to validate the request without deleting anything.
-    package var isDryRun = false
+    public var isDryRun = false
 
-    /// The defaults of the kind.
-    package init(propagation: MetaV1.DeletionPropagation? = nil, uid: String? = nil, gracePeriodSeconds: Int64? = nil) {
+    /// Creates options, by default those of the kind.
+    public init(propagation: MetaV1.DeletionPropagation? = nil, uid: String? = nil, gracePeriodSeconds: Int64? = nil) {
         self.propagation = propagation
         self.uid = uid
         self.gracePeriodSeconds = gracePeriodSeconds

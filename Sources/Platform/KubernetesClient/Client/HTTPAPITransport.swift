@@ -1,7 +1,4 @@
-internal import Core
-internal import Identity
-internal import KubernetesAPI
-package import Logging
+internal import Credentials
 internal import NIOCore
 internal import Streams
 internal import Synchronization
@@ -79,19 +76,28 @@ package struct HTTPAPITransport: APITransport {
                 head.headers.append("content-type", request.contentType ?? "application/vnd.kubernetes.protobuf")
             }
         }
-        let timeout = request.isLongRunning ? nil : self.requestTimeout
+        let timeout = request.isLongRunning ? Self.timeout(ofWatch: request) : self.requestTimeout
         let start = SystemWallClock().steady()
         var status: Int?
         defer { if !Task.isCancelled { self.metrics.count(request, status: status, start: start) } }
         let response = try await self.http.execute(head, body: request.body, timeout: timeout)
         status = response.status
         let body = response.body
-        return APIResponse(
+        var answer = APIResponse(
             status: response.status,
             contentType: response.headers.first("content-type") ?? "",
             warnings: response.headers.all("warning").compactMap(Self.warning),
             body: APIBody { try await body.next() }
         )
+        if answer.status >= 400 {
+            answer.retryAfter = response.headers.first("retry-after").flatMap { UInt16($0) }.map { .seconds($0) }
+        }
+        return answer
+    }
+
+    /// The time after which a watch that the server should have ended is taken for stuck, as in a proxy.
+    private static func timeout(ofWatch request: APIRequest) -> Duration? {
+        request.query.first { $0.name == "timeoutSeconds" }.flatMap { UInt16($0.value) }.map { .seconds(Int($0) + 30) }
     }
 
     /// Returns the text of a `Warning` header of the form `299 - "text"`.
@@ -123,7 +129,10 @@ package struct HTTPAPITransport: APITransport {
             headers: headers
         )
         let exchange = try await self.upgrading.get().open(head)
-        let response = try await exchange.response()
+        guard let response = try await RequestLimit.run(within: self.requestTimeout, { try await exchange.response() })
+        else {
+            throw TransportError(.timedOut, "wait for the upgrade of the connection")
+        }
         guard response.status == 101 else { throw try await Self.refusal(response) }
         let chosen = response.headers.first("sec-websocket-protocol") ?? ""
         guard response.headers.first("sec-websocket-accept") == WebSocketHandshake.accept(key),

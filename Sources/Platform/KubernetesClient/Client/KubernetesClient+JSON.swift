@@ -1,5 +1,3 @@
-package import Documents
-internal import KubernetesAPI
 internal import NIOCore
 
 /// JSON calls, for kinds that only the server knows and for responses without a protobuf form, such as tables.
@@ -7,11 +5,13 @@ extension KubernetesClient {
     private static let json = "application/json"
 
     /// Sends the request and returns the JSON response.
-    package func json(_ request: APIRequest) async throws -> JSONValue {
+    package func json(_ request: APIRequest) async throws -> JSONValue { try Self.value(await self.jsonText(request)) }
+
+    func jsonText(_ request: APIRequest) async throws -> [UInt8] {
         let response = try await self.transport.send(Self.speakingJSON(request))
         let bytes = try await ResponseReader.bytes(response)
         guard (200..<300).contains(response.status) else { throw ResponseReader.refusal(response, bytes) }
-        return try Self.value(bytes)
+        return bytes
     }
 
     /// The events of a watch: objects with `type` and `object`.
@@ -19,17 +19,21 @@ extension KubernetesClient {
         JSONEvents(try await self.stream(Self.speakingJSON(request)))
     }
 
-    private static func speakingJSON(_ request: APIRequest) -> APIRequest {
+    static func speakingJSON(_ request: APIRequest) -> APIRequest {
         var request = request
         request.accept = request.accept ?? Self.json
         request.contentType = request.contentType ?? Self.json
         return request
     }
 
-    static func value(_ bytes: [UInt8]) throws -> JSONValue {
+    /// - Parameter objectDepth: see `DeepObjects`; nil to fail as a whole.
+    static func value(_ bytes: [UInt8], objectDepth: Int? = nil) throws -> JSONValue {
         do {
             return try JSONParser.parse(bytes)
         } catch {
+            if error.code == .tooDeep, let objectDepth {
+                return try Self.value(DeepObjects.invalidated(in: bytes, objectDepth: objectDepth))
+            }
             throw ClientError(.malformedResponse, "read JSON", cause: error)
         }
     }
@@ -50,43 +54,19 @@ package struct JSONEvents: AsyncSequence, Sendable {
 
     /// Hands out one event after the other.
     package struct AsyncIterator: AsyncIteratorProtocol {
-        /// The maximum size of an event's line, which is larger than any object.
-        private static let lineBytesMax = 64 << 20
+        private var lines: BodyLines
+        private let objectDepth: Int?
 
-        private let body: APIBody
-        private var lines = ByteBuffer()
-        /// The number of bytes in `lines` that were already searched for a newline.
-        private var seen = 0
-
-        init(_ body: APIBody) {
-            self.body = body
+        init(_ body: APIBody, objectDepth: Int? = nil) {
+            self.objectDepth = objectDepth
+            self.lines = BodyLines(body)
         }
 
         /// The next event; nil when the watch has ended.
         /// - Throws: `StatusError` if the server ended the watch with an error.
         package mutating func next() async throws -> JSONValue? {
-            while true {
-                if let event = try self.event() { return event }
-                guard self.lines.readableBytes <= Self.lineBytesMax else {
-                    throw ClientError(.malformedResponse, "read a watch event of \(self.lines.readableBytes) bytes")
-                }
-                guard var chunk = try await self.body.next() else { return nil }
-                self.lines.discardReadBytes()
-                self.lines.writeBuffer(&chunk)
-            }
-        }
-
-        private mutating func event() throws -> JSONValue? {
-            let rest = self.lines.readableBytesView.dropFirst(self.seen)
-            guard let end = rest.firstIndex(of: UInt8(ascii: "\n")) else {
-                self.seen = self.lines.readableBytes
-                return nil
-            }
-            let length = end - self.lines.readerIndex
-            let line = self.lines.readBytes(length: length) ?? []
-            self.lines.moveReaderIndex(forwardBy: 1)
-            self.seen = 0
-            let event = try KubernetesClient.value(line)
+            guard let line = try await self.lines.next() else { return .none }
+            let event = try KubernetesClient.value(line, objectDepth: self.objectDepth)
             guard event["type"] == "ERROR", let object = event["object"] else { return event }
             throw StatusError(try MetaV1.Status(json: Array(object.text.utf8)))
         }

@@ -1,78 +1,121 @@
-package import KubernetesAPI
-package import Wire
-
 /// The calls for kinds that have a type of their own.
 extension KubernetesClient {
-    /// Reads an object.
-    package func get<T: TypedMessage>(
-        _ type: T.Type = T.self,
-        namespace: String? = nil,
-        name: String
-    ) async throws -> T {
-        try Self.read(try await self.get(try Self.resource(of: T.self), namespace: namespace, name: name))
+    /// Reads an object, in the client's ``namespace`` if none is given.
+    /// - Throws: A `StatusError` with `isNotFound` if there is no such object.
+    public func get<T: KubernetesObject>(_ type: T.Type = T.self, namespace: String? = nil, name: String) async throws
+        -> T
+    {
+        try await self.calls(for: type).get(namespace: namespace, name: name)
     }
 
-    /// Lists objects: of all namespaces when `namespace` is nil. One page when `options.limit` is set.
-    package func list<T: TypedMessage>(
+    /// Lists objects, of all namespaces if `namespace` is nil. With a ``ListOptions/limit``, it returns one page.
+    ///
+    /// Custom objects that do not fit the type are logged, and are named in ``ObjectList/undecodable``.
+    public func list<T: KubernetesObject>(
         _ type: T.Type = T.self,
         namespace: String? = nil,
         _ options: ListOptions = ListOptions()
     ) async throws -> ObjectList<T> {
-        try await self.list(try Self.resource(of: T.self), namespace: namespace, options).compactMap {
-            $0.schema == T.schema ? T(underlying: $0) : nil
-        }
+        try await self.calls(for: type).list(namespace: namespace, options)
     }
 
-    /// Watches objects: of all namespaces when `namespace` is nil.
-    package func watch<T: TypedMessage>(
+    /// Lists objects page by page, of all namespaces if `namespace` is nil. Without a ``ListOptions/limit``, a page has
+    /// up to 500 objects.
+    public func pages<T: KubernetesObject>(
+        of type: T.Type,
+        namespace: String? = nil,
+        _ options: ListOptions = ListOptions()
+    ) -> ObjectPages<T> {
+        self.calls(for: type).pages(namespace: namespace, options)
+    }
+
+    /// Reports the existing objects and then every change, across lost connections and restarts of the server.
+    /// - Parameters:
+    ///   - type: The type of the objects.
+    ///   - namespace: The namespace to watch; nil for all namespaces.
+    ///   - labelSelector: A selector such as `app=web`; empty for all objects.
+    ///   - fieldSelector: A selector such as `metadata.name=web`; empty for all objects.
+    ///   - list: A list with the same namespace and selectors, to get only the changes since then.
+    public func watch<T: KubernetesObject>(
+        _ type: T.Type,
+        namespace: String? = nil,
+        labelSelector: String = "",
+        fieldSelector: String = "",
+        after list: ObjectList<T>? = nil
+    ) -> ObjectWatch<T> {
+        self.calls(for: type).watch(
+            namespace: namespace,
+            labelSelector: labelSelector,
+            fieldSelector: fieldSelector,
+            after: list
+        )
+    }
+
+    /// Opens a single watch request, which is not resumed: of all namespaces when `namespace` is nil.
+    package func watch<T: BuiltInObject>(
         _ type: T.Type = T.self,
         namespace: String? = nil,
         _ options: WatchOptions
     ) async throws -> WatchStream<T> {
-        let response = try await self.openWatch(try Self.resource(of: T.self), namespace: namespace, options)
-        return WatchStream(response.body) { try Self.read($0) }
+        let body = try await self.openWatch(T.resource, namespace: namespace, options)
+        return WatchStream(body, client: self) { try T(decoding: $0) }
     }
 
-    /// Makes an object in the namespace that its metadata names.
+    /// Creates an object in the namespace that its metadata names, or else in the client's ``namespace``.
+    /// - Returns: The object as the server has stored it.
     @discardableResult
-    package func create<T: TypedMessage>(_ object: T, _ options: WriteOptions = WriteOptions()) async throws -> T {
-        let resource = try Self.resource(of: T.self)
-        let namespace = object.objectMeta.namespace.nonEmpty
-        return try Self.read(try await self.create(object.underlying, in: resource, namespace: namespace, options))
+    public func create<T: KubernetesObject>(_ object: T, _ options: WriteOptions = WriteOptions()) async throws -> T {
+        try await self.calls(for: T.self).create(object, options)
     }
 
-    /// Replaces an object. If its resource version is set, it must be the current one.
+    /// Replaces an object, or a subresource of the same kind such as a pod's `resize`.
+    ///
+    /// Fields that the type does not know are written back as they were read.
+    /// - Returns: The object as the server has stored it.
+    /// - Throws: A `StatusError` with `isConflict` if the object has changed since it was read.
     @discardableResult
-    package func update<T: TypedMessage>(
+    public func update<T: KubernetesObject>(
         _ object: T,
         subresource: String? = nil,
         _ options: WriteOptions = WriteOptions()
     ) async throws -> T {
-        let metadata = object.objectMeta
-        return try Self.read(
-            try await self.update(
-                object.underlying,
-                in: try Self.resource(of: T.self),
-                namespace: metadata.namespace.nonEmpty,
-                name: metadata.name,
-                subresource: subresource,
-                options
-            )
-        )
+        try await self.calls(for: T.self).update(object, subresource: subresource, options)
     }
 
-    /// Replaces an object's status.
+    /// Replaces an object's status, which a plain update leaves alone.
+    /// - Returns: The object as the server has stored it.
+    /// - Throws: A `StatusError` with `isConflict` if the object has changed since it was read.
     @discardableResult
-    package func updateStatus<T: TypedMessage>(
-        _ object: T,
-        _ options: WriteOptions = WriteOptions()
-    ) async throws -> T {
+    public func updateStatus<T: KubernetesObject>(_ object: T, _ options: WriteOptions = WriteOptions()) async throws
+        -> T
+    {
         try await self.update(object, subresource: "status", options)
     }
 
-    /// Patches an object. The patch is JSON, or YAML for server-side apply.
+    /// Changes some fields of an object, or of a subresource of the same kind such as `status`. The object is in the
+    /// client's ``namespace`` if none is given.
+    /// - Returns: The object as the server has stored it.
     @discardableResult
-    package func patch<T: TypedMessage>(
+    public func patch<T: KubernetesObject>(
+        _ type: T.Type = T.self,
+        namespace: String? = nil,
+        name: String,
+        _ patch: ObjectPatch,
+        subresource: String? = nil,
+        options: WriteOptions = WriteOptions()
+    ) async throws -> T {
+        try await self.calls(for: type).patch(
+            namespace: namespace,
+            name: name,
+            patch,
+            subresource: subresource,
+            options: options
+        )
+    }
+
+    /// Sends a patch that is already encoded: as JSON, or YAML for server-side apply.
+    @discardableResult
+    package func patch<T: KubernetesObject>(
         _ type: T.Type = T.self,
         namespace: String? = nil,
         name: String,
@@ -81,34 +124,98 @@ extension KubernetesClient {
         subresource: String? = nil,
         options: WriteOptions = WriteOptions()
     ) async throws -> T {
-        let resource = try Self.resource(of: T.self)
-        return try Self.read(
-            try await self.patch(
-                resource,
-                namespace: namespace,
-                name: name,
-                type: patchType,
-                bytes: bytes,
-                subresource: subresource,
-                options: options
-            )
+        let key = ObjectKey(namespace: namespace ?? "", name: name)
+        return try await self.calls(for: type).patch(
+            key,
+            type: patchType,
+            bytes: bytes,
+            subresource: subresource,
+            options
         )
     }
 
-    /// Deletes an object.
-    package func delete<T: TypedMessage>(
+    /// Creates or changes an object by server-side apply.
+    ///
+    /// A field of a built-in kind that is not optional, such as a Deployment's `paused`, is not sent while it is false,
+    /// zero or empty. To enforce such a value against another manager, use a merge patch or a `DynamicObject`.
+    /// - Parameters:
+    ///   - object: A new value with only the fields that the caller cares about. Fields that the same manager has
+    ///     applied before and now leaves out are removed.
+    ///   - fieldManager: The name under which the caller owns these fields.
+    ///   - force: True to take fields over from other managers, instead of failing with a conflict.
+    ///   - subresource: A subresource of the same kind, such as `status`.
+    ///   - isDryRun: True to get the result without storing it.
+    /// - Returns: The whole object as the server has stored it.
+    @discardableResult
+    public func apply<T: KubernetesObject>(
+        _ object: T,
+        fieldManager: String,
+        force: Bool = false,
+        subresource: String? = nil,
+        isDryRun: Bool = false
+    ) async throws -> T {
+        try await self.calls(for: T.self).apply(
+            object,
+            fieldManager: fieldManager,
+            force: force,
+            subresource: subresource,
+            isDryRun: isDryRun
+        )
+    }
+
+    /// Deletes an object, in the client's ``namespace`` if none is given. Its finalizers or its grace period may keep it
+    /// for a while after the call has returned.
+    public func delete<T: KubernetesObject>(
         _ type: T.Type,
         namespace: String? = nil,
         name: String,
         _ options: DeleteOptions = DeleteOptions()
     ) async throws {
-        try await self.delete(try Self.resource(of: T.self), namespace: namespace, name: name, options)
+        try await self.calls(for: type).delete(namespace: namespace, name: name, options)
+    }
+
+    /// Reads a subresource that has a kind of its own, such as the `scale` of a Deployment.
+    public func get<Part: APIObject, T: KubernetesObject>(_ type: Part.Type, subresource: String, of object: T)
+        async throws -> Part
+    {
+        try Part(decoding: await self.send(.get, body: nil, subresource: subresource, of: object))
+    }
+
+    /// Replaces a subresource that has a kind of its own, such as the `scale` of a Deployment.
+    @discardableResult
+    public func update<Part: APIObject, T: KubernetesObject>(_ part: Part, subresource: String, of object: T)
+        async throws -> Part
+    {
+        try Part(decoding: await self.send(.update, body: part.encoded(), subresource: subresource, of: object))
+    }
+
+    /// Posts to a subresource, such as the `token` of a ServiceAccount or the `eviction` of a pod.
+    /// - Returns: The server's answer, or `part` itself if the server only reports success.
+    @discardableResult
+    public func create<Part: APIObject, T: KubernetesObject>(_ part: Part, subresource: String, of object: T)
+        async throws -> Part
+    {
+        let answer = try await self.send(.create, body: part.encoded(), subresource: subresource, of: object)
+        return answer.schema == MetaV1.Status.schema ? part : try Part(decoding: answer)
+    }
+
+    /// Uses JSON, which the subresources of all kinds accept.
+    private func send<T: KubernetesObject>(_ verb: APIVerb, body: Message?, subresource: String, of object: T)
+        async throws -> Message
+    {
+        let key = ObjectKey(object.metadata)
+        var request = try self.calls(for: T.self).request(verb, subresource, namespace: key.namespace, name: key.name)
+        if var json = body?.jsonValue {
+            if json.text("metadata.name").isEmpty { json[at: "metadata.name"] = .string(key.name) }
+            request.setBody(json: json)
+        }
+        return ResponseReader.object(json: try await self.json(request))
     }
 
     /// Creates a subresource of an object of type `T`, such as a pod's `Binding` or a service account's token. Returns
     /// the server's response: a `Status` for a binding, the filled-in request for a token.
     @discardableResult
-    package func create<T: TypedMessage>(
+    package func create<T: BuiltInObject>(
         subresource: String,
         of type: T.Type,
         namespace: String?,
@@ -118,7 +225,7 @@ extension KubernetesClient {
     ) async throws -> Message {
         try await self.create(
             body.underlying,
-            in: try Self.resource(of: T.self),
+            in: T.resource,
             namespace: namespace,
             name: name,
             subresource: subresource,
@@ -126,32 +233,13 @@ extension KubernetesClient {
         )
     }
 
-    static func resource<T: TypedMessage>(of type: T.Type) throws -> GroupVersionResource {
-        guard let resource = T.resourceDefinition?.groupVersionResource else {
-            throw ClientError(.unknownResource, "no resource serves \(T.schema.name)")
-        }
-        return resource
-    }
-
-    static func read<T: TypedMessage>(_ message: Message) throws -> T {
-        guard message.schema == T.schema else {
-            let wanted = T.schema.name
-            throw ClientError(.malformedResponse, "the response is a \(message.schema.name), not a \(wanted)")
-        }
-        return T(underlying: message)
+    func calls<T: KubernetesObject>(for type: T.Type) -> ResourceClient<T> {
+        let client = T.messageSchema == Unstructured.Object.schema ? self.inJSON : self
+        return ResourceClient(client: client, resource: T.resource, isNamespaced: T.isNamespaced)
     }
 }
 
 extension TypedMessage {
-    /// The resource that serves the kind.
-    /// - Precondition: the API server serves objects of the type.
-    package static var resource: GroupVersionResource {
-        guard let definition = Self.resourceDefinition else {
-            preconditionFailure("\(Self.schema.name) must be a kind that is served")
-        }
-        return definition.groupVersionResource
-    }
-
     /// The object's metadata: field 1 of every kind that is an object.
     package var objectMeta: MetaV1.ObjectMeta {
         get { self.underlying[1] }

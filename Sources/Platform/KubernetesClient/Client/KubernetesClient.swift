@@ -1,29 +1,78 @@
-package import Core
-package import KubernetesAPI
-package import Logging
 internal import NIOCore
-package import Wire
 
-/// A client for an API server. The calls in this file take objects of any kind as messages; those in
-/// `KubernetesClient+Typed` take typed objects.
+/// A client for the API server of any Kubernetes cluster.
 ///
-/// Every call throws `StatusError` if the server rejects it, and `TransportError` if the server is unreachable.
-package struct KubernetesClient: Sendable {
+/// Make one and share it: copies use the same connections, which close when the last copy is gone. Built-in kinds travel
+/// as protobuf, and all others as JSON.
+///
+/// A call throws `StatusError` if the server refuses it, `ObjectCodingError` if an object does not fit its type, and
+/// ``ClientError`` if there is no answer.
+public struct KubernetesClient: Sendable {
     /// The transport that sends the requests.
     package let transport: any APITransport
     /// The metrics of the component that this client belongs to, among them those of its requests.
     package let metrics: MetricRegistry
+    /// The logger for retries, the server's warnings, and objects that are skipped.
+    package let logger: Logger
+    /// Nil for Martlet's components, whose requests must never go to a namespace that they have not named.
+    private(set) var defaultNamespace: String?
+    private(set) var speaksJSON = false
 
-    /// A client on any transport.
-    package init(transport: any APITransport) {
-        self.transport = transport
-        self.metrics = MetricRegistry()
+    /// True if a built-in object may come as an `UnreadableObject`. Martlet's components read messages without checking
+    /// their schema, and its server accepts no such objects.
+    var allowsStandIns: Bool { self.defaultNamespace != nil }
+
+    /// The namespace of the kubeconfig's context or of the pod. Calls for a single object use it if they name none.
+    public var namespace: String { self.defaultNamespace ?? "default" }
+
+    /// A client whose calls for any kind use JSON, and return each object whole as an `Unstructured.Object`. In protobuf,
+    /// only the metadata of custom objects can be had.
+    package var inJSON: KubernetesClient {
+        var client = self
+        client.speaksJSON = true
+        return client
     }
 
-    /// A client over HTTP/2.
-    package init(_ configuration: ClientConfiguration, logger: Logger) throws {
-        self.transport = try HTTPAPITransport(configuration, logger: logger)
+    /// A client on any transport.
+    package init(transport: any APITransport, namespace: String? = nil, logger: Logger = Logger(label: "kubernetes")) {
+        self.transport = transport
+        self.metrics = MetricRegistry()
+        self.logger = logger
+        self.defaultNamespace = namespace
+    }
+
+    /// Creates a client for the cluster that kubectl would use or, in a pod without a kubeconfig, for the pod's own.
+    /// - Parameter logger: The logger for retries, the server's warnings, and objects that are skipped.
+    /// - Throws: ``ClientError`` if there is no usable configuration.
+    public init(logger: Logger = Logger(label: "kubernetes")) throws {
+        try self.init(ClientConfiguration(), logger: logger)
+    }
+
+    /// Creates a client, which connects at its first request.
+    /// - Parameters:
+    ///   - configuration: The server and the credentials.
+    ///   - logger: The logger for retries, the server's warnings, and objects that are skipped.
+    public init(_ configuration: ClientConfiguration, logger: Logger = Logger(label: "kubernetes")) throws {
         self.metrics = configuration.metrics
+        self.logger = logger
+        // Martlet's components renew their credentials and repeat their requests by themselves.
+        guard let profile = configuration.profile else {
+            self.transport = try HTTPAPITransport(configuration, logger: logger)
+            return
+        }
+        let renewing = RenewingTransport(timeout: configuration.requestTimeout, logger: logger) {
+            var (current, renewed) = (configuration, try profile.connect())
+            (current.tls, current.token) = (renewed.configuration.tls, renewed.configuration.token)
+            renewed.configuration = current
+            return renewed
+        }
+        self.transport = RetryingTransport(
+            renewing,
+            server: profile.server,
+            retriesMax: configuration.retriesMax,
+            logger: logger
+        )
+        self.defaultNamespace = configuration.namespace
     }
 
     /// Reads an object or one of its subresources.
@@ -46,7 +95,16 @@ package struct KubernetesClient: Sendable {
     ) async throws -> ObjectList<Message> {
         var request = APIRequest(.list, resource, namespace: namespace)
         request.query = options.query
-        return try ResponseReader.list(try await self.object(request))
+        let page =
+            if self.speaksJSON {
+                try await ResponseReader.list(json: Self.value(self.jsonText(request), objectDepth: 3))
+            } else {
+                try await ResponseReader.list(self.stream(request), allowsStandIns: self.allowsStandIns)
+            }
+        guard page.continueToken.isEmpty || page.continueToken != options.continueToken else {
+            throw ClientError(.malformedResponse, "read a list: the server has sent the same page again")
+        }
+        return page
     }
 
     /// Watches objects: of all namespaces when `namespace` is nil.
@@ -55,7 +113,7 @@ package struct KubernetesClient: Sendable {
         namespace: String?,
         _ options: WatchOptions
     ) async throws -> WatchStream<Message> {
-        WatchStream(try await self.openWatch(resource, namespace: namespace, options).body) { $0 }
+        WatchStream(try await self.openWatch(resource, namespace: namespace, options), client: self) { $0 }
     }
 
     /// Creates an object, or with `subresource` and `name` a subresource such as a binding.
@@ -70,8 +128,7 @@ package struct KubernetesClient: Sendable {
     ) async throws -> Message {
         var request = APIRequest(.create, resource, namespace: namespace, name: name, subresource: subresource)
         request.query = options.query
-        request.body = Self.body(object)
-        return try await self.object(request)
+        return try await self.send(object, by: request)
     }
 
     /// Replaces an object or one of its subresources. If its resource version is set, it must be the current one.
@@ -86,8 +143,7 @@ package struct KubernetesClient: Sendable {
     ) async throws -> Message {
         var request = APIRequest(.update, resource, namespace: namespace, name: name, subresource: subresource)
         request.query = options.query
-        request.body = Self.body(object)
-        return try await self.object(request)
+        return try await self.send(object, by: request)
     }
 
     /// Patches an object. The patch is JSON, or YAML for server-side apply.
@@ -116,9 +172,8 @@ package struct KubernetesClient: Sendable {
         name: String,
         _ options: DeleteOptions = DeleteOptions()
     ) async throws -> Message {
-        var request = APIRequest(.delete, resource, namespace: namespace, name: name)
-        request.body = Self.body(options.message.underlying)
-        return try await self.object(request)
+        let request = APIRequest(.delete, resource, namespace: namespace, name: name)
+        return try await self.send(options.message.underlying, by: request)
     }
 
     /// Deletes all objects that match `selection`.
@@ -130,8 +185,7 @@ package struct KubernetesClient: Sendable {
     ) async throws {
         var request = APIRequest(.deleteCollection, resource, namespace: namespace)
         request.query = selection.query
-        request.body = Self.body(options.message.underlying)
-        _ = try await self.object(request)
+        _ = try await self.send(options.message.underlying, by: request)
     }
 
     /// Sends a request whose response is not an object, and returns its body as a stream.
@@ -148,8 +202,8 @@ package struct KubernetesClient: Sendable {
         try await self.transport.upgrade(request, subprotocols: subprotocols)
     }
 
-    /// Closes all connections.
-    package func shutdown() async {
+    /// Closes the connections of this client and its copies now. No request may follow.
+    public func shutdown() async {
         await self.transport.shutdown()
     }
 
@@ -157,21 +211,30 @@ package struct KubernetesClient: Sendable {
         _ resource: GroupVersionResource,
         namespace: String?,
         _ options: WatchOptions
-    ) async throws -> APIResponse {
+    ) async throws -> APIBody {
         var request = APIRequest(.watch, resource, namespace: namespace)
         request.query = options.query
-        let response = try await self.transport.send(request)
-        guard response.status == 200 else {
-            throw ResponseReader.refusal(response, try await ResponseReader.bytes(response))
-        }
-        return response
+        return try await self.stream(self.speaksJSON ? Self.speakingJSON(request) : request)
     }
 
     private func object(_ request: APIRequest) async throws -> Message {
-        try await ResponseReader.object(try await self.transport.send(request))
+        if self.speaksJSON { return ResponseReader.object(json: try await self.json(request)) }
+        return try await ResponseReader.object(
+            try await self.transport.send(request),
+            allowsStandIns: self.allowsStandIns
+        )
     }
 
-    private static func body(_ message: Message) -> ByteBuffer {
-        ByteBuffer(bytes: ObjectEnvelope(message).bytes())
+    private func send(_ body: Message, by request: APIRequest) async throws -> Message {
+        var request = request
+        if var custom = body.unstructured {
+            // One type may stand for several versions of its resource.
+            let (group, version) = (request.resource.group, request.resource.version)
+            if custom.apiVersion.hasPrefix(group + "/") { custom.apiVersion = "\(group)/\(version)" }
+            request.setBody(json: custom.json)
+            return try await self.inJSON.object(request)
+        }
+        request.body = ByteBuffer(bytes: self.speaksJSON ? body.jsonValue.encoded : ObjectEnvelope(body).bytes())
+        return try await self.object(request)
     }
 }

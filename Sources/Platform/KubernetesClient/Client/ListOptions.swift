@@ -1,20 +1,21 @@
-/// The options that select the objects of a list, watch or collection request.
-package struct ListOptions: Hashable, Sendable {
+/// The options that select the objects of a list or collection request.
+public struct ListOptions: Hashable, Sendable {
     /// The label selector; empty selects all objects.
-    package var labelSelector = ""
+    public var labelSelector = ""
     /// The field selector; empty selects all objects.
-    package var fieldSelector = ""
+    public var fieldSelector = ""
     /// The page size; 0 returns all objects at once.
-    package var limit = 0
+    public var limit = 0
     /// The `continue` token from the previous page.
-    package var continueToken = ""
-    /// For a list, the required freshness. For a watch, the start; if empty, it starts with all existing objects.
-    package var resourceVersion = ""
-    /// "Exact" or "NotOlderThan".
-    package var resourceVersionMatch = ""
+    public var continueToken = ""
+    /// The required freshness: empty for the newest state, or "0" for any that the server has at hand.
+    public var resourceVersion = ""
+    /// The meaning of ``resourceVersion``: "Exact" or "NotOlderThan".
+    public var resourceVersionMatch = ""
 
-    /// All objects.
-    package init(labelSelector: String = "", fieldSelector: String = "", resourceVersion: String = "") {
+    /// Creates options, by default for all objects at once.
+    public init(labelSelector: String = "", fieldSelector: String = "", resourceVersion: String = "", limit: Int = 0) {
+        self.limit = limit
         self.labelSelector = labelSelector
         self.fieldSelector = fieldSelector
         self.resourceVersion = resourceVersion

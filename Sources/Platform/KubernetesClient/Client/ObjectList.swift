@@ -1,13 +1,15 @@
 /// A list, or one page of it.
-package struct ObjectList<Object: Sendable>: Sendable {
+public struct ObjectList<Object: Sendable>: Sendable {
     /// The objects, in the order of their keys.
-    package var items: [Object]
+    public var items: [Object]
     /// The list's resource version, from which a watch can continue.
-    package var resourceVersion: String
+    public var resourceVersion: String
     /// The `continue` token for the next page; empty on the last.
-    package var continueToken: String
+    public var continueToken: String
     /// The number of items on later pages, if the server reports it.
-    package var remainingItemCount: Int64?
+    public var remainingItemCount: Int64?
+    /// The metadata and the flaw of each object that is not among the items, because it does not fit their type.
+    public var undecodable: [ObjectCodingError] = []
 
     /// Describes a list.
     package init(
@@ -22,13 +24,20 @@ package struct ObjectList<Object: Sendable>: Sendable {
         self.remainingItemCount = remainingItemCount
     }
 
-    /// Returns the list with its objects transformed, leaving out those for which `transform` returns nil.
-    func compactMap<Other>(_ transform: (Object) -> Other?) -> ObjectList<Other> {
-        ObjectList<Other>(
-            items: self.items.compactMap(transform),
+    /// Returns the list with its objects transformed, in time slices.
+    func map<Other>(_ transform: (Object) throws(ObjectCodingError) -> Other) async throws -> ObjectList<Other> {
+        var list = ObjectList<Other>(
+            items: [],
             resourceVersion: self.resourceVersion,
             continueToken: self.continueToken,
             remainingItemCount: self.remainingItemCount
         )
+        list.items.reserveCapacity(self.items.count)
+        var slice = TimeSlice()
+        for item in self.items {
+            do { list.items.append(try transform(item)) } catch { list.undecodable.append(error) }
+            try await slice.yieldIfUsedUp()
+        }
+        return list
     }
 }

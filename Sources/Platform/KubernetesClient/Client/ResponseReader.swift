@@ -1,6 +1,4 @@
-internal import KubernetesAPI
 internal import NIOCore
-internal import Wire
 
 /// Reads the bodies of responses.
 enum ResponseReader {
@@ -21,20 +19,41 @@ enum ResponseReader {
 
     /// Decodes the object in a response.
     /// - Throws: `StatusError` when the server refused.
-    static func object(_ response: APIResponse) async throws -> Message {
+    static func object(_ response: APIResponse, allowsStandIns: Bool) async throws -> Message {
         let bytes = try await Self.bytes(response)
         guard (200..<300).contains(response.status) else { throw Self.refusal(response, bytes) }
-        return try Self.object(bytes)
+        return try Self.object(bytes, allowsStandIns: allowsStandIns)
     }
 
     /// An enveloped object.
-    static func object(_ bytes: [UInt8]) throws -> Message {
-        let envelope = try ObjectEnvelope(bytes)
+    static func object(_ bytes: [UInt8], allowsStandIns: Bool = false) throws -> Message {
+        guard let envelope = try? ObjectEnvelope(bytes) else {
+            throw ClientError(.malformedResponse, "read an object: it is not in protobuf")
+        }
         let kind = GroupVersionKind(apiVersion: envelope.apiVersion, kind: envelope.kind)
         guard let schema = ResourceRegistry.schema(of: kind) else {
             throw ClientError(.malformedResponse, "read an object of the unknown kind \(kind)")
         }
-        return try Message(schema, protobuf: envelope.raw)
+        do throws(WireError) {
+            return try Message(schema, protobuf: envelope.raw, keepingUnknownFields: true)
+        } catch {
+            guard allowsStandIns else { throw error }
+            return try UnreadableObject.standIn(protobuf: envelope.raw, of: schema, after: error)
+        }
+    }
+
+    /// An object in JSON, as an `Unstructured.Object`, a `Status`, or the stand-in of an `UnreadableObject`.
+    static func object(json value: JSONValue) -> Message {
+        guard value[DeepObjects.mark] != true else {
+            return UnreadableObject.standIn(json: value, reason: "it is nested too deeply")
+        }
+        var decoder = MessageJSONDecoder()
+        let isStatus = value["kind"] == "Status" && value["apiVersion"] == "v1"
+        do {
+            return try decoder.decode(value, as: isStatus ? MetaV1.Status.schema : Unstructured.Object.schema)
+        } catch {
+            return UnreadableObject.standIn(json: value, reason: error.message)
+        }
     }
 
     /// Decodes the error from an unsuccessful response.
@@ -50,26 +69,44 @@ enum ResponseReader {
             return StatusError(status)
         }
         // Something before the API server answered: a proxy, or the server before its handlers run.
-        let text = String(decoding: bytes.prefix(1024), as: UTF8.self)
+        let text =
+            String(decoding: bytes.prefix(1024), as: UTF8.self).nonEmpty
+            ?? "the server responded with the status code \(response.status)"
         let reason = MetaV1.StatusReason(httpStatus: response.status)
-        return StatusError(reason, text, code: response.status)
+        let details = response.retryAfter.map { pause in
+            MetaV1.StatusDetails { $0.retryAfterSeconds = Int32(clamping: pause.components.seconds) }
+        }
+        return StatusError(reason, text, details: details, code: response.status)
     }
 
-    /// A list message as a list of its items.
-    static func list(_ message: Message) throws -> ObjectList<Message> {
-        guard message.schema.metadata == "list" else {
-            throw ClientError(.malformedResponse, "read a list: \(message.schema.name) is not a list kind")
+    /// Decodes a list in protobuf as it arrives.
+    static func list(_ body: APIBody, allowsStandIns: Bool = false) async throws -> ObjectList<Message> {
+        var (reader, slice) = (ListReader(), TimeSlice())
+        reader.allowsStandIns = allowsStandIns
+        while let chunk = try await body.next() {
+            try reader.append(chunk)
+            try await slice.yieldIfUsedUp()
         }
-        let metadata: MetaV1.ListMeta = message[1]
-        var items: [Message] = []
-        if case .list(let values) = message[2] {
-            items = values.compactMap { if case .message(let item) = $0 { item } else { nil } }
+        return try reader.finish()
+    }
+
+    /// Decodes a list in JSON. The items of built-in kinds get the `apiVersion` and `kind` that they omit.
+    static func list(json list: JSONValue) async throws -> ObjectList<Message> {
+        // Any other JSON, as from a proxy, would look like the deletion of all objects.
+        guard case .some = list["items"], list.has("metadata") else {
+            throw ClientError(.malformedResponse, "read a list: the response lacks items or metadata")
         }
-        return ObjectList(
-            items: items,
-            resourceVersion: metadata.resourceVersion,
-            continueToken: metadata.continue,
-            remainingItemCount: metadata.remainingItemCount
+        var page = ObjectList(
+            items: list.list("items"),
+            resourceVersion: list.text("metadata.resourceVersion"),
+            continueToken: list.text("metadata.continue")
         )
+        if case .integer(let count)? = list[at: "metadata.remainingItemCount"] { page.remainingItemCount = count }
+        return try await page.map { item in
+            guard var object = item.object, !item.has("kind") else { return Self.object(json: item) }
+            object["apiVersion"] = list["apiVersion"]
+            object["kind"] = .string(String(list.text("kind").dropLast("List".count)))
+            return Self.object(json: .object(object))
+        }
     }
 }

@@ -1,7 +1,4 @@
-package import Core
-internal import KubernetesAPI
 internal import Synchronization
-internal import Wire
 
 /// Sends requests as a service account (`--use-service-account-credentials` of kube-controller-manager), with tokens
 /// from the TokenRequest API. A token is renewed after four fifths of its lifetime, or when the server rejects it.

@@ -1,22 +1,19 @@
-package import KubernetesAPI
-internal import Wire
-
 /// Predicates with which callers classify an API error.
 extension StatusError {
     /// The object does not exist.
-    package var isNotFound: Bool { self.reason == .notFound }
+    public var isNotFound: Bool { self.reason == .notFound }
     /// The object has changed since it was read; read it again.
-    package var isConflict: Bool { self.reason == .conflict }
+    public var isConflict: Bool { self.reason == .conflict }
     /// An object of that name exists.
-    package var isAlreadyExists: Bool { self.reason == .alreadyExists }
+    public var isAlreadyExists: Bool { self.reason == .alreadyExists }
     /// The revision asked for is gone from the server's history: list again.
-    package var isExpired: Bool { self.reason == .expired || self.reason == .gone || self.status.code == 410 }
+    public var isExpired: Bool { self.reason == .expired || self.reason == .gone || self.status.code == 410 }
     /// The object failed validation, so a retry is pointless.
-    package var isInvalid: Bool { self.reason == .invalid }
+    public var isInvalid: Bool { self.reason == .invalid }
     /// The caller may not do this.
-    package var isForbidden: Bool { self.reason == .forbidden }
+    public var isForbidden: Bool { self.reason == .forbidden }
     /// The server is too busy or not ready, so a later retry may succeed.
-    package var isRetriable: Bool {
+    public var isRetriable: Bool {
         switch self.reason {
         case .tooManyRequests, .serviceUnavailable, .serverTimeout, .timeout, .internalError: true
         default: false

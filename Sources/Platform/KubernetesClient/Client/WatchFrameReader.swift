@@ -1,6 +1,4 @@
-internal import KubernetesAPI
 package import NIOCore
-package import Wire
 
 /// Cuts a protobuf watch stream into events: a length of four bytes, big-endian, then a `WatchEvent` whose object is
 /// enveloped. Bytes in, events out.
@@ -8,6 +6,8 @@ package struct WatchFrameReader {
     /// The maximum size of a frame, which is larger than any object.
     package static let frameBytesMax = 64 << 20
 
+    /// True to take an object that does not decode as an `UnreadableObject`, instead of failing.
+    var allowsStandIns = false
     private var buffer = ByteBuffer()
 
     /// Reads from a stream's start.
@@ -35,12 +35,15 @@ package struct WatchFrameReader {
         guard self.buffer.readableBytes >= 4 + Int(length) else { return nil }
         self.buffer.moveReaderIndex(forwardBy: 4)
         let frame = self.buffer.readBytes(length: Int(length)) ?? []
-        return try Self.event(try MetaV1.WatchEvent(protobuf: frame))
+        let event = try MetaV1.WatchEvent(protobuf: frame)
+        return try Self.event(
+            event.type,
+            of: try ResponseReader.object(event.object.raw, allowsStandIns: self.allowsStandIns)
+        )
     }
 
-    private static func event(_ event: MetaV1.WatchEvent) throws -> WatchEvent<Message> {
-        let object = try ResponseReader.object(event.object.raw)
-        switch event.type {
+    static func event(_ type: String, of object: Message) throws -> WatchEvent<Message> {
+        switch type {
         case "ADDED": return .added(object)
         case "MODIFIED": return .modified(object)
         case "DELETED": return .deleted(object)
@@ -56,7 +59,7 @@ package struct WatchFrameReader {
             }
             throw StatusError(MetaV1.Status(underlying: object))
         default:
-            throw ClientError(.malformedResponse, "read a watch event of type \"\(event.type)\"")
+            throw ClientError(.malformedResponse, "read a watch event of type \"\(type)\"")
         }
     }
 }

@@ -1,16 +1,19 @@
 /// The options of a create, update or patch request.
-package struct WriteOptions: Hashable, Sendable {
+public struct WriteOptions: Hashable, Sendable {
     /// True to validate the request without persisting it.
-    package var isDryRun = false
+    public var isDryRun = false
     /// The writer's name in managed fields; empty: from the user agent.
-    package var fieldManager = ""
-    /// "Ignore", "Warn" or "Strict"; empty for the server's default.
-    package var fieldValidation = ""
+    public var fieldManager = ""
+    /// The treatment of unknown fields: "Ignore", "Warn" or "Strict"; empty for the server's default.
+    public var fieldValidation = ""
     /// True to take over conflicting fields from other managers in a server-side apply.
     package var force = false
 
-    /// The server's defaults.
-    package init() {}
+    /// Creates options, by default those of the server.
+    public init(isDryRun: Bool = false, fieldManager: String = "") {
+        self.isDryRun = isDryRun
+        self.fieldManager = fieldManager
+    }
 
     /// The options as query items.
     var query: [(name: String, value: String)] {

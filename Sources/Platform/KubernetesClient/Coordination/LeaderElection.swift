@@ -1,7 +1,3 @@
-package import Core
-package import KubernetesAPI
-internal import Wire
-
 /// A pure state machine for leader election with a Lease object that the leader renews.
 ///
 /// It never compares wall clocks, which differ between machines and may be set. A lease has expired when this process

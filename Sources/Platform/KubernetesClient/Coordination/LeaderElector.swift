@@ -1,10 +1,12 @@
-package import Core
-internal import KubernetesAPI
-package import Logging
+internal import Linux
 internal import Logs
 
-/// Runs a component under leader election, so that only one of several processes runs it at a time.
-package struct LeaderElector: Sendable {
+/// Runs work under leader election, so that only one of several processes does it at a time.
+///
+/// The candidates share a Lease, as those of client-go do, and need the rights to get, create and update it. The leader
+/// renews it every 2 seconds, and stops its work after 10 seconds without success. Others take over after 15 seconds,
+/// or within 2 seconds if the leader's work has ended.
+public struct LeaderElector: Sendable {
     /// The timeout for releasing the Lease, so that a hanging server cannot delay the process's exit for long.
     private static let releaseTimeout = Duration.seconds(1)
 
@@ -13,29 +15,57 @@ package struct LeaderElector: Sendable {
     private let identity: String
     private let clock: any WallClock
     private let logger: Logger
-    private let isAlone: @Sendable () -> Bool
+    private var isAlone: @Sendable () -> Bool = { false }
 
-    /// A candidate called `identity` for the lease `name` in `kube-system`.
+    /// Creates a candidate.
+    /// - Parameters:
+    ///   - client: The client that reads and writes the Lease.
+    ///   - namespace: The namespace of the Lease; nil for that of the client.
+    ///   - name: The name of the Lease.
+    ///   - identity: A name that no other candidate has; nil for the host's name and a random suffix.
+    ///   - clock: The clock for renewals.
+    ///   - logger: The logger for the election; nil for that of the client.
+    public init(
+        client: KubernetesClient,
+        namespace: String? = nil,
+        name: String,
+        identity: String? = nil,
+        clock: any WallClock = SystemWallClock(),
+        logger: Logger? = nil
+    ) {
+        self.client = client
+        self.key = ObjectKey(namespace: namespace ?? client.defaultNamespace ?? "kube-system", name: name)
+        self.identity = identity ?? Self.makeIdentity()
+        self.clock = clock
+        self.logger = logger ?? client.logger
+    }
+
+    /// Creates a candidate that may take long leases. Those of Martlet's components are in `kube-system`.
     /// - Parameter isAlone: gives `LeaderElection.isAlone` before each attempt.
     package init(
         client: KubernetesClient,
+        namespace: String? = nil,
         name: String,
-        identity: String,
+        identity: String? = nil,
         clock: any WallClock,
         logger: Logger,
-        isAlone: @escaping @Sendable () -> Bool = { false }
+        isAlone: @escaping @Sendable () -> Bool
     ) {
+        self.init(client: client, namespace: namespace, name: name, identity: identity, clock: clock, logger: logger)
         self.isAlone = isAlone
-        self.client = client
-        self.key = ObjectKey(namespace: "kube-system", name: name)
-        self.identity = identity
-        self.clock = clock
-        self.logger = logger
     }
 
-    /// Waits to become the leader, then runs `body`. Throws `LeadershipLost` if the Lease could not be renewed. The
-    /// process must then restart, since another one may lead already.
-    package func run(_ body: @escaping @Sendable () async throws -> Void) async throws {
+    /// Returns the host's name with a random suffix.
+    package static func makeIdentity() -> String {
+        var random = SystemRandomNumberGenerator()
+        return "\(Files.line("/proc/sys/kernel/hostname") ?? "")_\(RandomText.uuid(using: &random))"
+    }
+
+    /// Waits to become the leader, runs `body`, and then releases the Lease.
+    /// - Parameter body: The leader's work. It must end soon when it is cancelled.
+    /// - Throws: The error of `body`, or ``LeadershipLost`` if the Lease could not be renewed. The process should then
+    ///   exit, since another one may lead already.
+    public func run(_ body: @escaping @Sendable () async throws -> Void) async throws {
         var election = LeaderElection(identity: self.identity, key: self.key)
         while !election.isLeader(now: self.clock.steady()) {
             await self.attempt(&election)
@@ -44,11 +74,16 @@ package struct LeaderElector: Sendable {
         }
         self.logger.info("became the leader", metadata: [LogKey.name: "\(self.key)"])
         let won = election
+        // Unstructured, so that the Lease is renewed for as long as a cancelled `body` takes to end.
+        let keeper = Task { try await self.keep(won) }
         do {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await body() }
-                group.addTask { try await self.keep(won) }
-                defer { group.cancelAll() }
+                group.addTask { try await keeper.value }
+                defer {
+                    group.cancelAll()
+                    keeper.cancel()
+                }
                 try await group.next()
             }
         } catch {
@@ -135,10 +170,11 @@ package struct LeaderElector: Sendable {
 
 extension LeaderElector {
     /// The lease of a leader ran out before it could be renewed.
-    package struct LeadershipLost: Error, Hashable, Sendable, CustomStringConvertible {
+    public struct LeadershipLost: Error, Hashable, Sendable, CustomStringConvertible {
         /// The error.
         package init() {}
 
-        package var description: String { "leadership lost: the lease could not be renewed in time" }
+        /// A sentence for the log.
+        public var description: String { "leadership lost: the lease could not be renewed in time" }
     }
 }

@@ -1,7 +1,3 @@
-package import Core
-package import KubernetesAPI
-internal import Wire
-
 /// A pure state machine that turns occurrences into Event objects. A repeat raises the count of the existing Event. Its
 /// cache is bounded, and evicts the least recently seen events first.
 package struct EventCorrelator: Sendable {

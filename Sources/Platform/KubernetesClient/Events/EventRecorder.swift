@@ -1,9 +1,5 @@
-package import Core
-package import KubernetesAPI
-package import Logging
 internal import Logs
 internal import Synchronization
-package import Wire
 
 /// Writes Event objects in the background. `record` never waits, and events that come too fast are dropped, since no
 /// component may fail because of them.

@@ -1,5 +1,7 @@
 /// An Event's `type`: `Normal` or `Warning`.
-package enum EventType: String, Hashable, Sendable, CaseIterable {
+public enum EventType: String, Hashable, Sendable, CaseIterable {
+    /// Things go as they should.
     case normal = "Normal"
+    /// Something may need attention.
     case warning = "Warning"
 }

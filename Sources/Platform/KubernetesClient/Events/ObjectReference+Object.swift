@@ -1,6 +1,3 @@
-package import KubernetesAPI
-package import Wire
-
 extension CoreV1.ObjectReference {
     /// Creates a node reference for events. The UID is the node's name, by which `kubectl describe node` finds them.
     package init(node name: String) {
@@ -15,6 +12,15 @@ extension CoreV1.ObjectReference {
             version: object.schema.version ?? "",
             kind: object.schema.shortName
         )
+        let custom = object.unstructured.map { GroupVersionKind(apiVersion: $0.apiVersion, kind: $0.kind) }
+        self.init(to: metadata, of: custom ?? UnreadableObject(object)?.kind ?? kind)
+        self.fieldPath = fieldPath
+    }
+
+    /// Creates a reference to an object.
+    public init<T: KubernetesObject>(to object: T) { self.init(to: object.metadata, of: T.groupVersionKind) }
+
+    private init(to metadata: MetaV1.ObjectMeta, of kind: GroupVersionKind) {
         self.init {
             $0.apiVersion = kind.apiVersion
             $0.kind = kind.kind
@@ -22,7 +28,6 @@ extension CoreV1.ObjectReference {
             $0.name = metadata.name
             $0.uid = metadata.uid
             $0.resourceVersion = metadata.resourceVersion
-            $0.fieldPath = fieldPath
         }
     }
 }

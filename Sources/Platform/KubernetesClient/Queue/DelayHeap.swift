@@ -1,5 +1,3 @@
-internal import Core
-
 /// A min-heap of keys by due time. Each key has at most one due time.
 struct DelayHeap<Key: Hashable & Comparable & Sendable>: Sendable {
     private struct Entry {

@@ -1,4 +1,3 @@
-package import Core
 internal import Synchronization
 
 /// A wake-up signal on which one task sleeps until another has work for it, or until a deadline. No signal is lost:

@@ -1,21 +1,19 @@
-package import Core
-
-/// A work queue of keys and their due times. A pure state machine: the runner takes keys from it and reports their
-/// results.
+/// A work queue of keys and their due times. A pure state machine: its owner takes keys from it, reports their
+/// results, and does the locking and the waiting.
 ///
 /// A key is queued at most once and is never processed twice at a time. If it is added while being processed, it is
 /// queued again afterwards. Failures are retried after 5 ms, 10 ms, … up to 1000 s.
 ///
 /// Due times use the wall clock, as much of the work does. If that clock is set back, all delayed keys become ready at
 /// once and compute their due times again, because the old ones may be years away.
-package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
+public struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     /// The wait after the first failure.
     package static var baseDelay: Duration { .milliseconds(5) }
     /// The longest wait.
     package static var maxDelay: Duration { .seconds(1000) }
 
     /// The result of polling the queue.
-    package enum Next: Hashable, Sendable {
+    public enum Next: Hashable, Sendable {
         /// Work on this key, then call `finish`.
         case key(Key)
         /// No key is due before this time.
@@ -40,13 +38,13 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     private static var setBackMin: Duration { .seconds(1) }
 
     /// An empty queue.
-    package init() {}
+    public init() {}
 
     /// The number of keys that wait for a worker.
-    package var depth: Int { self.ready.count - self.readyHead }
+    public var depth: Int { self.ready.count - self.readyHead }
 
     /// True if no key is waiting, delayed or being processed.
-    package var isEmpty: Bool { self.dirty.isEmpty && self.processing.isEmpty && self.delayed.isEmpty }
+    public var isEmpty: Bool { self.dirty.isEmpty && self.processing.isEmpty && self.delayed.isEmpty }
 
     /// Returns the queue's metrics.
     package func statistics(now: Instant) -> WorkQueueStatistics {
@@ -57,7 +55,7 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     }
 
     /// Asks for work on a key as soon as possible.
-    package mutating func add(_ key: Key, now: Instant) {
+    public mutating func add(_ key: Key, now: Instant = .now) {
         guard self.dirty[key] == nil else { return }
         self.dirty[key] = now
         self.totals.adds += 1
@@ -65,12 +63,12 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     }
 
     /// Asks for work on a key at a moment; of several moments the earliest counts.
-    package mutating func add(_ key: Key, at moment: Instant) {
+    public mutating func add(_ key: Key, at moment: Instant) {
         self.delayed.insert(key, at: moment)
     }
 
     /// Requeues a key after a failure, with exponential backoff.
-    package mutating func addRateLimited(_ key: Key, now: Instant) {
+    public mutating func addRateLimited(_ key: Key, now: Instant = .now) {
         let count = self.failures[key, default: 0]
         self.failures[key] = count + 1
         self.totals.retries += 1
@@ -78,15 +76,15 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     }
 
     /// The failures of a key in a row so far.
-    package func failureCount(_ key: Key) -> Int { self.failures[key, default: 0] }
+    public func failureCount(_ key: Key) -> Int { self.failures[key, default: 0] }
 
     /// Resets a key's backoff after a success.
-    package mutating func forget(_ key: Key) {
+    public mutating func forget(_ key: Key) {
         self.failures[key] = nil
     }
 
     /// The next key to work on.
-    package mutating func next(now: Instant) -> Next {
+    public mutating func next(now: Instant = .now) -> Next {
         let isSetBack = self.lastNow.map { now + Self.setBackMin < $0 } ?? false
         self.lastNow = now
         let due = isSetBack ? Instant(nanosecondsSinceEpoch: .max) : now
@@ -106,7 +104,7 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     }
 
     /// Marks a key that `next` returned as done.
-    package mutating func finish(_ key: Key, now: Instant) {
+    public mutating func finish(_ key: Key, now: Instant = .now) {
         if let began = self.processing.removeValue(forKey: key) { self.totals.work.record(now - began) }
         if self.dirty[key] != nil { self.ready.append(key) }
     }

@@ -1,5 +1,3 @@
-package import Core
-
 /// The `workqueue_` metrics of one `WorkQueue`.
 package struct WorkQueueStatistics: Sendable {
     private static let noDurations = Histogram(bounds: Histogram.bounds(from: 1e-8, factor: 10, count: 10))

@@ -1,4 +1,4 @@
-package import Identity
+package import Credentials
 package import Transport
 
 extension RenewableCertificate {

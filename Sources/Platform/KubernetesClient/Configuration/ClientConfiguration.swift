@@ -1,9 +1,8 @@
-package import Core
-package import Identity
+package import Credentials
 package import Transport
 
 /// The address of an API server, the CAs to trust and the client's credentials.
-package struct ClientConfiguration: Sendable {
+public struct ClientConfiguration: Sendable {
     /// The server's address.
     package var endpoint: HTTPEndpoint
     /// The TLS configuration; nil for plaintext.
@@ -17,17 +16,22 @@ package struct ClientConfiguration: Sendable {
     /// The path prefix before `/api`, for servers behind a proxy; empty or beginning with a slash.
     package var pathPrefix = ""
     /// The `User-Agent`, which identifies the client in logs and managed fields.
-    package var userAgent: String
+    public var userAgent: String
     /// Further headers of every request, such as those of impersonation. Their names are in lower case.
     package var headers: [(name: String, value: String)] = []
-    /// The timeout for requests that are not long-running; nil for none.
-    package var requestTimeout: Duration? = .seconds(60)
+    /// The time limit of each attempt at a request; nil for none. Watches, logs and commands have no limit.
+    public var requestTimeout: Duration? = .seconds(60)
     /// True if the server may lack HTTP/2, as some proxies in front of an API server do.
     package var allowsHTTP1 = false
     /// The namespace to use when none is given.
-    package var namespace = "default"
+    public var namespace = "default"
+    /// The number of times that a request is repeated while the server is away or busy. The pause begins at a quarter of
+    /// a second and doubles, unless the server asks for more. A write that may have taken effect is never repeated.
+    public var retriesMax = 5
+    /// The source of fresh credentials; nil for Martlet's components.
+    var profile: ClientProfile?
     /// The registry of the client's component, in which its requests are counted. Copies of this value share it.
-    package let metrics = MetricRegistry()
+    package private(set) var metrics = MetricRegistry()
 
     /// Describes a connection.
     package init(endpoint: HTTPEndpoint, tls: TLSClientConfiguration?, token: String? = nil, userAgent: String) {
@@ -40,6 +44,7 @@ package struct ClientConfiguration: Sendable {
     /// This configuration without its credentials.
     package var anonymous: ClientConfiguration {
         var configuration = self
+        configuration.profile = nil
         configuration.token = nil
         configuration.tokenPath = nil
         configuration.tls?.certificate = nil

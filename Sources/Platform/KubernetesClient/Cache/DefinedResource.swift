@@ -1,9 +1,6 @@
-package import KubernetesAPI
-internal import Wire
-
 /// A resource that a CRD adds to the API, in the version that informers watch. Only its objects' metadata is watched,
-/// because this client cannot decode more of them.
-package struct CustomResource: Hashable, Sendable {
+/// because no type is known for them.
+package struct DefinedResource: Hashable, Sendable {
     /// The group, version and resource to request.
     package let resource: GroupVersionResource
     /// The name of the kind in any version.

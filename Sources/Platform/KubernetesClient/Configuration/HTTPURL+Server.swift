@@ -1,5 +1,3 @@
-package import Core
-
 extension HTTPURL {
     /// Parses the `server` of a kubeconfig. As in kubectl, a bare `host:port` means plain HTTP.
     /// - Throws: `ClientError` if it is not a URL, or if it has credentials, which would not be sent.
