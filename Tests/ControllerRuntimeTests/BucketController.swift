@@ -4,7 +4,10 @@ struct Bucket: CustomResource {
     static let group = "example.com"
 
     struct Spec: Codable { var copies: UInt8 }
-    struct Status: Codable { var address: String }
+    struct Status: Codable {
+        var address: String?
+        var problem: String?
+    }
     var metadata: MetaV1.ObjectMeta
     var spec: Spec
     var status: Status?
@@ -39,25 +42,27 @@ struct BucketController: Controller {
 
     func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let bucket = world.get(Bucket.self, key) else { return Reconciliation() }
-        if bucket.metadata.isDeleting {
-            return .performing { _ in
+        guard bucket.metadata.finalizers.contains(Self.finalizer) else {
+            return Reconciliation(bucket.metadata.isDeleting ? [] : [.addFinalizer(Self.finalizer, to: bucket)])
+        }
+        var result = Reconciliation.performing { _ in
+            if bucket.metadata.isDeleting {
                 try await self.cloud.deleteBucket(bucket.metadata.uid)
                 return Reconciliation([.removeFinalizer(Self.finalizer, from: bucket)])
             }
-        }
-        guard bucket.metadata.finalizers.contains(Self.finalizer) else {
-            return Reconciliation([.addFinalizer(Self.finalizer, to: bucket)])
-        }
-        return .performing { _ in
             var updated = bucket
             updated.status = Bucket.Status(address: try await self.cloud.ensureBucket(bucket.metadata.uid))
-            var result = Reconciliation([.updateStatus(updated)])
-            if bucket.status == nil {
-                result.events = [EventNote(object: bucket, reason: "Created", message: "Created the bucket")]
+            var write = Write.updateStatus(updated)
+            if bucket.status?.address == nil {
+                write.onSuccess = EventNote(object: bucket, reason: "Created", message: "Created the bucket")
             }
-            // No watch reports a change in the cloud.
-            result.requeue(at: now + .seconds(600))
-            return result
+            return Reconciliation([write])
         }
+        result.conclusion = { failure in
+            failure.map { .patch(bucket, merging: ["status": ["problem": .string($0)]], subresource: "status") }
+        }
+        // No watch reports a change in the cloud.
+        result.requeue(at: now + .seconds(600))
+        return result
     }
 }

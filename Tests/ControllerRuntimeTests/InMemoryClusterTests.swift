@@ -81,7 +81,7 @@ struct InMemoryClusterTests {
         #expect(await cloud.buckets.count == 1)
         await cloud.setDown(true)
         try await cluster.perform(.delete(self.bucket))
-        #expect(try cluster.list(Bucket.self).count == 1 && cluster.failures == ["Outage()"])
+        #expect(try cluster.list(Bucket.self).map(\.status?.problem) == ["Outage()"])
         await cloud.setDown(false)
         try await cluster.advance(by: .seconds(1))
         #expect(try cluster.list(Bucket.self).isEmpty)

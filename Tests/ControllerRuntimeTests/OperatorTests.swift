@@ -61,7 +61,7 @@ struct OperatorTests {
             }
             try await server.run(buckets) {
                 let good = ObjectKey(namespace: "default", name: "good")
-                let bucket = try await server.wait(for: Bucket.self, good) { $0.status != nil }
+                let bucket = try await server.wait(for: Bucket.self, good) { $0.status?.address != nil }
                 #expect(await cloud.buckets == [bucket.metadata.uid])
                 try await eventually("both objects must get an event") {
                     let events = try await server.client.list(CoreV1.Event.self, namespace: "default").items

@@ -18,6 +18,8 @@ final class ControllerRunner<C: Controller>: Sendable {
     private let recorder: EventRecorder
     private let clock: any WallClock
     private let logger: Logger
+    /// True if the controller's account and role may not exist yet, as when a control plane starts.
+    private let awaitsAccount: Bool
     private let loop: ReconcileLoop
     private let queue = Mutex(WorkQueue<C.Key>())
     private let throttle = Mutex(Throttle<C.Key>())
@@ -26,6 +28,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     init(
         _ controller: C,
         namespace: String? = nil,
+        awaitsAccount: Bool = false,
         client: KubernetesClient,
         informers: SharedInformers,
         recorder: EventRecorder,
@@ -38,6 +41,7 @@ final class ControllerRunner<C: Controller>: Sendable {
         self.recorder = recorder
         self.clock = clock
         self.logger = logger
+        self.awaitsAccount = awaitsAccount
         self.loop = ReconcileLoop(clock: clock)
         let watches = controller.watches
         let reconciled = watches.filter { $0.role == .reconciled }
@@ -122,13 +126,13 @@ final class ControllerRunner<C: Controller>: Sendable {
             if decision.warning == nil { self.logger.succeeded(to: "reconcile", "\(key)") }
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: false)
         } catch {
-            self.logger.failed(to: "reconcile", "\(key)", cause: error, patience: Self.patience(with: error, decision))
+            self.logger.failed(to: "reconcile", "\(key)", cause: error, patience: self.patience(with: error, decision))
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: true)
         }
     }
 
     /// The time for which a key may fail without a line in the log. Stale caches and waiting are part of normal work.
-    private static func patience(with error: any Error, _ decision: Reconciliation) -> Duration {
+    private func patience(with error: any Error, _ decision: Reconciliation) -> Duration {
         if let wait = error as? WriteExecutor.NotYet, wait.description != decision.failure { return .seconds(300) }
         guard let status = error as? StatusError else { return .seconds(5) }
         let creates = decision.writes.contains {
@@ -140,7 +144,8 @@ final class ControllerRunner<C: Controller>: Sendable {
         // The namespace or the CRD of a new object is missing.
         if status.isNotFound, creates { return .seconds(5) }
         let isRace = status.isConflict || status.isAlreadyExists || status.isNotFound || status.isNamespaceTerminating
-        return .seconds(isRace ? 300 : 5)
+        guard !isRace else { return .seconds(300) }
+        return !self.awaitsAccount && [400, 403, 422].contains(status.code) ? .zero : .seconds(5)
     }
 
     /// Reconciles a key on a snapshot of the informers' caches, outside their lock.

@@ -155,13 +155,15 @@ public struct Operator: Service {
         _ controller: C,
         on informers: SharedInformers
     ) -> (name: String, run: @Sendable () async -> Void, statistics: @Sendable () -> WorkQueueStatistics) {
-        let client = self.clientOfController(C.name) ?? informers.client
+        let account = self.clientOfController(C.name)
+        let client = account ?? informers.client
         let recorder = EventRecorder(client: client, component: C.eventSource, clock: self.clock, logger: self.logger)
         var logger = self.logger
         logger[metadataKey: "controller"] = "\(C.name)"
         let runner = ControllerRunner(
             controller,
             namespace: self.watchedNamespace,
+            awaitsAccount: account != nil,
             client: client,
             informers: informers,
             recorder: recorder,

@@ -164,6 +164,8 @@ struct WriteExecutor: Sendable {
         let staysWithoutFinalizer = resource == CoreV1.Pod.resource || resource == CoreV1.Namespace.resource
         if metadata.deletionTimestamp == nil || !metadata.finalizers.isEmpty || staysWithoutFinalizer {
             self.informers.observe(written: object, in: resource)
+        } else if self.served != nil {
+            self.informers.observe(deleted: ObjectKey(metadata), uid: metadata.uid, in: resource)
         }
         return metadata.name
     }

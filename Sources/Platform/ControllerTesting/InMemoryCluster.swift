@@ -61,7 +61,7 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
         try await self.settle()
     }
 
-    /// Moves the time, and lets the controller work on the requeues and retries that are then due.
+    /// Moves the time in one jump, and lets the controller work on the requeues and retries that are then due.
     ///
     /// - Throws: ``TestClusterError`` if the controller does not come to rest.
     public mutating func advance(by duration: Duration) async throws {
