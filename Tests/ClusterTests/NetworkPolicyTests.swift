@@ -34,7 +34,7 @@ struct NetworkPolicyTests {
                 adminnetworkpolicy.policy.networking.k8s.io/first configured
                 spec.ingress[0] has an invalid or unsupported peer or port: it allows nothing
                 """,
-                "deleted": "web",
+                "deleted": "web", "one tier unserved": "blocked",
             ]
         )
     }

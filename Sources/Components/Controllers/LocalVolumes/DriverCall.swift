@@ -70,7 +70,14 @@ extension Reconciliation {
     ) {
         let version = cached?.metadata.resourceVersion
         self.init(reading: key, in: T.resource) { json in
-            json?["metadata"]?["resourceVersion"]?.string == version ? decide() : Reconciliation(pollingAfter: now)
+            if json?["metadata"]?["resourceVersion"]?.string == version { return decide() }
+            do {
+                // An object that does not decode would never come into the cache.
+                if let json { _ = try DynamicObject(json: json).decoded(as: T.self) }
+                return Reconciliation(pollingAfter: now)
+            } catch {
+                return Reconciliation(failure: "\(error)")
+            }
         }
     }
 }

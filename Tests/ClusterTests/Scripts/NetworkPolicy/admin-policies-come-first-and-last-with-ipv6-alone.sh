@@ -30,3 +30,9 @@ eventually event
 echo "== deleted"
 k delete anp,banp,networkpolicies --all >/dev/null
 until_true eval '! nft list tables | grep policy' && eventually reach friend $target
+echo "== one tier unserved"
+k patch crd baselineadminnetworkpolicies.policy.networking.k8s.io --type json \
+    -p '[{"op": "replace", "path": "/spec/versions/0/served", "value": false}]' >/dev/null
+{ $M stop $F; timeout 100 $M up $F --detach; } >/dev/null
+until_true admin Admin first "priority: 0, ingress: [{action: Deny, from: $all}]"
+until_true eval 'nft list tables | grep policy' && blocked friend $target
