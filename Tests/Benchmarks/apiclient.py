@@ -16,9 +16,15 @@ class Client:
         self.host, self.own = field("server").removeprefix("https://"), threading.local()
 
     def send(self, method, path, body=None):
-        if not hasattr(self.own, "server"): self.own.server = http.client.HTTPSConnection(self.host, context=self.context)
         kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
-        self.own.server.request(method, path, body and json.dumps(body), {"content-type": kind})
+        return self.exchange(method, path, body and json.dumps(body), kind)
+
+    def apply(self, path, yaml):
+        return self.exchange("PATCH", path + "?fieldManager=bench", yaml, "application/apply-patch+yaml")
+
+    def exchange(self, method, path, body, kind):
+        if not hasattr(self.own, "server"): self.own.server = http.client.HTTPSConnection(self.host, context=self.context)
+        self.own.server.request(method, path, body, {"content-type": kind})
         response = self.own.server.getresponse()
         text = response.read()
         assert response.status < 300, text

@@ -1,4 +1,5 @@
 import Documents
+import Linux
 import Testing
 
 @testable import CommandLineTool

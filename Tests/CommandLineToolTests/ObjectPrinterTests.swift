@@ -1,5 +1,6 @@
 import Core
 import Documents
+import KubernetesClient
 import Testing
 
 @testable import CommandLineTool

@@ -200,7 +200,7 @@ struct ControlPlaneTests {
 
     /// An extended resource gets a claim, which is replaced when its device fails. The pod is nominated meanwhile.
     private static func expectAPodToWaitForItsDevice(_ client: KubernetesClient) async throws {
-        func create<Object: TypedMessage>(_: Object.Type, in namespace: String = "", _ spec: String) async throws {
+        func create<Object: BuiltInObject>(_: Object.Type, in namespace: String = "", _ spec: String) async throws {
             let json = #"{"metadata": {"namespace": "\#(namespace)", "name": "gpu"}, "spec": {\#(spec)}}"#
             try await client.create(Object(json: Array(json.utf8)))
         }

@@ -25,7 +25,7 @@ enum ControllerRights {
         let role = account.map { "system:controller:\($0.name)" } ?? "system:kube-controller-manager"
         let rules = Self.ownRoles[account?.name ?? ""] ?? Self.roles[role] ?? []
         let writes = result.writes + [result.conclusion?(nil)].compactMap { $0 }
-        var requests = writes.compactMap { Self.request($0.action) }
+        var requests = writes.compactMap { Self.request($0) }
         if !result.events.isEmpty || result.writes.contains(where: { $0.onSuccess != nil || $0.onFailure != nil }) {
             requests.append(Self.request("create", CoreV1.Event.resource, ObjectKey(name: "")))
         }
@@ -35,12 +35,17 @@ enum ControllerRights {
     }
 
     /// Nil for what is read as the informers read.
-    private static func request(_ action: Write.Action) -> AuthorizationRequest? {
+    private static func request(_ write: Write) -> AuthorizationRequest? {
         func request(_ verb: String, _ object: Message, _ subresource: String = "") -> AuthorizationRequest {
             let metadata: MetaV1.ObjectMeta = object[1]
-            return Self.request(verb, Simulation.resource(of: object), ObjectKey(metadata), subresource)
+            return Self.request(
+                verb,
+                write.customResource ?? Simulation.resource(of: object),
+                ObjectKey(metadata),
+                subresource
+            )
         }
-        return switch action {
+        return switch write.action {
         case .create(let object): request("create", object)
         case .update(let object): request("update", object)
         case .updateStatus(let object): request("update", object, "status")
@@ -49,13 +54,12 @@ enum ControllerRights {
         case .patch(let resource, let key, _): Self.request("patch", resource, key)
         case .patchStatus(let resource, let key, _): Self.request("patch", resource, key, "status")
         case .apply(let resource, let key, _, let name, _): Self.request("patch", resource, key, name ?? "")
-        case .createCustom(let resource, _): Self.request("create", resource, ObjectKey(name: ""))
-        case .patchCustomStatus(let resource, let key, _): Self.request("patch", resource, key, "status")
+        case .patchSubresource(let resource, let key, _, let name): Self.request("patch", resource, key, name)
         case .delete(let resource, let key, _): Self.request("delete", resource, key)
         case .deleteAll(let resource, let namespace), .purge(let resource, let namespace):
             Self.request("deletecollection", resource, ObjectKey(namespace: namespace, name: ""))
         case .requireGone(let resource, let key, _): Self.request("get", resource, key)
-        case .requireVersion: nil
+        case .requireVersion, .fail: nil
         }
     }
 

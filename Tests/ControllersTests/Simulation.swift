@@ -12,7 +12,7 @@ import Wire
 /// A cluster of controllers in one value: no tasks, no server, no clock but its own. Writes take effect at once, in the
 /// order in which they were decided, so that every run is the same.
 struct Simulation {
-    private(set) var world = World()
+    var world = World()
     /// What the server says of who may do what.
     var allows: @Sendable (AuthorizationV1.SubjectAccessReviewSpec) -> Bool = { _ in true }
     /// The sizes of custom resources, by their names.
@@ -59,7 +59,7 @@ struct Simulation {
     }
 
     /// Changes an object as it is now.
-    mutating func change<T: TypedMessage>(_ type: T.Type, _ key: ObjectKey, _ body: (inout T) -> Void) {
+    mutating func change<T: BuiltInObject>(_ type: T.Type, _ key: ObjectKey, _ body: (inout T) -> Void) {
         guard var object = self.world.get(T.self, key) else { return }
         let before = object
         body(&object)
@@ -144,8 +144,10 @@ struct Simulation {
     private var answerer: (Inquiry) -> Reconciliation {
         { [server = self.server, provider] inquiry in
             switch inquiry {
-            case .api(let requests, let decide): decide(requests.map(server))
-            case .provider(let calls, let decide): decide(calls.map { provider($0.request) })
+            case .api(let requests, let decide): return decide(requests.map(server))
+            case .effect(let effect):
+                guard let batch = effect as? ProviderCall.Batch else { preconditionFailure("\(effect) must be known") }
+                return batch.decide(batch.calls.map { provider($0.request) })
             }
         }
     }
@@ -200,7 +202,7 @@ struct Simulation {
                 let updated = try? Message(object.schema, json: patched.encoded)
             else { return nil }
             return self.update(updated, in: resource)
-        case .createCustom, .patchCustomStatus: return nil
+        case .patchSubresource, .fail: return nil
         case .delete(let resource, let key, let options):
             let finalizers: [MetaV1.DeletionPropagation: String] = [
                 .foreground: "foregroundDeletion", .orphan: "orphan",

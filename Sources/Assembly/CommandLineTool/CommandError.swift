@@ -38,6 +38,16 @@ package struct CommandError: Error, Sendable, CustomStringConvertible {
 }
 
 extension CommandError {
+    /// Gives an error of the client library kubectl's wording.
+    init(wording error: ClientError) {
+        switch error.code {
+        case .unknownContext: self.init(error.message, prefix: "Error in configuration: ")
+        case .credentialPlugin: self.init(error.message, prefix: "Unable to connect to the server: ")
+        case .invalidConfiguration, .commandFailed: self.init(error.message)
+        default: self.init(error.description)
+        }
+    }
+
     /// Formats the field errors of an Invalid status.
     private static func describe(invalid status: MetaV1.Status) -> String {
         guard let details = status.details else { return "The request is invalid: \(status.message)" }
@@ -68,6 +78,7 @@ extension CommandError {
         case let error as StatusError where error.isInvalid: Self.describe(invalid: error.status)
         case let error as StatusError where error.code == 401:
             "error: You must be logged in to the server (\(error.message))"
+        case let error as ClientError: Self.describe(CommandError(wording: error))
         case let error as SelectorError: "error: " + error.message
         case let error as StatusError: Self.describe(refusal: error)
         case let error as SyscallError:

@@ -119,9 +119,9 @@ final class BackupTests {
             let yaml = """
                 metadata: {name: \(name)}
                 spec:
-                  csi: {driver: \(CSI.LocalDriver.name), volumeHandle: \(name)}
+                  csi: {driver: \(LocalCSIDriver.name), volumeHandle: \(name)}
                   nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [
-                    {key: \(CSI.LocalDriver.nodeKey), operator: In, values: [\(node)]}]}]}}
+                    {key: \(LocalCSIDriver.nodeKey), operator: In, values: [\(node)]}]}]}}
                 """
             return try CoreV1.PersistentVolume(json: YAMLReader.value(Array(yaml.utf8)).encoded)
         }

@@ -2,6 +2,7 @@ import Controllers
 import Core
 import KubernetesAPI
 import KubernetesClient
+import RPCMessages
 import Testing
 import Wire
 

@@ -2,6 +2,7 @@ import ControllerRuntime
 import Controllers
 import KubernetesAPI
 import KubernetesClient
+import RPCMessages
 import Wire
 
 /// A cloud provider in memory, for a `Simulation`.

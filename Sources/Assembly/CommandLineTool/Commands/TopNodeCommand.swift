@@ -43,7 +43,7 @@ struct TopNodeCommand: SessionCommand {
     }
 
     /// Reads the objects of a kind that are asked for.
-    private func fetch<T: TypedMessage>(_ type: T.Type, _ client: KubernetesClient) async throws -> [T] {
+    private func fetch<T: BuiltInObject>(_ type: T.Type, _ client: KubernetesClient) async throws -> [T] {
         if let name = self.options.names.first { return [try await client.get(type, name: name)] }
         return try await client.list(type, ListOptions(labelSelector: self.options.selector)).items
     }

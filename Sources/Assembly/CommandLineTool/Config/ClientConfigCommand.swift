@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Documents
+internal import KubernetesClient
 
 /// `mctl config`, which shows and edits kubeconfig files.
 struct ClientConfigCommand: AsyncParsableCommand {

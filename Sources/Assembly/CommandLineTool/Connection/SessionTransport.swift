@@ -5,24 +5,28 @@ internal import Logging
 internal import Synchronization
 internal import Transport
 
-/// A command's transport. It connects at the first request, so that a command without one needs no cluster, and again
-/// when a plugin's credentials have expired. It prints the server's warnings, each text once. State: `Mutex`.
+/// A command's transport. It connects at the first request, so that a command without one needs no cluster.
+/// It prints the server's warnings, each text once. State: `Mutex`.
 final class SessionTransport: APITransport {
     private let profile: ClientProfile
     private let logsRequests: Bool
     private let terminal: any OutputStreams
     private let shown = Mutex(TextSet())
-    /// The last one is in use. The others may still carry streams.
-    private let connections = Mutex<[(transport: HTTPAPITransport, expiry: Int64?)]>([])
+    private let base: RenewingTransport
 
     init(_ profile: ClientProfile, logsRequests: Bool, terminal: any OutputStreams) {
         (self.profile, self.logsRequests, self.terminal) = (profile, logsRequests, terminal)
+        var logger = Logger(label: "mctl")
+        logger.logLevel = .error
+        self.base = RenewingTransport(logger: logger) { try profile.connect() }
     }
 
     func send(_ request: APIRequest) async throws -> APIResponse {
         let response: APIResponse
         do {
-            response = try await self.transport().send(request)
+            response = try await self.base.send(request)
+        } catch let error as ClientError {
+            throw CommandError(wording: error)
         } catch let error as TransportError where error.code == .connectFailed {
             throw CommandError(
                 "\(self.profile.server): \(Self.cause(of: error))",
@@ -43,11 +47,11 @@ final class SessionTransport: APITransport {
     }
 
     func upgrade(_ request: APIRequest, subprotocols: [String]) async throws -> UpgradedConnection {
-        try await self.transport().upgrade(request, subprotocols: subprotocols)
+        try await self.base.upgrade(request, subprotocols: subprotocols)
     }
 
     func shutdown() async {
-        for connection in self.connections.withLock({ $0 }) { await connection.transport.shutdown() }
+        await self.base.shutdown()
     }
 
     /// Returns the gist of a failure to connect, which the libraries bury in their own terms.
@@ -57,19 +61,5 @@ final class SessionTransport: APITransport {
             return "its certificate has expired, or is not from the kubeconfig's CA"
         }
         return text.between("errno: ", ")").flatMap { Int32($0) }.map { ErrorNumber.text($0).lowercased() } ?? text
-    }
-
-    /// A plugin runs under the lock, since no request can do without its answer, and it must not prompt twice.
-    private func transport() throws -> HTTPAPITransport {
-        try self.connections.withLock { connections in
-            let now = SystemWallClock().now().secondsSinceEpoch
-            if let last = connections.last, now < last.expiry ?? .max { return last.transport }
-            var logger = Logger(label: "mctl")
-            logger.logLevel = .error
-            let (configuration, expiry) = try self.profile.connect()
-            let transport = try HTTPAPITransport(configuration, logger: logger)
-            connections.append((transport, expiry))
-            return transport
-        }
     }
 }

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Documents
+internal import KubernetesClient
 
 extension CreateCommand {
     struct Deployment: GeneratorCommand {

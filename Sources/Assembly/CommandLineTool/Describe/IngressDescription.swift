@@ -1,4 +1,5 @@
 internal import KubernetesAPI
+internal import KubernetesClient
 
 /// `kubectl describe ingress`, with the endpoints behind its services.
 struct IngressDescription {

@@ -1,5 +1,6 @@
 internal import APIRules
 internal import Documents
+internal import KubernetesClient
 
 /// Prints objects as `kubectl get` does.
 struct ObjectPrinter {

@@ -1,15 +1,12 @@
+internal import KubernetesClient
 internal import Linux
 internal import NIOCore
-internal import NIOPosix
 
 /// The sockets that wait for connections to be forwarded.
 struct PortListeners: Sendable {
-    typealias Connection = NIOAsyncChannel<ByteBuffer, ByteBuffer>
-    typealias Socket = NIOAsyncChannel<Connection, Never>
-
     /// A listening socket and its port mapping, with the local port resolved.
     struct Listener: Sendable {
-        var socket: Socket
+        var socket: PodTunnel.Socket
         var mapping: PortMapping
     }
 
@@ -45,7 +42,7 @@ struct PortListeners: Sendable {
         var failures: [(text: String, isOptional: Bool)] = []
         for address in addresses {
             do {
-                let socket = try await Self.bind(address, mapping.local)
+                let socket = try await PodTunnel.listen(on: address.host, port: mapping.local)
                 if let port = socket.channel.localAddress?.port { mapping.local = UInt16(port) }
                 let from = address.withPort(mapping.local)
                 terminal.write("Forwarding from \(from) -> \(mapping.remote)\n")
@@ -62,19 +59,5 @@ struct PortListeners: Sendable {
         guard isWithoutLocalhost || failures.contains(where: { !$0.isOptional }) else { return }
         let texts = failures.map(\.text).joined(separator: " ")
         throw CommandError("Listeners failed to create with the following errors: [\(texts)]")
-    }
-
-    private static func bind(_ address: ListenAddress, _ port: UInt16) async throws -> Socket {
-        var bootstrap = ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-            .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-            .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
-            .childChannelOption(.allowRemoteHalfClosure, value: true)
-        if address.isIPv6 {
-            let alone = ChannelOptions.Types.SocketOption(level: .ipv6, name: .ipv6_v6only)
-            bootstrap = bootstrap.serverChannelOption(alone, value: 1)
-        }
-        return try await bootstrap.bind(host: address.host, port: Int(port)) { channel in
-            channel.eventLoop.makeCompletedFuture { try Connection(wrappingChannelSynchronously: channel) }
-        }
     }
 }

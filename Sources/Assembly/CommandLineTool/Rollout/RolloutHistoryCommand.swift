@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import KubernetesAPI
+internal import KubernetesClient
 
 /// Lists the revisions of a workload, or shows the pod template of one.
 struct RolloutHistoryCommand: SessionCommand {

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Documents
 internal import Glibc
+internal import KubernetesClient
 
 /// `mctl set image | env | resources | serviceaccount | selector | subject`.
 struct SetCommand: AsyncParsableCommand {

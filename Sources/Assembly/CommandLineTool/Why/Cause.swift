@@ -1,5 +1,6 @@
 internal import Documents
 internal import KubernetesAPI
+internal import KubernetesClient
 
 /// One link in the chain from an object that is unwell to the thing to change.
 struct Cause {

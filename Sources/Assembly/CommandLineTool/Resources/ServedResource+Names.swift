@@ -1,0 +1,34 @@
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// The names that kubectl gives a resource, and the reading of its responses.
+extension ServedResource {
+    /// "pod", "deployment.apps": how kubectl names the kind of an object.
+    var objectPrefix: String {
+        let name = self.singular.isEmpty ? self.kind.lowercased() : self.singular
+        return self.group.isEmpty ? name : "\(name).\(self.group)"
+    }
+    var isSecret: Bool { self.objectPrefix == "secret" }
+    /// "apps/v1, Resource=deployments", as Go writes it.
+    var resourceText: String { "\(self.group)/\(self.version), Resource=\(self.plural)" }
+    /// "apps/v1, Kind=Deployment".
+    var kindText: String { "\(self.group)/\(self.version), Kind=\(self.kind)" }
+    /// The type of a built-in kind; nil for others.
+    var schema: MessageSchema? { ResourceRegistry.builtIn.resource(of: self.groupVersionKind)?.schema }
+
+    /// Returns the objects of a response, a list or a single object. List items get the `apiVersion` and `kind` they
+    /// omit.
+    func objects(in answer: JSONValue) -> [JSONValue] {
+        guard answer["kind"]?.string?.hasSuffix("List") == true, let items = answer["items"]?.array else {
+            return [answer]
+        }
+        return items.map { item in
+            guard var object = item.object else { return item }
+            object["apiVersion"] = object["apiVersion"] ?? .string(self.groupVersionKind.apiVersion)
+            object["kind"] = object["kind"] ?? .string(self.kind)
+            return .object(object)
+        }
+    }
+}

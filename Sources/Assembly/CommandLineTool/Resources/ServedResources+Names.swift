@@ -1,0 +1,27 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+
+extension ServedResources {
+    /// The built-in resources, which suffice for commands on pods and need no discovery request.
+    static let builtIn = ServedResources(resources: ResourceRegistry.builtIn.resources.map(ServedResource.init))
+
+    /// Finds a resource as `first(named:)` does.
+    /// - Throws: `CommandError` in kubectl's words.
+    func resource(named name: String) throws -> ServedResource {
+        guard let found = self.first(named: name) else {
+            throw CommandError("the server doesn't have a resource type \"\(name.cut(at: ".").head)\"")
+        }
+        return found
+    }
+
+    /// Returns the resources of a category such as `all`, each in one version, or else the one resource with the name.
+    func resources(named name: String) throws -> [ServedResource] {
+        let members = self.preferred.filter { $0.categories.contains(name) }
+        return members.isEmpty ? [try self.resource(named: name)] : members
+    }
+}
+
+extension Session {
+    /// Asks the server what it serves.
+    func discover() async throws -> ServedResources { ServedResources(resources: try await self.client.discover()) }
+}
