@@ -204,7 +204,7 @@ extension RoutingTests {
         try await LiveProxy.run { proxy in
             proxy.scene.secret("users", data: ["auth": "ada:{PLAIN}x"])
             try proxy.scene.serve("small.test", ["proxy-body-size": "4", "auth-type": "basic", "auth-secret": "users"])
-            try proxy.scene.serve("large.test", by: "silent", ["proxy-body-size": "20k"])
+            try proxy.scene.serve("large.test", ["proxy-body-size": "20k"])
             try proxy.scene.serve("free.test")
             try await proxy.apply()
             let (chunked, h2) = ("-HTransfer-Encoding: chunked", "--http2-prior-knowledge")

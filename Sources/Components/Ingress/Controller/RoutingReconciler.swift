@@ -19,7 +19,7 @@ struct RoutingReconciler {
     /// The pause after a quota or a policy has refused a Gateway's Service. Any tenant can bring that about.
     private static let refusalInterval = Duration.seconds(30)
     private static let eventsPerObjectMax = 10
-    /// When a node fails, all Ingresses need a new status, for which changes of routes must not wait. The writes
+    /// The limit that keeps changed routes from waiting while all Ingresses get a new status. The writes
     /// themselves bring about the next pass.
     private static let statusesPerPassMax = 200
     private static let component = "ingress-controller"
