@@ -22,7 +22,10 @@ struct APILoad: Sendable {
     }
 
     func prepare() async throws {
-        for (path, body) in APIObjects.setup { try await self.target.send("POST", path: path, body: body) }
+        // In a whole cluster, a controller makes the service accounts too.
+        for (path, body) in APIObjects.setup {
+            try await self.target.send("POST", path: path, body: body, mayExist: true)
+        }
         try await self.target.send("POST", path: APIObjects.configMaps, body: APIObjects.configMap("read"))
     }
 

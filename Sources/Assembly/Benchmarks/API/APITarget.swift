@@ -42,7 +42,8 @@ struct APITarget: Sendable {
         body: [UInt8]? = nil,
         type: String = APIForm.protobuf.rawValue,
         accept: APIForm = .protobuf,
-        client number: Int = 0
+        client number: Int = 0,
+        mayExist: Bool = false
     ) async throws -> Int {
         var headers: HTTPHeaders = ["accept": accept.rawValue]
         if body != nil { headers.set("content-type", type) }
@@ -51,7 +52,7 @@ struct APITarget: Sendable {
         let response = try await self.client(number).execute(head, body: bytes, timeout: .seconds(120))
         var count = 0
         while let chunk = try await response.body.next() { count += chunk.readableBytes }
-        guard (200..<300).contains(response.status) else {
+        guard (200..<300).contains(response.status) || mayExist && response.status == 409 else {
             throw BenchError(message: "\(self.name): \(method) \(path) answered \(response.status)")
         }
         return count
