@@ -8,8 +8,14 @@ public struct Message: Sendable {
 
     /// One field that is set.
     package struct Entry: Hashable, Sendable {
-        package var number: Int32
+        // In this order the number fits into the padding of the value, which makes 24 bytes instead of 32.
         package var value: Value
+        package var number: Int32
+
+        init(number: Int32, value: Value) {
+            self.value = value
+            self.number = number
+        }
     }
 
     package init(_ schema: MessageSchema) {
