@@ -37,9 +37,7 @@ extension APIExtensionsV1 {
         /// The value `Terminating`.
         @inlinable public static var terminating: Self { Self(rawValue: "Terminating") }
         /// The value `KubernetesAPIApprovalPolicyConformant`.
-        @inlinable public static var kubernetesAPIApprovalPolicyConformant: Self {
-            Self(rawValue: "KubernetesAPIApprovalPolicyConformant")
-        }
+        @inlinable public static var kubernetesAPIApprovalPolicyConformant: Self { Self(rawValue: "KubernetesAPIApprovalPolicyConformant") }
         /// The value `StorageMigrating`.
         @inlinable public static var storageMigrating: Self { Self(rawValue: "StorageMigrating") }
     }

@@ -254,23 +254,15 @@ extension CoreV1 {
         public let rawValue: String
         @inlinable public init(rawValue: String) { self.rawValue = rawValue }
         /// The value `NamespaceDeletionDiscoveryFailure`.
-        @inlinable public static var namespaceDeletionDiscoveryFailure: Self {
-            Self(rawValue: "NamespaceDeletionDiscoveryFailure")
-        }
+        @inlinable public static var namespaceDeletionDiscoveryFailure: Self { Self(rawValue: "NamespaceDeletionDiscoveryFailure") }
         /// The value `NamespaceDeletionContentFailure`.
-        @inlinable public static var namespaceDeletionContentFailure: Self {
-            Self(rawValue: "NamespaceDeletionContentFailure")
-        }
+        @inlinable public static var namespaceDeletionContentFailure: Self { Self(rawValue: "NamespaceDeletionContentFailure") }
         /// The value `NamespaceDeletionGroupVersionParsingFailure`.
-        @inlinable public static var namespaceDeletionGroupVersionParsingFailure: Self {
-            Self(rawValue: "NamespaceDeletionGroupVersionParsingFailure")
-        }
+        @inlinable public static var namespaceDeletionGroupVersionParsingFailure: Self { Self(rawValue: "NamespaceDeletionGroupVersionParsingFailure") }
         /// The value `NamespaceContentRemaining`.
         @inlinable public static var namespaceContentRemaining: Self { Self(rawValue: "NamespaceContentRemaining") }
         /// The value `NamespaceFinalizersRemaining`.
-        @inlinable public static var namespaceFinalizersRemaining: Self {
-            Self(rawValue: "NamespaceFinalizersRemaining")
-        }
+        @inlinable public static var namespaceFinalizersRemaining: Self { Self(rawValue: "NamespaceFinalizersRemaining") }
     }
 
     /// The values of `NamespaceSpec.finalizers`.

@@ -3210,281 +3210,132 @@ extension CRI {
     /// The methods of runtime.v1.ImageService.
     package enum ImageService {
         package static let imageFsInfo = RPCMethod<CRI.ImageFsInfoRequest, CRI.ImageFsInfoResponse>(
-            service: "runtime.v1.ImageService",
-            name: "ImageFsInfo",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.ImageService", name: "ImageFsInfo",
+            clientStreaming: false, serverStreaming: false)
         package static let imageStatus = RPCMethod<CRI.ImageStatusRequest, CRI.ImageStatusResponse>(
-            service: "runtime.v1.ImageService",
-            name: "ImageStatus",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.ImageService", name: "ImageStatus",
+            clientStreaming: false, serverStreaming: false)
         package static let listImages = RPCMethod<CRI.ListImagesRequest, CRI.ListImagesResponse>(
-            service: "runtime.v1.ImageService",
-            name: "ListImages",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.ImageService", name: "ListImages",
+            clientStreaming: false, serverStreaming: false)
         package static let pullImage = RPCMethod<CRI.PullImageRequest, CRI.PullImageResponse>(
-            service: "runtime.v1.ImageService",
-            name: "PullImage",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.ImageService", name: "PullImage",
+            clientStreaming: false, serverStreaming: false)
         package static let removeImage = RPCMethod<CRI.RemoveImageRequest, CRI.RemoveImageResponse>(
-            service: "runtime.v1.ImageService",
-            name: "RemoveImage",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.ImageService", name: "RemoveImage",
+            clientStreaming: false, serverStreaming: false)
         package static let streamImages = RPCMethod<CRI.StreamImagesRequest, CRI.StreamImagesResponse>(
-            service: "runtime.v1.ImageService",
-            name: "StreamImages",
-            clientStreaming: false,
-            serverStreaming: true
-        )
+            service: "runtime.v1.ImageService", name: "StreamImages",
+            clientStreaming: false, serverStreaming: true)
     }
 
     /// The methods of runtime.v1.RuntimeService.
     package enum RuntimeService {
         package static let attach = RPCMethod<CRI.AttachRequest, CRI.AttachResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "Attach",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let checkpointContainer = RPCMethod<
-            CRI.CheckpointContainerRequest, CRI.CheckpointContainerResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "CheckpointContainer",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "Attach",
+            clientStreaming: false, serverStreaming: false)
+        package static let checkpointContainer = RPCMethod<CRI.CheckpointContainerRequest, CRI.CheckpointContainerResponse>(
+            service: "runtime.v1.RuntimeService", name: "CheckpointContainer",
+            clientStreaming: false, serverStreaming: false)
         package static let containerStats = RPCMethod<CRI.ContainerStatsRequest, CRI.ContainerStatsResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "ContainerStats",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "ContainerStats",
+            clientStreaming: false, serverStreaming: false)
         package static let containerStatus = RPCMethod<CRI.ContainerStatusRequest, CRI.ContainerStatusResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "ContainerStatus",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "ContainerStatus",
+            clientStreaming: false, serverStreaming: false)
         package static let createContainer = RPCMethod<CRI.CreateContainerRequest, CRI.CreateContainerResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "CreateContainer",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "CreateContainer",
+            clientStreaming: false, serverStreaming: false)
         package static let exec = RPCMethod<CRI.ExecRequest, CRI.ExecResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "Exec",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "Exec",
+            clientStreaming: false, serverStreaming: false)
         package static let execSync = RPCMethod<CRI.ExecSyncRequest, CRI.ExecSyncResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "ExecSync",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "ExecSync",
+            clientStreaming: false, serverStreaming: false)
         package static let getContainerEvents = RPCMethod<CRI.GetEventsRequest, CRI.ContainerEventResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "GetContainerEvents",
-            clientStreaming: false,
-            serverStreaming: true
-        )
-        package static let listContainerStats = RPCMethod<
-            CRI.ListContainerStatsRequest, CRI.ListContainerStatsResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "ListContainerStats",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "GetContainerEvents",
+            clientStreaming: false, serverStreaming: true)
+        package static let listContainerStats = RPCMethod<CRI.ListContainerStatsRequest, CRI.ListContainerStatsResponse>(
+            service: "runtime.v1.RuntimeService", name: "ListContainerStats",
+            clientStreaming: false, serverStreaming: false)
         package static let listContainers = RPCMethod<CRI.ListContainersRequest, CRI.ListContainersResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "ListContainers",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let listMetricDescriptors = RPCMethod<
-            CRI.ListMetricDescriptorsRequest, CRI.ListMetricDescriptorsResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "ListMetricDescriptors",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "ListContainers",
+            clientStreaming: false, serverStreaming: false)
+        package static let listMetricDescriptors = RPCMethod<CRI.ListMetricDescriptorsRequest, CRI.ListMetricDescriptorsResponse>(
+            service: "runtime.v1.RuntimeService", name: "ListMetricDescriptors",
+            clientStreaming: false, serverStreaming: false)
         package static let listPodSandbox = RPCMethod<CRI.ListPodSandboxRequest, CRI.ListPodSandboxResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "ListPodSandbox",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let listPodSandboxMetrics = RPCMethod<
-            CRI.ListPodSandboxMetricsRequest, CRI.ListPodSandboxMetricsResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "ListPodSandboxMetrics",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let listPodSandboxStats = RPCMethod<
-            CRI.ListPodSandboxStatsRequest, CRI.ListPodSandboxStatsResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "ListPodSandboxStats",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "ListPodSandbox",
+            clientStreaming: false, serverStreaming: false)
+        package static let listPodSandboxMetrics = RPCMethod<CRI.ListPodSandboxMetricsRequest, CRI.ListPodSandboxMetricsResponse>(
+            service: "runtime.v1.RuntimeService", name: "ListPodSandboxMetrics",
+            clientStreaming: false, serverStreaming: false)
+        package static let listPodSandboxStats = RPCMethod<CRI.ListPodSandboxStatsRequest, CRI.ListPodSandboxStatsResponse>(
+            service: "runtime.v1.RuntimeService", name: "ListPodSandboxStats",
+            clientStreaming: false, serverStreaming: false)
         package static let podSandboxStats = RPCMethod<CRI.PodSandboxStatsRequest, CRI.PodSandboxStatsResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "PodSandboxStats",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "PodSandboxStats",
+            clientStreaming: false, serverStreaming: false)
         package static let podSandboxStatus = RPCMethod<CRI.PodSandboxStatusRequest, CRI.PodSandboxStatusResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "PodSandboxStatus",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "PodSandboxStatus",
+            clientStreaming: false, serverStreaming: false)
         package static let portForward = RPCMethod<CRI.PortForwardRequest, CRI.PortForwardResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "PortForward",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "PortForward",
+            clientStreaming: false, serverStreaming: false)
         package static let removeContainer = RPCMethod<CRI.RemoveContainerRequest, CRI.RemoveContainerResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "RemoveContainer",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "RemoveContainer",
+            clientStreaming: false, serverStreaming: false)
         package static let removePodSandbox = RPCMethod<CRI.RemovePodSandboxRequest, CRI.RemovePodSandboxResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "RemovePodSandbox",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let reopenContainerLog = RPCMethod<
-            CRI.ReopenContainerLogRequest, CRI.ReopenContainerLogResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "ReopenContainerLog",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "RemovePodSandbox",
+            clientStreaming: false, serverStreaming: false)
+        package static let reopenContainerLog = RPCMethod<CRI.ReopenContainerLogRequest, CRI.ReopenContainerLogResponse>(
+            service: "runtime.v1.RuntimeService", name: "ReopenContainerLog",
+            clientStreaming: false, serverStreaming: false)
         package static let runPodSandbox = RPCMethod<CRI.RunPodSandboxRequest, CRI.RunPodSandboxResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "RunPodSandbox",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "RunPodSandbox",
+            clientStreaming: false, serverStreaming: false)
         package static let runtimeConfig = RPCMethod<CRI.RuntimeConfigRequest, CRI.RuntimeConfigResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "RuntimeConfig",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "RuntimeConfig",
+            clientStreaming: false, serverStreaming: false)
         package static let startContainer = RPCMethod<CRI.StartContainerRequest, CRI.StartContainerResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "StartContainer",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "StartContainer",
+            clientStreaming: false, serverStreaming: false)
         package static let status = RPCMethod<CRI.StatusRequest, CRI.StatusResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "Status",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "Status",
+            clientStreaming: false, serverStreaming: false)
         package static let stopContainer = RPCMethod<CRI.StopContainerRequest, CRI.StopContainerResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "StopContainer",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "StopContainer",
+            clientStreaming: false, serverStreaming: false)
         package static let stopPodSandbox = RPCMethod<CRI.StopPodSandboxRequest, CRI.StopPodSandboxResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "StopPodSandbox",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let streamContainerStats = RPCMethod<
-            CRI.StreamContainerStatsRequest, CRI.StreamContainerStatsResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "StreamContainerStats",
-            clientStreaming: false,
-            serverStreaming: true
-        )
+            service: "runtime.v1.RuntimeService", name: "StopPodSandbox",
+            clientStreaming: false, serverStreaming: false)
+        package static let streamContainerStats = RPCMethod<CRI.StreamContainerStatsRequest, CRI.StreamContainerStatsResponse>(
+            service: "runtime.v1.RuntimeService", name: "StreamContainerStats",
+            clientStreaming: false, serverStreaming: true)
         package static let streamContainers = RPCMethod<CRI.StreamContainersRequest, CRI.StreamContainersResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "StreamContainers",
-            clientStreaming: false,
-            serverStreaming: true
-        )
-        package static let streamPodSandboxMetrics = RPCMethod<
-            CRI.StreamPodSandboxMetricsRequest, CRI.StreamPodSandboxMetricsResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "StreamPodSandboxMetrics",
-            clientStreaming: false,
-            serverStreaming: true
-        )
-        package static let streamPodSandboxStats = RPCMethod<
-            CRI.StreamPodSandboxStatsRequest, CRI.StreamPodSandboxStatsResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "StreamPodSandboxStats",
-            clientStreaming: false,
-            serverStreaming: true
-        )
-        package static let streamPodSandboxes = RPCMethod<
-            CRI.StreamPodSandboxesRequest, CRI.StreamPodSandboxesResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "StreamPodSandboxes",
-            clientStreaming: false,
-            serverStreaming: true
-        )
-        package static let updateContainerResources = RPCMethod<
-            CRI.UpdateContainerResourcesRequest, CRI.UpdateContainerResourcesResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "UpdateContainerResources",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let updatePodSandboxResources = RPCMethod<
-            CRI.UpdatePodSandboxResourcesRequest, CRI.UpdatePodSandboxResourcesResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "UpdatePodSandboxResources",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let updateRuntimeConfig = RPCMethod<
-            CRI.UpdateRuntimeConfigRequest, CRI.UpdateRuntimeConfigResponse
-        >(
-            service: "runtime.v1.RuntimeService",
-            name: "UpdateRuntimeConfig",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "StreamContainers",
+            clientStreaming: false, serverStreaming: true)
+        package static let streamPodSandboxMetrics = RPCMethod<CRI.StreamPodSandboxMetricsRequest, CRI.StreamPodSandboxMetricsResponse>(
+            service: "runtime.v1.RuntimeService", name: "StreamPodSandboxMetrics",
+            clientStreaming: false, serverStreaming: true)
+        package static let streamPodSandboxStats = RPCMethod<CRI.StreamPodSandboxStatsRequest, CRI.StreamPodSandboxStatsResponse>(
+            service: "runtime.v1.RuntimeService", name: "StreamPodSandboxStats",
+            clientStreaming: false, serverStreaming: true)
+        package static let streamPodSandboxes = RPCMethod<CRI.StreamPodSandboxesRequest, CRI.StreamPodSandboxesResponse>(
+            service: "runtime.v1.RuntimeService", name: "StreamPodSandboxes",
+            clientStreaming: false, serverStreaming: true)
+        package static let updateContainerResources = RPCMethod<CRI.UpdateContainerResourcesRequest, CRI.UpdateContainerResourcesResponse>(
+            service: "runtime.v1.RuntimeService", name: "UpdateContainerResources",
+            clientStreaming: false, serverStreaming: false)
+        package static let updatePodSandboxResources = RPCMethod<CRI.UpdatePodSandboxResourcesRequest, CRI.UpdatePodSandboxResourcesResponse>(
+            service: "runtime.v1.RuntimeService", name: "UpdatePodSandboxResources",
+            clientStreaming: false, serverStreaming: false)
+        package static let updateRuntimeConfig = RPCMethod<CRI.UpdateRuntimeConfigRequest, CRI.UpdateRuntimeConfigResponse>(
+            service: "runtime.v1.RuntimeService", name: "UpdateRuntimeConfig",
+            clientStreaming: false, serverStreaming: false)
         package static let version = RPCMethod<CRI.VersionRequest, CRI.VersionResponse>(
-            service: "runtime.v1.RuntimeService",
-            name: "Version",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "runtime.v1.RuntimeService", name: "Version",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

@@ -401,69 +401,44 @@ extension CloudV1 {
     package enum IdentityService {
         /// Asked when the manager starts, until it is answered.
         package static let getProviderInfo = RPCMethod<CloudV1.GetProviderInfoRequest, CloudV1.GetProviderInfoResponse>(
-            service: "martlet.cloud.v1.Identity",
-            name: "GetProviderInfo",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.cloud.v1.Identity", name: "GetProviderInfo",
+            clientStreaming: false, serverStreaming: false)
     }
 
     /// The methods of martlet.cloud.v1.Instances.
     package enum InstancesService {
         /// Asked when a node registers, every few minutes after that, and every few seconds while it is not ready.
         package static let getInstance = RPCMethod<CloudV1.GetInstanceRequest, CloudV1.GetInstanceResponse>(
-            service: "martlet.cloud.v1.Instances",
-            name: "GetInstance",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.cloud.v1.Instances", name: "GetInstance",
+            clientStreaming: false, serverStreaming: false)
     }
 
     /// The methods of martlet.cloud.v1.Routes.
     package enum RoutesService {
         /// All routes that CreateRoute has made for the cluster, and no others: those that no node needs are deleted.
         package static let listRoutes = RPCMethod<CloudV1.ListRoutesRequest, CloudV1.ListRoutesResponse>(
-            service: "martlet.cloud.v1.Routes",
-            name: "ListRoutes",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.cloud.v1.Routes", name: "ListRoutes",
+            clientStreaming: false, serverStreaming: false)
         package static let createRoute = RPCMethod<CloudV1.CreateRouteRequest, CloudV1.CreateRouteResponse>(
-            service: "martlet.cloud.v1.Routes",
-            name: "CreateRoute",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.cloud.v1.Routes", name: "CreateRoute",
+            clientStreaming: false, serverStreaming: false)
         /// Succeeds if there is no such route.
         package static let deleteRoute = RPCMethod<CloudV1.DeleteRouteRequest, CloudV1.DeleteRouteResponse>(
-            service: "martlet.cloud.v1.Routes",
-            name: "DeleteRoute",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.cloud.v1.Routes", name: "DeleteRoute",
+            clientStreaming: false, serverStreaming: false)
     }
 
     /// The methods of martlet.cloud.v1.LoadBalancers.
     package enum LoadBalancersService {
         /// Creates the load balancer or makes it as described: after each change of the Service or of the set of nodes,
         /// and every five minutes.
-        package static let ensureLoadBalancer = RPCMethod<
-            CloudV1.EnsureLoadBalancerRequest, CloudV1.EnsureLoadBalancerResponse
-        >(
-            service: "martlet.cloud.v1.LoadBalancers",
-            name: "EnsureLoadBalancer",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+        package static let ensureLoadBalancer = RPCMethod<CloudV1.EnsureLoadBalancerRequest, CloudV1.EnsureLoadBalancerResponse>(
+            service: "martlet.cloud.v1.LoadBalancers", name: "EnsureLoadBalancer",
+            clientStreaming: false, serverStreaming: false)
         /// Succeeds if there is no such load balancer. The Service is kept until it has.
-        package static let deleteLoadBalancer = RPCMethod<
-            CloudV1.DeleteLoadBalancerRequest, CloudV1.DeleteLoadBalancerResponse
-        >(
-            service: "martlet.cloud.v1.LoadBalancers",
-            name: "DeleteLoadBalancer",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+        package static let deleteLoadBalancer = RPCMethod<CloudV1.DeleteLoadBalancerRequest, CloudV1.DeleteLoadBalancerResponse>(
+            service: "martlet.cloud.v1.LoadBalancers", name: "DeleteLoadBalancer",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

@@ -44,23 +44,14 @@ extension ContainerdEventsService {
     /// The methods of containerd.services.events.v1.Events.
     package enum EventsService {
         package static let forward = RPCMethod<ContainerdEventsService.ForwardRequest, Google.Empty>(
-            service: "containerd.services.events.v1.Events",
-            name: "Forward",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.services.events.v1.Events", name: "Forward",
+            clientStreaming: false, serverStreaming: false)
         package static let publish = RPCMethod<ContainerdEventsService.PublishRequest, Google.Empty>(
-            service: "containerd.services.events.v1.Events",
-            name: "Publish",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.services.events.v1.Events", name: "Publish",
+            clientStreaming: false, serverStreaming: false)
         package static let subscribe = RPCMethod<ContainerdEventsService.SubscribeRequest, ContainerdTypes.Envelope>(
-            service: "containerd.services.events.v1.Events",
-            name: "Subscribe",
-            clientStreaming: false,
-            serverStreaming: true
-        )
+            service: "containerd.services.events.v1.Events", name: "Subscribe",
+            clientStreaming: false, serverStreaming: true)
     }
 
 }

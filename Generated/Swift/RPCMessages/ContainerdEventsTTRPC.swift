@@ -18,11 +18,8 @@ extension ContainerdEventsTTRPC {
     /// The methods of containerd.services.events.ttrpc.v1.Events.
     package enum EventsService {
         package static let forward = RPCMethod<ContainerdEventsTTRPC.ForwardRequest, Google.Empty>(
-            service: "containerd.services.events.ttrpc.v1.Events",
-            name: "Forward",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.services.events.ttrpc.v1.Events", name: "Forward",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

@@ -72,14 +72,9 @@ extension DRAHealthAPI {
 
     /// The methods of v1alpha1.DRAResourceHealth.
     package enum DRAResourceHealthService {
-        package static let nodeWatchResources = RPCMethod<
-            DRAHealthAPI.NodeWatchResourcesRequest, DRAHealthAPI.NodeWatchResourcesResponse
-        >(
-            service: "v1alpha1.DRAResourceHealth",
-            name: "NodeWatchResources",
-            clientStreaming: false,
-            serverStreaming: true
-        )
+        package static let nodeWatchResources = RPCMethod<DRAHealthAPI.NodeWatchResourcesRequest, DRAHealthAPI.NodeWatchResourcesResponse>(
+            service: "v1alpha1.DRAResourceHealth", name: "NodeWatchResources",
+            clientStreaming: false, serverStreaming: true)
     }
 
 }

@@ -131,22 +131,12 @@ extension DRAPluginAPI {
     ///
     /// The methods of k8s.io.kubelet.pkg.apis.dra.v1.DRAPlugin.
     package enum DRAPluginService {
-        package static let nodePrepareResources = RPCMethod<
-            DRAPluginAPI.NodePrepareResourcesRequest, DRAPluginAPI.NodePrepareResourcesResponse
-        >(
-            service: "k8s.io.kubelet.pkg.apis.dra.v1.DRAPlugin",
-            name: "NodePrepareResources",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let nodeUnprepareResources = RPCMethod<
-            DRAPluginAPI.NodeUnprepareResourcesRequest, DRAPluginAPI.NodeUnprepareResourcesResponse
-        >(
-            service: "k8s.io.kubelet.pkg.apis.dra.v1.DRAPlugin",
-            name: "NodeUnprepareResources",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+        package static let nodePrepareResources = RPCMethod<DRAPluginAPI.NodePrepareResourcesRequest, DRAPluginAPI.NodePrepareResourcesResponse>(
+            service: "k8s.io.kubelet.pkg.apis.dra.v1.DRAPlugin", name: "NodePrepareResources",
+            clientStreaming: false, serverStreaming: false)
+        package static let nodeUnprepareResources = RPCMethod<DRAPluginAPI.NodeUnprepareResourcesRequest, DRAPluginAPI.NodeUnprepareResourcesResponse>(
+            service: "k8s.io.kubelet.pkg.apis.dra.v1.DRAPlugin", name: "NodeUnprepareResources",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

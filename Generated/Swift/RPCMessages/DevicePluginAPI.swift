@@ -286,42 +286,21 @@ extension DevicePluginAPI {
 
     /// The methods of v1beta1.DevicePlugin.
     package enum DevicePluginService {
-        package static let getDevicePluginOptions = RPCMethod<
-            DevicePluginAPI.Empty, DevicePluginAPI.DevicePluginOptions
-        >(
-            service: "v1beta1.DevicePlugin",
-            name: "GetDevicePluginOptions",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+        package static let getDevicePluginOptions = RPCMethod<DevicePluginAPI.Empty, DevicePluginAPI.DevicePluginOptions>(
+            service: "v1beta1.DevicePlugin", name: "GetDevicePluginOptions",
+            clientStreaming: false, serverStreaming: false)
         package static let listAndWatch = RPCMethod<DevicePluginAPI.Empty, DevicePluginAPI.ListAndWatchResponse>(
-            service: "v1beta1.DevicePlugin",
-            name: "ListAndWatch",
-            clientStreaming: false,
-            serverStreaming: true
-        )
-        package static let getPreferredAllocation = RPCMethod<
-            DevicePluginAPI.PreferredAllocationRequest, DevicePluginAPI.PreferredAllocationResponse
-        >(
-            service: "v1beta1.DevicePlugin",
-            name: "GetPreferredAllocation",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "v1beta1.DevicePlugin", name: "ListAndWatch",
+            clientStreaming: false, serverStreaming: true)
+        package static let getPreferredAllocation = RPCMethod<DevicePluginAPI.PreferredAllocationRequest, DevicePluginAPI.PreferredAllocationResponse>(
+            service: "v1beta1.DevicePlugin", name: "GetPreferredAllocation",
+            clientStreaming: false, serverStreaming: false)
         package static let allocate = RPCMethod<DevicePluginAPI.AllocateRequest, DevicePluginAPI.AllocateResponse>(
-            service: "v1beta1.DevicePlugin",
-            name: "Allocate",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let preStartContainer = RPCMethod<
-            DevicePluginAPI.PreStartContainerRequest, DevicePluginAPI.PreStartContainerResponse
-        >(
-            service: "v1beta1.DevicePlugin",
-            name: "PreStartContainer",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "v1beta1.DevicePlugin", name: "Allocate",
+            clientStreaming: false, serverStreaming: false)
+        package static let preStartContainer = RPCMethod<DevicePluginAPI.PreStartContainerRequest, DevicePluginAPI.PreStartContainerResponse>(
+            service: "v1beta1.DevicePlugin", name: "PreStartContainer",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

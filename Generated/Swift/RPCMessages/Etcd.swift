@@ -1588,277 +1588,148 @@ extension Etcd {
     /// The methods of etcdserverpb.Auth.
     package enum AuthService {
         package static let authDisable = RPCMethod<Etcd.AuthDisableRequest, Etcd.AuthDisableResponse>(
-            service: "etcdserverpb.Auth",
-            name: "AuthDisable",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "AuthDisable",
+            clientStreaming: false, serverStreaming: false)
         package static let authEnable = RPCMethod<Etcd.AuthEnableRequest, Etcd.AuthEnableResponse>(
-            service: "etcdserverpb.Auth",
-            name: "AuthEnable",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "AuthEnable",
+            clientStreaming: false, serverStreaming: false)
         package static let authStatus = RPCMethod<Etcd.AuthStatusRequest, Etcd.AuthStatusResponse>(
-            service: "etcdserverpb.Auth",
-            name: "AuthStatus",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "AuthStatus",
+            clientStreaming: false, serverStreaming: false)
         package static let authenticate = RPCMethod<Etcd.AuthenticateRequest, Etcd.AuthenticateResponse>(
-            service: "etcdserverpb.Auth",
-            name: "Authenticate",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "Authenticate",
+            clientStreaming: false, serverStreaming: false)
         package static let roleAdd = RPCMethod<Etcd.AuthRoleAddRequest, Etcd.AuthRoleAddResponse>(
-            service: "etcdserverpb.Auth",
-            name: "RoleAdd",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "RoleAdd",
+            clientStreaming: false, serverStreaming: false)
         package static let roleDelete = RPCMethod<Etcd.AuthRoleDeleteRequest, Etcd.AuthRoleDeleteResponse>(
-            service: "etcdserverpb.Auth",
-            name: "RoleDelete",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "RoleDelete",
+            clientStreaming: false, serverStreaming: false)
         package static let roleGet = RPCMethod<Etcd.AuthRoleGetRequest, Etcd.AuthRoleGetResponse>(
-            service: "etcdserverpb.Auth",
-            name: "RoleGet",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let roleGrantPermission = RPCMethod<
-            Etcd.AuthRoleGrantPermissionRequest, Etcd.AuthRoleGrantPermissionResponse
-        >(
-            service: "etcdserverpb.Auth",
-            name: "RoleGrantPermission",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "RoleGet",
+            clientStreaming: false, serverStreaming: false)
+        package static let roleGrantPermission = RPCMethod<Etcd.AuthRoleGrantPermissionRequest, Etcd.AuthRoleGrantPermissionResponse>(
+            service: "etcdserverpb.Auth", name: "RoleGrantPermission",
+            clientStreaming: false, serverStreaming: false)
         package static let roleList = RPCMethod<Etcd.AuthRoleListRequest, Etcd.AuthRoleListResponse>(
-            service: "etcdserverpb.Auth",
-            name: "RoleList",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let roleRevokePermission = RPCMethod<
-            Etcd.AuthRoleRevokePermissionRequest, Etcd.AuthRoleRevokePermissionResponse
-        >(
-            service: "etcdserverpb.Auth",
-            name: "RoleRevokePermission",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "RoleList",
+            clientStreaming: false, serverStreaming: false)
+        package static let roleRevokePermission = RPCMethod<Etcd.AuthRoleRevokePermissionRequest, Etcd.AuthRoleRevokePermissionResponse>(
+            service: "etcdserverpb.Auth", name: "RoleRevokePermission",
+            clientStreaming: false, serverStreaming: false)
         package static let userAdd = RPCMethod<Etcd.AuthUserAddRequest, Etcd.AuthUserAddResponse>(
-            service: "etcdserverpb.Auth",
-            name: "UserAdd",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let userChangePassword = RPCMethod<
-            Etcd.AuthUserChangePasswordRequest, Etcd.AuthUserChangePasswordResponse
-        >(
-            service: "etcdserverpb.Auth",
-            name: "UserChangePassword",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "UserAdd",
+            clientStreaming: false, serverStreaming: false)
+        package static let userChangePassword = RPCMethod<Etcd.AuthUserChangePasswordRequest, Etcd.AuthUserChangePasswordResponse>(
+            service: "etcdserverpb.Auth", name: "UserChangePassword",
+            clientStreaming: false, serverStreaming: false)
         package static let userDelete = RPCMethod<Etcd.AuthUserDeleteRequest, Etcd.AuthUserDeleteResponse>(
-            service: "etcdserverpb.Auth",
-            name: "UserDelete",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "UserDelete",
+            clientStreaming: false, serverStreaming: false)
         package static let userGet = RPCMethod<Etcd.AuthUserGetRequest, Etcd.AuthUserGetResponse>(
-            service: "etcdserverpb.Auth",
-            name: "UserGet",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "UserGet",
+            clientStreaming: false, serverStreaming: false)
         package static let userGrantRole = RPCMethod<Etcd.AuthUserGrantRoleRequest, Etcd.AuthUserGrantRoleResponse>(
-            service: "etcdserverpb.Auth",
-            name: "UserGrantRole",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "UserGrantRole",
+            clientStreaming: false, serverStreaming: false)
         package static let userList = RPCMethod<Etcd.AuthUserListRequest, Etcd.AuthUserListResponse>(
-            service: "etcdserverpb.Auth",
-            name: "UserList",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "UserList",
+            clientStreaming: false, serverStreaming: false)
         package static let userRevokeRole = RPCMethod<Etcd.AuthUserRevokeRoleRequest, Etcd.AuthUserRevokeRoleResponse>(
-            service: "etcdserverpb.Auth",
-            name: "UserRevokeRole",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Auth", name: "UserRevokeRole",
+            clientStreaming: false, serverStreaming: false)
     }
 
     /// The methods of etcdserverpb.Cluster.
     package enum ClusterService {
         package static let memberAdd = RPCMethod<Etcd.MemberAddRequest, Etcd.MemberAddResponse>(
-            service: "etcdserverpb.Cluster",
-            name: "MemberAdd",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Cluster", name: "MemberAdd",
+            clientStreaming: false, serverStreaming: false)
         package static let memberList = RPCMethod<Etcd.MemberListRequest, Etcd.MemberListResponse>(
-            service: "etcdserverpb.Cluster",
-            name: "MemberList",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Cluster", name: "MemberList",
+            clientStreaming: false, serverStreaming: false)
         package static let memberPromote = RPCMethod<Etcd.MemberPromoteRequest, Etcd.MemberPromoteResponse>(
-            service: "etcdserverpb.Cluster",
-            name: "MemberPromote",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Cluster", name: "MemberPromote",
+            clientStreaming: false, serverStreaming: false)
         package static let memberRemove = RPCMethod<Etcd.MemberRemoveRequest, Etcd.MemberRemoveResponse>(
-            service: "etcdserverpb.Cluster",
-            name: "MemberRemove",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Cluster", name: "MemberRemove",
+            clientStreaming: false, serverStreaming: false)
         package static let memberUpdate = RPCMethod<Etcd.MemberUpdateRequest, Etcd.MemberUpdateResponse>(
-            service: "etcdserverpb.Cluster",
-            name: "MemberUpdate",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Cluster", name: "MemberUpdate",
+            clientStreaming: false, serverStreaming: false)
     }
 
     /// The methods of etcdserverpb.KV.
     package enum KVService {
         package static let compact = RPCMethod<Etcd.CompactionRequest, Etcd.CompactionResponse>(
-            service: "etcdserverpb.KV",
-            name: "Compact",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.KV", name: "Compact",
+            clientStreaming: false, serverStreaming: false)
         package static let deleteRange = RPCMethod<Etcd.DeleteRangeRequest, Etcd.DeleteRangeResponse>(
-            service: "etcdserverpb.KV",
-            name: "DeleteRange",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.KV", name: "DeleteRange",
+            clientStreaming: false, serverStreaming: false)
         package static let put = RPCMethod<Etcd.PutRequest, Etcd.PutResponse>(
-            service: "etcdserverpb.KV",
-            name: "Put",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.KV", name: "Put",
+            clientStreaming: false, serverStreaming: false)
         package static let range = RPCMethod<Etcd.RangeRequest, Etcd.RangeResponse>(
-            service: "etcdserverpb.KV",
-            name: "Range",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.KV", name: "Range",
+            clientStreaming: false, serverStreaming: false)
         package static let txn = RPCMethod<Etcd.TxnRequest, Etcd.TxnResponse>(
-            service: "etcdserverpb.KV",
-            name: "Txn",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.KV", name: "Txn",
+            clientStreaming: false, serverStreaming: false)
     }
 
     /// The methods of etcdserverpb.Lease.
     package enum LeaseService {
         package static let leaseGrant = RPCMethod<Etcd.LeaseGrantRequest, Etcd.LeaseGrantResponse>(
-            service: "etcdserverpb.Lease",
-            name: "LeaseGrant",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Lease", name: "LeaseGrant",
+            clientStreaming: false, serverStreaming: false)
         package static let leaseKeepAlive = RPCMethod<Etcd.LeaseKeepAliveRequest, Etcd.LeaseKeepAliveResponse>(
-            service: "etcdserverpb.Lease",
-            name: "LeaseKeepAlive",
-            clientStreaming: true,
-            serverStreaming: true
-        )
+            service: "etcdserverpb.Lease", name: "LeaseKeepAlive",
+            clientStreaming: true, serverStreaming: true)
         package static let leaseLeases = RPCMethod<Etcd.LeaseLeasesRequest, Etcd.LeaseLeasesResponse>(
-            service: "etcdserverpb.Lease",
-            name: "LeaseLeases",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Lease", name: "LeaseLeases",
+            clientStreaming: false, serverStreaming: false)
         package static let leaseRevoke = RPCMethod<Etcd.LeaseRevokeRequest, Etcd.LeaseRevokeResponse>(
-            service: "etcdserverpb.Lease",
-            name: "LeaseRevoke",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Lease", name: "LeaseRevoke",
+            clientStreaming: false, serverStreaming: false)
         package static let leaseTimeToLive = RPCMethod<Etcd.LeaseTimeToLiveRequest, Etcd.LeaseTimeToLiveResponse>(
-            service: "etcdserverpb.Lease",
-            name: "LeaseTimeToLive",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Lease", name: "LeaseTimeToLive",
+            clientStreaming: false, serverStreaming: false)
     }
 
     /// The methods of etcdserverpb.Maintenance.
     package enum MaintenanceService {
         package static let alarm = RPCMethod<Etcd.AlarmRequest, Etcd.AlarmResponse>(
-            service: "etcdserverpb.Maintenance",
-            name: "Alarm",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Maintenance", name: "Alarm",
+            clientStreaming: false, serverStreaming: false)
         package static let defragment = RPCMethod<Etcd.DefragmentRequest, Etcd.DefragmentResponse>(
-            service: "etcdserverpb.Maintenance",
-            name: "Defragment",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Maintenance", name: "Defragment",
+            clientStreaming: false, serverStreaming: false)
         package static let downgrade = RPCMethod<Etcd.DowngradeRequest, Etcd.DowngradeResponse>(
-            service: "etcdserverpb.Maintenance",
-            name: "Downgrade",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Maintenance", name: "Downgrade",
+            clientStreaming: false, serverStreaming: false)
         package static let hash = RPCMethod<Etcd.HashRequest, Etcd.HashResponse>(
-            service: "etcdserverpb.Maintenance",
-            name: "Hash",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Maintenance", name: "Hash",
+            clientStreaming: false, serverStreaming: false)
         package static let hashKV = RPCMethod<Etcd.HashKVRequest, Etcd.HashKVResponse>(
-            service: "etcdserverpb.Maintenance",
-            name: "HashKV",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Maintenance", name: "HashKV",
+            clientStreaming: false, serverStreaming: false)
         package static let moveLeader = RPCMethod<Etcd.MoveLeaderRequest, Etcd.MoveLeaderResponse>(
-            service: "etcdserverpb.Maintenance",
-            name: "MoveLeader",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Maintenance", name: "MoveLeader",
+            clientStreaming: false, serverStreaming: false)
         package static let snapshot = RPCMethod<Etcd.SnapshotRequest, Etcd.SnapshotResponse>(
-            service: "etcdserverpb.Maintenance",
-            name: "Snapshot",
-            clientStreaming: false,
-            serverStreaming: true
-        )
+            service: "etcdserverpb.Maintenance", name: "Snapshot",
+            clientStreaming: false, serverStreaming: true)
         package static let status = RPCMethod<Etcd.StatusRequest, Etcd.StatusResponse>(
-            service: "etcdserverpb.Maintenance",
-            name: "Status",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "etcdserverpb.Maintenance", name: "Status",
+            clientStreaming: false, serverStreaming: false)
     }
 
     /// The methods of etcdserverpb.Watch.
     package enum WatchService {
         package static let watch = RPCMethod<Etcd.WatchRequest, Etcd.WatchResponse>(
-            service: "etcdserverpb.Watch",
-            name: "Watch",
-            clientStreaming: true,
-            serverStreaming: true
-        )
+            service: "etcdserverpb.Watch", name: "Watch",
+            clientStreaming: true, serverStreaming: true)
     }
 
 }

@@ -138,35 +138,20 @@ extension EtcdElection {
     /// The methods of v3electionpb.Election.
     package enum ElectionService {
         package static let campaign = RPCMethod<EtcdElection.CampaignRequest, EtcdElection.CampaignResponse>(
-            service: "v3electionpb.Election",
-            name: "Campaign",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "v3electionpb.Election", name: "Campaign",
+            clientStreaming: false, serverStreaming: false)
         package static let leader = RPCMethod<EtcdElection.LeaderRequest, EtcdElection.LeaderResponse>(
-            service: "v3electionpb.Election",
-            name: "Leader",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "v3electionpb.Election", name: "Leader",
+            clientStreaming: false, serverStreaming: false)
         package static let observe = RPCMethod<EtcdElection.LeaderRequest, EtcdElection.LeaderResponse>(
-            service: "v3electionpb.Election",
-            name: "Observe",
-            clientStreaming: false,
-            serverStreaming: true
-        )
+            service: "v3electionpb.Election", name: "Observe",
+            clientStreaming: false, serverStreaming: true)
         package static let proclaim = RPCMethod<EtcdElection.ProclaimRequest, EtcdElection.ProclaimResponse>(
-            service: "v3electionpb.Election",
-            name: "Proclaim",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "v3electionpb.Election", name: "Proclaim",
+            clientStreaming: false, serverStreaming: false)
         package static let resign = RPCMethod<EtcdElection.ResignRequest, EtcdElection.ResignResponse>(
-            service: "v3electionpb.Election",
-            name: "Resign",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "v3electionpb.Election", name: "Resign",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

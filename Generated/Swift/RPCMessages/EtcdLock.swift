@@ -59,17 +59,11 @@ extension EtcdLock {
     /// The methods of v3lockpb.Lock.
     package enum LockService {
         package static let lock = RPCMethod<EtcdLock.LockRequest, EtcdLock.LockResponse>(
-            service: "v3lockpb.Lock",
-            name: "Lock",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "v3lockpb.Lock", name: "Lock",
+            clientStreaming: false, serverStreaming: false)
         package static let unlock = RPCMethod<EtcdLock.UnlockRequest, EtcdLock.UnlockResponse>(
-            service: "v3lockpb.Lock",
-            name: "Unlock",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "v3lockpb.Lock", name: "Unlock",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

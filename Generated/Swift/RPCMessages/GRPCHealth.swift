@@ -39,17 +39,11 @@ extension GRPCHealth {
     /// The methods of grpc.health.v1.Health.
     package enum Health {
         package static let check = RPCMethod<GRPCHealth.HealthCheckRequest, GRPCHealth.HealthCheckResponse>(
-            service: "grpc.health.v1.Health",
-            name: "Check",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "grpc.health.v1.Health", name: "Check",
+            clientStreaming: false, serverStreaming: false)
         package static let watch = RPCMethod<GRPCHealth.HealthCheckRequest, GRPCHealth.HealthCheckResponse>(
-            service: "grpc.health.v1.Health",
-            name: "Watch",
-            clientStreaming: false,
-            serverStreaming: true
-        )
+            service: "grpc.health.v1.Health", name: "Watch",
+            clientStreaming: false, serverStreaming: true)
     }
 
 }

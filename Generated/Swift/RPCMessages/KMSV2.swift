@@ -148,23 +148,14 @@ extension KMSV2 {
     /// The methods of v2.KeyManagementService.
     package enum KeyManagementService {
         package static let status = RPCMethod<KMSV2.StatusRequest, KMSV2.StatusResponse>(
-            service: "v2.KeyManagementService",
-            name: "Status",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "v2.KeyManagementService", name: "Status",
+            clientStreaming: false, serverStreaming: false)
         package static let decrypt = RPCMethod<KMSV2.DecryptRequest, KMSV2.DecryptResponse>(
-            service: "v2.KeyManagementService",
-            name: "Decrypt",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "v2.KeyManagementService", name: "Decrypt",
+            clientStreaming: false, serverStreaming: false)
         package static let encrypt = RPCMethod<KMSV2.EncryptRequest, KMSV2.EncryptResponse>(
-            service: "v2.KeyManagementService",
-            name: "Encrypt",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "v2.KeyManagementService", name: "Encrypt",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

@@ -61,19 +61,11 @@ extension PluginRegistration {
     /// The methods of pluginregistration.Registration.
     package enum RegistrationService {
         package static let getInfo = RPCMethod<PluginRegistration.InfoRequest, PluginRegistration.PluginInfo>(
-            service: "pluginregistration.Registration",
-            name: "GetInfo",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let notifyRegistrationStatus = RPCMethod<
-            PluginRegistration.RegistrationStatus, PluginRegistration.RegistrationStatusResponse
-        >(
-            service: "pluginregistration.Registration",
-            name: "NotifyRegistrationStatus",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "pluginregistration.Registration", name: "GetInfo",
+            clientStreaming: false, serverStreaming: false)
+        package static let notifyRegistrationStatus = RPCMethod<PluginRegistration.RegistrationStatus, PluginRegistration.RegistrationStatusResponse>(
+            service: "pluginregistration.Registration", name: "NotifyRegistrationStatus",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

@@ -219,30 +219,15 @@ extension PodResourcesAPI {
 
     /// The methods of v1.PodResourcesLister.
     package enum PodResourcesListerService {
-        package static let list = RPCMethod<
-            PodResourcesAPI.ListPodResourcesRequest, PodResourcesAPI.ListPodResourcesResponse
-        >(
-            service: "v1.PodResourcesLister",
-            name: "List",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let get = RPCMethod<
-            PodResourcesAPI.GetPodResourcesRequest, PodResourcesAPI.GetPodResourcesResponse
-        >(
-            service: "v1.PodResourcesLister",
-            name: "Get",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let getAllocatableResources = RPCMethod<
-            PodResourcesAPI.AllocatableResourcesRequest, PodResourcesAPI.AllocatableResourcesResponse
-        >(
-            service: "v1.PodResourcesLister",
-            name: "GetAllocatableResources",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+        package static let list = RPCMethod<PodResourcesAPI.ListPodResourcesRequest, PodResourcesAPI.ListPodResourcesResponse>(
+            service: "v1.PodResourcesLister", name: "List",
+            clientStreaming: false, serverStreaming: false)
+        package static let get = RPCMethod<PodResourcesAPI.GetPodResourcesRequest, PodResourcesAPI.GetPodResourcesResponse>(
+            service: "v1.PodResourcesLister", name: "Get",
+            clientStreaming: false, serverStreaming: false)
+        package static let getAllocatableResources = RPCMethod<PodResourcesAPI.AllocatableResourcesRequest, PodResourcesAPI.AllocatableResourcesResponse>(
+            service: "v1.PodResourcesLister", name: "GetAllocatableResources",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

@@ -278,68 +278,33 @@ extension ShimSandbox {
 
     /// The methods of containerd.runtime.sandbox.v1.Sandbox.
     package enum SandboxService {
-        package static let createSandbox = RPCMethod<
-            ShimSandbox.CreateSandboxRequest, ShimSandbox.CreateSandboxResponse
-        >(
-            service: "containerd.runtime.sandbox.v1.Sandbox",
-            name: "CreateSandbox",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+        package static let createSandbox = RPCMethod<ShimSandbox.CreateSandboxRequest, ShimSandbox.CreateSandboxResponse>(
+            service: "containerd.runtime.sandbox.v1.Sandbox", name: "CreateSandbox",
+            clientStreaming: false, serverStreaming: false)
         package static let pingSandbox = RPCMethod<ShimSandbox.PingRequest, ShimSandbox.PingResponse>(
-            service: "containerd.runtime.sandbox.v1.Sandbox",
-            name: "PingSandbox",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.runtime.sandbox.v1.Sandbox", name: "PingSandbox",
+            clientStreaming: false, serverStreaming: false)
         package static let platform = RPCMethod<ShimSandbox.PlatformRequest, ShimSandbox.PlatformResponse>(
-            service: "containerd.runtime.sandbox.v1.Sandbox",
-            name: "Platform",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let sandboxMetrics = RPCMethod<
-            ShimSandbox.SandboxMetricsRequest, ShimSandbox.SandboxMetricsResponse
-        >(
-            service: "containerd.runtime.sandbox.v1.Sandbox",
-            name: "SandboxMetrics",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let sandboxStatus = RPCMethod<
-            ShimSandbox.SandboxStatusRequest, ShimSandbox.SandboxStatusResponse
-        >(
-            service: "containerd.runtime.sandbox.v1.Sandbox",
-            name: "SandboxStatus",
-            clientStreaming: false,
-            serverStreaming: false
-        )
-        package static let shutdownSandbox = RPCMethod<
-            ShimSandbox.ShutdownSandboxRequest, ShimSandbox.ShutdownSandboxResponse
-        >(
-            service: "containerd.runtime.sandbox.v1.Sandbox",
-            name: "ShutdownSandbox",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.runtime.sandbox.v1.Sandbox", name: "Platform",
+            clientStreaming: false, serverStreaming: false)
+        package static let sandboxMetrics = RPCMethod<ShimSandbox.SandboxMetricsRequest, ShimSandbox.SandboxMetricsResponse>(
+            service: "containerd.runtime.sandbox.v1.Sandbox", name: "SandboxMetrics",
+            clientStreaming: false, serverStreaming: false)
+        package static let sandboxStatus = RPCMethod<ShimSandbox.SandboxStatusRequest, ShimSandbox.SandboxStatusResponse>(
+            service: "containerd.runtime.sandbox.v1.Sandbox", name: "SandboxStatus",
+            clientStreaming: false, serverStreaming: false)
+        package static let shutdownSandbox = RPCMethod<ShimSandbox.ShutdownSandboxRequest, ShimSandbox.ShutdownSandboxResponse>(
+            service: "containerd.runtime.sandbox.v1.Sandbox", name: "ShutdownSandbox",
+            clientStreaming: false, serverStreaming: false)
         package static let startSandbox = RPCMethod<ShimSandbox.StartSandboxRequest, ShimSandbox.StartSandboxResponse>(
-            service: "containerd.runtime.sandbox.v1.Sandbox",
-            name: "StartSandbox",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.runtime.sandbox.v1.Sandbox", name: "StartSandbox",
+            clientStreaming: false, serverStreaming: false)
         package static let stopSandbox = RPCMethod<ShimSandbox.StopSandboxRequest, ShimSandbox.StopSandboxResponse>(
-            service: "containerd.runtime.sandbox.v1.Sandbox",
-            name: "StopSandbox",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.runtime.sandbox.v1.Sandbox", name: "StopSandbox",
+            clientStreaming: false, serverStreaming: false)
         package static let waitSandbox = RPCMethod<ShimSandbox.WaitSandboxRequest, ShimSandbox.WaitSandboxResponse>(
-            service: "containerd.runtime.sandbox.v1.Sandbox",
-            name: "WaitSandbox",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.runtime.sandbox.v1.Sandbox", name: "WaitSandbox",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

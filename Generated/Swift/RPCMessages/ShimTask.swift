@@ -477,107 +477,56 @@ extension ShimTask {
     /// The methods of containerd.task.v2.Task.
     package enum TaskService {
         package static let checkpoint = RPCMethod<ShimTask.CheckpointTaskRequest, Google.Empty>(
-            service: "containerd.task.v2.Task",
-            name: "Checkpoint",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Checkpoint",
+            clientStreaming: false, serverStreaming: false)
         package static let closeIO = RPCMethod<ShimTask.CloseIORequest, Google.Empty>(
-            service: "containerd.task.v2.Task",
-            name: "CloseIO",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "CloseIO",
+            clientStreaming: false, serverStreaming: false)
         package static let connect = RPCMethod<ShimTask.ConnectRequest, ShimTask.ConnectResponse>(
-            service: "containerd.task.v2.Task",
-            name: "Connect",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Connect",
+            clientStreaming: false, serverStreaming: false)
         package static let create = RPCMethod<ShimTask.CreateTaskRequest, ShimTask.CreateTaskResponse>(
-            service: "containerd.task.v2.Task",
-            name: "Create",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Create",
+            clientStreaming: false, serverStreaming: false)
         package static let delete = RPCMethod<ShimTask.DeleteRequest, ShimTask.DeleteResponse>(
-            service: "containerd.task.v2.Task",
-            name: "Delete",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Delete",
+            clientStreaming: false, serverStreaming: false)
         package static let exec = RPCMethod<ShimTask.ExecProcessRequest, Google.Empty>(
-            service: "containerd.task.v2.Task",
-            name: "Exec",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Exec",
+            clientStreaming: false, serverStreaming: false)
         package static let kill = RPCMethod<ShimTask.KillRequest, Google.Empty>(
-            service: "containerd.task.v2.Task",
-            name: "Kill",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Kill",
+            clientStreaming: false, serverStreaming: false)
         package static let pause = RPCMethod<ShimTask.PauseRequest, Google.Empty>(
-            service: "containerd.task.v2.Task",
-            name: "Pause",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Pause",
+            clientStreaming: false, serverStreaming: false)
         package static let pids = RPCMethod<ShimTask.PidsRequest, ShimTask.PidsResponse>(
-            service: "containerd.task.v2.Task",
-            name: "Pids",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Pids",
+            clientStreaming: false, serverStreaming: false)
         package static let resizePty = RPCMethod<ShimTask.ResizePtyRequest, Google.Empty>(
-            service: "containerd.task.v2.Task",
-            name: "ResizePty",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "ResizePty",
+            clientStreaming: false, serverStreaming: false)
         package static let resume = RPCMethod<ShimTask.ResumeRequest, Google.Empty>(
-            service: "containerd.task.v2.Task",
-            name: "Resume",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Resume",
+            clientStreaming: false, serverStreaming: false)
         package static let shutdown = RPCMethod<ShimTask.ShutdownRequest, Google.Empty>(
-            service: "containerd.task.v2.Task",
-            name: "Shutdown",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Shutdown",
+            clientStreaming: false, serverStreaming: false)
         package static let start = RPCMethod<ShimTask.StartRequest, ShimTask.StartResponse>(
-            service: "containerd.task.v2.Task",
-            name: "Start",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Start",
+            clientStreaming: false, serverStreaming: false)
         package static let state = RPCMethod<ShimTask.StateRequest, ShimTask.StateResponse>(
-            service: "containerd.task.v2.Task",
-            name: "State",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "State",
+            clientStreaming: false, serverStreaming: false)
         package static let stats = RPCMethod<ShimTask.StatsRequest, ShimTask.StatsResponse>(
-            service: "containerd.task.v2.Task",
-            name: "Stats",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Stats",
+            clientStreaming: false, serverStreaming: false)
         package static let update = RPCMethod<ShimTask.UpdateTaskRequest, Google.Empty>(
-            service: "containerd.task.v2.Task",
-            name: "Update",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Update",
+            clientStreaming: false, serverStreaming: false)
         package static let wait = RPCMethod<ShimTask.WaitRequest, ShimTask.WaitResponse>(
-            service: "containerd.task.v2.Task",
-            name: "Wait",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v2.Task", name: "Wait",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

@@ -477,107 +477,56 @@ extension ShimTaskV3 {
     /// The methods of containerd.task.v3.Task.
     package enum TaskService {
         package static let checkpoint = RPCMethod<ShimTaskV3.CheckpointTaskRequest, Google.Empty>(
-            service: "containerd.task.v3.Task",
-            name: "Checkpoint",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Checkpoint",
+            clientStreaming: false, serverStreaming: false)
         package static let closeIO = RPCMethod<ShimTaskV3.CloseIORequest, Google.Empty>(
-            service: "containerd.task.v3.Task",
-            name: "CloseIO",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "CloseIO",
+            clientStreaming: false, serverStreaming: false)
         package static let connect = RPCMethod<ShimTaskV3.ConnectRequest, ShimTaskV3.ConnectResponse>(
-            service: "containerd.task.v3.Task",
-            name: "Connect",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Connect",
+            clientStreaming: false, serverStreaming: false)
         package static let create = RPCMethod<ShimTaskV3.CreateTaskRequest, ShimTaskV3.CreateTaskResponse>(
-            service: "containerd.task.v3.Task",
-            name: "Create",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Create",
+            clientStreaming: false, serverStreaming: false)
         package static let delete = RPCMethod<ShimTaskV3.DeleteRequest, ShimTaskV3.DeleteResponse>(
-            service: "containerd.task.v3.Task",
-            name: "Delete",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Delete",
+            clientStreaming: false, serverStreaming: false)
         package static let exec = RPCMethod<ShimTaskV3.ExecProcessRequest, Google.Empty>(
-            service: "containerd.task.v3.Task",
-            name: "Exec",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Exec",
+            clientStreaming: false, serverStreaming: false)
         package static let kill = RPCMethod<ShimTaskV3.KillRequest, Google.Empty>(
-            service: "containerd.task.v3.Task",
-            name: "Kill",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Kill",
+            clientStreaming: false, serverStreaming: false)
         package static let pause = RPCMethod<ShimTaskV3.PauseRequest, Google.Empty>(
-            service: "containerd.task.v3.Task",
-            name: "Pause",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Pause",
+            clientStreaming: false, serverStreaming: false)
         package static let pids = RPCMethod<ShimTaskV3.PidsRequest, ShimTaskV3.PidsResponse>(
-            service: "containerd.task.v3.Task",
-            name: "Pids",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Pids",
+            clientStreaming: false, serverStreaming: false)
         package static let resizePty = RPCMethod<ShimTaskV3.ResizePtyRequest, Google.Empty>(
-            service: "containerd.task.v3.Task",
-            name: "ResizePty",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "ResizePty",
+            clientStreaming: false, serverStreaming: false)
         package static let resume = RPCMethod<ShimTaskV3.ResumeRequest, Google.Empty>(
-            service: "containerd.task.v3.Task",
-            name: "Resume",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Resume",
+            clientStreaming: false, serverStreaming: false)
         package static let shutdown = RPCMethod<ShimTaskV3.ShutdownRequest, Google.Empty>(
-            service: "containerd.task.v3.Task",
-            name: "Shutdown",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Shutdown",
+            clientStreaming: false, serverStreaming: false)
         package static let start = RPCMethod<ShimTaskV3.StartRequest, ShimTaskV3.StartResponse>(
-            service: "containerd.task.v3.Task",
-            name: "Start",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Start",
+            clientStreaming: false, serverStreaming: false)
         package static let state = RPCMethod<ShimTaskV3.StateRequest, ShimTaskV3.StateResponse>(
-            service: "containerd.task.v3.Task",
-            name: "State",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "State",
+            clientStreaming: false, serverStreaming: false)
         package static let stats = RPCMethod<ShimTaskV3.StatsRequest, ShimTaskV3.StatsResponse>(
-            service: "containerd.task.v3.Task",
-            name: "Stats",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Stats",
+            clientStreaming: false, serverStreaming: false)
         package static let update = RPCMethod<ShimTaskV3.UpdateTaskRequest, Google.Empty>(
-            service: "containerd.task.v3.Task",
-            name: "Update",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Update",
+            clientStreaming: false, serverStreaming: false)
         package static let wait = RPCMethod<ShimTaskV3.WaitRequest, ShimTaskV3.WaitResponse>(
-            service: "containerd.task.v3.Task",
-            name: "Wait",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "containerd.task.v3.Task", name: "Wait",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }

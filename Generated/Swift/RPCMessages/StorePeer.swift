@@ -347,59 +347,32 @@ extension StorePeer {
     /// The methods of martlet.store.Peer.
     package enum PeerService {
         package static let raft = RPCMethod<StorePeer.RaftBatch, StorePeer.RaftAnswer>(
-            service: "martlet.store.Peer",
-            name: "Raft",
-            clientStreaming: true,
-            serverStreaming: false
-        )
+            service: "martlet.store.Peer", name: "Raft",
+            clientStreaming: true, serverStreaming: false)
         package static let snapshot = RPCMethod<StorePeer.SnapshotChunk, StorePeer.SnapshotAnswer>(
-            service: "martlet.store.Peer",
-            name: "Snapshot",
-            clientStreaming: true,
-            serverStreaming: false
-        )
+            service: "martlet.store.Peer", name: "Snapshot",
+            clientStreaming: true, serverStreaming: false)
         package static let members = RPCMethod<Etcd.MemberListRequest, Etcd.MemberListResponse>(
-            service: "martlet.store.Peer",
-            name: "Members",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.store.Peer", name: "Members",
+            clientStreaming: false, serverStreaming: false)
         package static let addMember = RPCMethod<Etcd.MemberAddRequest, Etcd.MemberAddResponse>(
-            service: "martlet.store.Peer",
-            name: "AddMember",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.store.Peer", name: "AddMember",
+            clientStreaming: false, serverStreaming: false)
         package static let removeMember = RPCMethod<Etcd.MemberRemoveRequest, Etcd.MemberRemoveResponse>(
-            service: "martlet.store.Peer",
-            name: "RemoveMember",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.store.Peer", name: "RemoveMember",
+            clientStreaming: false, serverStreaming: false)
         package static let updateMember = RPCMethod<Etcd.MemberUpdateRequest, Etcd.MemberUpdateResponse>(
-            service: "martlet.store.Peer",
-            name: "UpdateMember",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.store.Peer", name: "UpdateMember",
+            clientStreaming: false, serverStreaming: false)
         package static let promoteMember = RPCMethod<Etcd.MemberPromoteRequest, Etcd.MemberPromoteResponse>(
-            service: "martlet.store.Peer",
-            name: "PromoteMember",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.store.Peer", name: "PromoteMember",
+            clientStreaming: false, serverStreaming: false)
         package static let renewLease = RPCMethod<StorePeer.LeaseRenewal, StorePeer.LeaseRemainder>(
-            service: "martlet.store.Peer",
-            name: "RenewLease",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.store.Peer", name: "RenewLease",
+            clientStreaming: false, serverStreaming: false)
         package static let timeToLive = RPCMethod<Etcd.LeaseTimeToLiveRequest, Etcd.LeaseTimeToLiveResponse>(
-            service: "martlet.store.Peer",
-            name: "TimeToLive",
-            clientStreaming: false,
-            serverStreaming: false
-        )
+            service: "martlet.store.Peer", name: "TimeToLive",
+            clientStreaming: false, serverStreaming: false)
     }
 
 }
