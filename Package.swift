@@ -195,7 +195,7 @@ let package = Package(
         library(.drivers, "Logs", ["Core", "Linux", logging]),
         library(.drivers, "Systemd", ["CSystemd", "Core", "Linux"]),
         library(.drivers, "Credentials", ["Core", "Documents"]),
-        library(.drivers, "Identity", ["Core", "Documents", "Credentials", crypto, x509, jwt]),
+        library(.drivers, "Identity", ["Core", "Credentials", crypto, x509, jwt]),
         library(
             .drivers,
             "Transport",
@@ -208,7 +208,10 @@ let package = Package(
         library(
             .platform,
             "Store",
-            ["CCrypt", "Core", "Documents", "RPCMessages", "Raft", "MVCC", "Linux", "Identity", "Transport", "RPC", "Storage", nio, crypto, jwt, "Logs", logging, deque]
+            [
+                "CCrypt", "Core", "Documents", "RPCMessages", "Raft", "MVCC", "Linux", "Identity", "Transport", "RPC",
+                "Storage", nio, crypto, jwt, "Logs", logging, deque,
+            ]
         ),
         library(
             .platform,
@@ -229,7 +232,10 @@ let package = Package(
         library(
             .components,
             "APIServer",
-            ["Core", "Documents", "CEL", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Linux", "Identity", "Transport", "RPC", "Store", nio, crypto, cryptoExtras, "Logs", logging]
+            [
+                "Core", "Documents", "CEL", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Linux", "Identity",
+                "Transport", "RPC", "Store", nio, crypto, cryptoExtras, "Logs", logging,
+            ]
         ),
         library(
             .components,
@@ -242,17 +248,26 @@ let package = Package(
         library(
             .components,
             "Controllers",
-            ["Core", "Documents", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport", "RPC", "KubernetesClient", "ControllerRuntime", logging]
+            [
+                "Core", "Documents", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport", "RPC",
+                "KubernetesClient", "ControllerRuntime", logging,
+            ]
         ),
         library(
             .components,
             "Kubelet",
-            ["Core", "Documents", "RPCMessages", "KubernetesAPI", "APIRules", "Linux", "Identity", "Transport", "RPC", "KubernetesClient", nio, nioPosix, "Logs", "Systemd", logging, "DelegatedAccess"]
+            [
+                "Core", "Documents", "RPCMessages", "KubernetesAPI", "APIRules", "Linux", "Identity", "Transport",
+                "RPC", "KubernetesClient", nio, nioPosix, "Logs", "Systemd", logging, "DelegatedAccess",
+            ]
         ),
         library(
             .components,
             "Runtime",
-            ["CLinux", "CTOML", "Core", "Documents", "RPCMessages", "Streams", "Linux", "Transport", "RPC", "Archives", nio, nioPosix, crypto, "Logs", "Systemd", logging, "CDeviceFilter"]
+            [
+                "CLinux", "CTOML", "Core", "Documents", "RPCMessages", "Streams", "Linux", "Transport", "RPC",
+                "Archives", nio, nioPosix, crypto, "Logs", "Systemd", logging, "CDeviceFilter",
+            ]
         ),
         library(.components, "Shim", ["Core", "RPCMessages", "Linux"]),
         library(
@@ -310,7 +325,12 @@ let package = Package(
         library(
             .assembly,
             "Cluster",
-            ["Core", "Documents", "RPCMessages", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, "Logs", logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard", "DelegatedAccess"]
+            [
+                "Core", "Documents", "RPCMessages", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity",
+                "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
+                "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, "Logs",
+                logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard", "DelegatedAccess",
+            ]
         ),
         library(
             .assembly,
@@ -324,15 +344,17 @@ let package = Package(
         library(
             .assembly,
             "Benchmarks",
-            ["Core", "Documents", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "KubernetesClient", "Runtime", "Cluster", "Systemd", nio, arguments, logging]
+            [
+                "Core", "Documents", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
+                "KubernetesClient", "Runtime", "Cluster", "Systemd", nio, arguments, logging,
+            ]
         ),
         library(
             .assembly,
             "CommandLineTool",
             [
-                "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "Streams", "Linux", "Signals",
-                "Identity", "Transport", "Archives", "KubernetesClient", "Ingress", "Dashboard", nio, nioPosix,
-                arguments, logging,
+                "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "Linux", "Signals", "Identity",
+                "Transport", "Archives", "KubernetesClient", "Ingress", "Dashboard", nio, arguments, logging,
             ]
         ),
         // Layer 7: programs
@@ -401,7 +423,10 @@ let package = Package(
         tests("StorageTests", ["Core", "Raft", "MVCC", "Storage", "TestSupport"]),
         tests(
             "StoreTests",
-            ["Core", "Documents", "Wire", "RPCMessages", "Raft", "MVCC", "Identity", "Transport", "RPC", "Store", "TestSupport", "TransportTestSupport", nio, crypto, logging]
+            [
+                "Core", "Documents", "Wire", "RPCMessages", "Raft", "MVCC", "Identity", "Transport", "RPC", "Store",
+                "TestSupport", "TransportTestSupport", nio, crypto, logging,
+            ]
         ),
         tests(
             "StoreSimulationTests",
@@ -416,7 +441,10 @@ let package = Package(
         ),
         tests(
             "APIServerTests",
-            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Identity", "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "TestSupport", nio, crypto, x509, logging],
+            [
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Identity",
+                "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "TestSupport", nio, crypto, x509, logging,
+            ],
             resources: [.copy("Parity/Transcripts"), .copy("WatchTranscripts")]
         ),
         tests(
@@ -429,16 +457,27 @@ let package = Package(
         ),
         tests(
             "ControllersTests",
-            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport", "Store", "RPC", "KubernetesClient", "ControllerRuntime", "APIServer", "Scheduler", "Controllers", "TestSupport", nio, crypto, x509, logging]
+            [
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport",
+                "Store", "RPC", "KubernetesClient", "ControllerRuntime", "APIServer", "Scheduler", "Controllers",
+                "TestSupport", nio, crypto, x509, logging,
+            ]
         ),
         tests(
             "KubeletTests",
-            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "CSystemd", "Systemd", nio, logging],
+            [
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
+                "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "CSystemd",
+                "Systemd", nio, logging,
+            ],
             resources: [.copy("Transcripts")]
         ),
         tests(
             "RuntimeTests",
-            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "Runtime", "TestSupport", nio, nioPosix, logging]
+            [
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport",
+                "Runtime", "TestSupport", nio, nioPosix, logging,
+            ]
         ),
         tests(
             "ControllerRuntimeTests",
@@ -486,7 +525,10 @@ let package = Package(
         .testTarget(name: "TidyTests", exclude: ["counts.py"], swiftSettings: strict + [indexed]),
         tests(
             "NodeTests",
-            ["Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives", "Kubelet", "Runtime", "TestSupport", nio, logging]
+            [
+                "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives",
+                "Kubelet", "Runtime", "TestSupport", nio, logging,
+            ]
         ),
         tests(
             "ClusterTests",

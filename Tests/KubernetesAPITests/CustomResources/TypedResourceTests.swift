@@ -101,7 +101,8 @@ struct TypedResourceTests {
     @Test func unknownFieldsSurviveAChange() throws {
         let read = try self.aviary(
             """
-            {size: 1, note: old, u: 1, opened: '2026-01-02T03:04:05.5+02:00', perches: [{height: 1, u: 2}, {height: 2, u: 3}],
+            {size: 1, note: old, u: 1, opened: '2026-01-02T03:04:05.5+02:00',
+             perches: [{height: 1, u: 2}, {height: 2, u: 3}],
              birds: [{name: a, u: 4}, {name: b, u: 5}, {name: c, chicks: [{name: d, u: 6}]}],
              template: {metadata: {name: t}, spec: {containers: [{name: c, u: 7}]}}}
             """

@@ -15,7 +15,8 @@ extension AdminPolicyObject {
 /// The resources of `policy.networking.k8s.io/v1alpha1`.
 ///
 /// The user may replace the CRDs with others. Informers leave out an object that does not decode, which would lift its
-/// denials. So specs and rules decode whatever their fields hold, and `AdminPolicy` makes an unreadable rule fail closed.
+/// denials. So specs and rules decode whatever their fields hold, and `AdminPolicy` makes an unreadable rule fail
+/// closed.
 enum AdminPolicyAPI {
     struct AdminNetworkPolicy: AdminPolicyObject {
         static let tier = AdminPolicy.Tier.admin

@@ -1,5 +1,6 @@
 extension ObjectFeed {
-    /// Carries out the steps of a `Reflector` as one task asks for reports, so that a slow reader holds the server back.
+    /// Carries out the steps of a `Reflector` as one task asks for reports, so that a slow reader holds the server
+    /// back.
     final class Cursor {
         private let feed: ObjectFeed
         private let clock: any WallClock

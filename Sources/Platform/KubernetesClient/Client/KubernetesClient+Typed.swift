@@ -163,8 +163,8 @@ extension KubernetesClient {
         )
     }
 
-    /// Deletes an object, in the client's ``namespace`` if none is given. Its finalizers or its grace period may keep it
-    /// for a while after the call has returned.
+    /// Deletes an object, in the client's ``namespace`` if none is given. Its finalizers or its grace period may keep
+    /// it for a while after the call has returned.
     public func delete<T: KubernetesObject>(
         _ type: T.Type,
         namespace: String? = nil,

@@ -2,8 +2,8 @@ internal import NIOCore
 
 /// A client for the API server of any Kubernetes cluster.
 ///
-/// Make one and share it: copies use the same connections, which close when the last copy is gone. Built-in kinds travel
-/// as protobuf, and all others as JSON.
+/// Make one and share it: copies use the same connections, which close when the last copy is gone. Built-in kinds
+/// travel as protobuf, and all others as JSON.
 ///
 /// A call throws `StatusError` if the server refuses it, `ObjectCodingError` if an object does not fit its type, and
 /// ``ClientError`` if there is no answer.
@@ -25,8 +25,8 @@ public struct KubernetesClient: Sendable {
     /// The namespace of the kubeconfig's context or of the pod. Calls for a single object use it if they name none.
     public var namespace: String { self.defaultNamespace ?? "default" }
 
-    /// A client whose calls for any kind use JSON, and return each object whole as an `Unstructured.Object`. In protobuf,
-    /// only the metadata of custom objects can be had.
+    /// A client whose calls for any kind use JSON, and return each object whole as an `Unstructured.Object`. In
+    /// protobuf, only the metadata of custom objects can be had.
     package var inJSON: KubernetesClient {
         var client = self
         client.speaksJSON = true

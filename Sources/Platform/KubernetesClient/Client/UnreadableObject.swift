@@ -1,8 +1,8 @@
 /// The stand-in for an object that cannot even become a `Message`, such as a pod with NUL in a path, which
 /// kube-apiserver accepts. It must not hold up the rest of its list or watch.
 ///
-/// It travels as a `PartialObjectMetadata`, which fits no other type, with the object's identity and annotations that no
-/// real object can have.
+/// It travels as a `PartialObjectMetadata`, which fits no other type, with the object's identity and annotations that
+/// no real object can have.
 struct UnreadableObject {
     let kind: GroupVersionKind
     let error: ObjectCodingError

@@ -25,8 +25,8 @@ public struct ClientConfiguration: Sendable {
     package var allowsHTTP1 = false
     /// The namespace to use when none is given.
     public var namespace = "default"
-    /// The number of times that a request is repeated while the server is away or busy. The pause begins at a quarter of
-    /// a second and doubles, unless the server asks for more. A write that may have taken effect is never repeated.
+    /// The number of times that a request is repeated while the server is away or busy. The pause begins at a quarter
+    /// of a second and doubles, unless the server asks for more. A write that may have taken effect is never repeated.
     public var retriesMax = 5
     /// The source of fresh credentials; nil for Martlet's components.
     var profile: ClientProfile?

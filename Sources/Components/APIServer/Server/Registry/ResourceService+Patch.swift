@@ -5,7 +5,7 @@ extension ResourceService {
     /// changes meanwhile.
     func patch(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         if ApplyPatch.isMeant(by: call.request) { return try await self.apply(call, encoder) }
-        let patch = try await ObjectPatch.read(call.request, of: call.definition)
+        let patch = try await RequestedPatch.read(call.request, of: call.definition)
         var warnings: [String] = []
         let updated = try await self.change(call) { current in
             let decoded = try patch.apply(to: current, call)

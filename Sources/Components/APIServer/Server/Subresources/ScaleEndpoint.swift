@@ -31,7 +31,7 @@ struct ScaleEndpoint: Sendable {
             let updated = try await self.apply(patch, call)
             return encoder.response(encoder.bytes(updated.underlying), warnings: patch.warnings)
         case .patch:
-            let patch = try await ObjectPatch.read(call.request)
+            let patch = try await RequestedPatch.read(call.request)
             var warnings: [String] = []
             let updated = try await self.set(call) { current in
                 let decoded = try patch.apply(to: current.underlying, call)

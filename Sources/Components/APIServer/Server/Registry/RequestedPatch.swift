@@ -4,7 +4,7 @@ internal import KubernetesAPI
 internal import Transport
 
 /// A patch as a request brought it, of one of the types that change an object's JSON.
-struct ObjectPatch: Sendable {
+struct RequestedPatch: Sendable {
     private static let json = "application/json-patch+json"
     private static let merge = "application/merge-patch+json"
     private static let strategic = "application/strategic-merge-patch+json"
