@@ -18,8 +18,8 @@ struct LocalVolumeControllerTests {
     private static let now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
 
     /// Two nodes with the driver, whose calls succeed, and its class.
-    private static func cluster() -> Simulation {
-        var simulation = Simulation([VolumeBinderController()] + LocalVolumeControllers.all)
+    private static func cluster(with controllers: [any Controller] = LocalVolumeControllers.all) -> Simulation {
+        var simulation = Simulation([VolumeBinderController()] + controllers)
         for name in ["a", "b"] {
             simulation.create(
                 CoreV1.Node {
@@ -209,7 +209,7 @@ struct LocalVolumeControllerTests {
     }
 
     @Test(arguments: ["mine", "another's"]) func onlyTheSnapshotOfAContentRestoresIt(owner: String) {
-        var simulation = Self.cluster()
+        var simulation = Self.cluster(with: [LocalVolumeProvisioner()])
         simulation.world.insert(Self.snapshot)
         simulation.world.insert(Self.content(of: owner))
         let source = CoreV1.TypedLocalObjectReference {
