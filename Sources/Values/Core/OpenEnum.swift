@@ -16,6 +16,7 @@ extension OpenEnum {
     /// The value that an absent field reads as.
     @inlinable public static var unset: Self { Self(rawValue: "") }
 
+    /// Creates a value from its text.
     @inlinable public init(stringLiteral value: String) { self.init(rawValue: value) }
 
     /// True if the field is not set.

@@ -24,6 +24,7 @@ extension APIObject where Self: TypedMessage {
         self.init(underlying: message.schema == Self.schema ? message : try message.converted(to: Self.schema))
     }
 
+    /// Returns the underlying message, which cannot fail.
     public func encoded() -> Message { self.underlying }
 }
 

@@ -17,6 +17,7 @@ public protocol BuiltInObject: APIValue, KubernetesObject {}
 
 extension BuiltInObject {
     public static var resource: GroupVersionResource { BuiltInResource.of(Self.schema).name }
+    /// The group, version and kind that objects of this type carry.
     public static var groupVersionKind: GroupVersionKind { Self.schema.declaredKind }
     public static var isNamespaced: Bool { BuiltInResource.of(Self.schema).isNamespaced }
     public static var messageSchema: MessageSchema { Self.schema }
