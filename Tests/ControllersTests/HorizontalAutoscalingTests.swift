@@ -20,9 +20,15 @@ struct HorizontalAutoscalingTests {
 
     /// A Deployment whose pods request 100m and have been ready for long, with an autoscaler of 1 to 10 replicas.
     private struct Workload {
-        var simulation = Simulation([HorizontalPodAutoscalerController()])
+        var simulation: Simulation
 
-        init(replicas: Int32, metrics: String = HorizontalAutoscalingTests.cpu, behavior: String = "null") throws {
+        init(
+            replicas: Int32,
+            metrics: String = HorizontalAutoscalingTests.cpu,
+            behavior: String = "null",
+            period: Duration = HorizontalPodAutoscalerController.defaultPeriod
+        ) throws {
+            self.simulation = Simulation([HorizontalPodAutoscalerController(period: period)])
             self.simulation.scales[HorizontalAutoscalingTests.key] = AutoscalingV1.Scale {
                 ($0.metadata.namespace, $0.metadata.name) = ("default", "web")
                 ($0.spec.replicas, $0.status.replicas, $0.status.selector) = (replicas, replicas, "app=web")
@@ -79,6 +85,15 @@ struct HorizontalAutoscalingTests {
          "scaleDown": {"stabilizationWindowSeconds": 0,
                        "policies": [{"type": "Percent", "value": 100, "periodSeconds": 15}]}}
         """
+
+    @Test func thePeriodCanBeSet() throws {
+        var workload = try Workload(replicas: 1, period: .seconds(60))
+        workload.use(["50m"])
+        #expect(workload.replicas() == 1)
+        workload.use(["100m"])
+        #expect(workload.replicas() == 1)
+        #expect(workload.replicas(afterPeriods: 4) == 2)
+    }
 
     @Test(
         arguments: [

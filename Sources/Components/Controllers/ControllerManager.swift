@@ -20,6 +20,8 @@ package struct ControllerManager: Sendable {
         package var clusterCIDRs = [CIDR("10.244.0.0/16")].compactMap(\.self)
         /// The node heartbeat grace periods and eviction rates.
         package var nodeLifecycle = NodeLifecycleOptions()
+        /// The interval at which each HorizontalPodAutoscaler is evaluated.
+        package var autoscalerPeriod = HorizontalPodAutoscalerController.defaultPeriod
         /// The maximum number of terminated pods to keep; 0 keeps all.
         package var terminatedPodThreshold = 12_500
         /// The CA that signs CSRs; nil turns signing off.
@@ -102,7 +104,8 @@ package struct ControllerManager: Sendable {
             AttributesClassProtectionController(), ClusterRoleAggregationController(), AccountTokenController(),
             CertificateApprovalController(), CertificateCleaner(),
             AdmissionPolicyStatusController(), DisruptionController(), StaleDisruptionController(),
-            HorizontalPodAutoscalerController(), NodeTTLController(), LegacyTokenCleaner(),
+            HorizontalPodAutoscalerController(period: self.configuration.autoscalerPeriod),
+            NodeTTLController(), LegacyTokenCleaner(),
         ]
         controllers += [ResourceClaimController(), ResourceClaimCleaner()]
         if self.configuration.features.has(.draDeviceTaints) {

@@ -1,6 +1,5 @@
 internal import APIServer
 internal import ArgumentParser
-internal import Controllers
 internal import Core
 internal import Glibc
 internal import Identity
@@ -92,9 +91,9 @@ extension ClusterOptions {
     /// The settings of that dashboard.
     func dashboardFlags() throws -> DashboardFlags { try ServerFlags.checked(self.arguments(of: .apiServer)).dashboard }
 
-    /// The settings of the node lifecycle controller.
-    func nodeLifecycle() throws -> NodeLifecycleOptions {
-        try NodeLifecycleFlags.checked(self.arguments(of: .controllerManager)).options()
+    /// The settings that `--kube-controller-manager-arg` passes on.
+    func controllerFlags() throws -> ControllerFlags {
+        try ControllerFlags.checked(self.arguments(of: .controllerManager))
     }
 
     /// The kubelet's configuration, without its certificates.
@@ -168,7 +167,7 @@ extension ClusterOptions {
         }
         guard !self.isWorker else { return }
         _ = try SchedulerSettings(self)
-        _ = try self.nodeLifecycle()
+        try self.controllerFlags().check()
         try self.checkAuditLog()
         let unused = RenewableCertificate(chainPEM: "", privateKeyPEM: "")
         var server = APIServer.Configuration(tls: TLSServerConfiguration(certificate: unused))

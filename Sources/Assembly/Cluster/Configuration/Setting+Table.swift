@@ -228,6 +228,7 @@ extension Setting {
                 ("controllers.secondaryNodeEvictionRate", "secondary-node-eviction-rate", .decimal),
                 ("controllers.unhealthyZoneThreshold", "unhealthy-zone-threshold", .decimal),
                 ("controllers.largeClusterSizeThreshold", "large-cluster-size-threshold", .number),
+                ("controllers.autoscalerSyncPeriod", "horizontal-pod-autoscaler-sync-period", .duration),
             ]
         )
 

@@ -38,7 +38,7 @@ package struct SettingsReference {
         let own = try Self.help(of: NodeFlags.self).merging(Self.help(of: LocalCluster.Flags.self)) { $1 }
         let components: [Setting.Component: [String: JSONValue]] = [
             .apiServer: try Self.help(of: ClusterOptions.ServerFlags.self),
-            .controllerManager: try Self.help(of: NodeLifecycleFlags.self),
+            .controllerManager: try Self.help(of: ControllerFlags.self),
             .kubelet: try Self.help(of: KubeletFlags.self),
         ]
         // The flags' own defaults follow this machine's configuration file.

@@ -93,7 +93,7 @@ extension ControlPlaneNode {
         configuration.clusterCIDRs = self.options.podRanges
         configuration.features = self.options.features
         configuration.signingAuthority = self.identity.authority
-        configuration.nodeLifecycle = try self.options.nodeLifecycle()
+        try self.options.controllerFlags().apply(to: &configuration)
         configuration.terminatedPodThreshold = self.options.terminatedPodThreshold
         if self.options.isMultiNode {
             let approver = KubeletServingApprover(reserved: self.options.reservedNames)

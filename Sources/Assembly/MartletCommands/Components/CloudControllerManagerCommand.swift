@@ -66,7 +66,7 @@ struct CloudControllerManagerCommand: AsyncParsableCommand {
 
     /// Returns the options that the flags describe. Throws `BootstrapError` for a value that is not allowed.
     func options() throws -> CloudControllerManager.Options {
-        let duration = NodeLifecycleFlags.duration
+        let duration = ControllerFlags.duration
         var options = CloudControllerManager.Options(
             socket: String(self.cloudProviderEndpoint.trimmingPrefix("unix://"))
         )

@@ -18,7 +18,7 @@ struct ControllerManagerCommand: AsyncParsableCommand {
     var clusterCidr = "10.244.0.0/16"
     @Option(help: "CA certificate for signing CertificateSigningRequests.") var clusterSigningCertFile: String?
     @Option(help: "Private key for --cluster-signing-cert-file.") var clusterSigningKeyFile: String?
-    @OptionGroup var nodeFlags: NodeLifecycleFlags
+    @OptionGroup var controllerFlags: ControllerFlags
     @Option(help: "Run each controller under its own service account: true or false.")
     var useServiceAccountCredentials = false
     @OptionGroup var serving: SecureServingFlags
@@ -40,7 +40,7 @@ struct ControllerManagerCommand: AsyncParsableCommand {
         }
         configuration.features = try self.features.gates(logger: logger)
         configuration.clusterCIDRs = try FamilyList.ranges(self.clusterCidr, flag: "--cluster-cidr")
-        try self.nodeFlags.apply(to: &configuration)
+        try self.controllerFlags.apply(to: &configuration)
         if let path = self.clusterSigningCertFile {
             configuration.signingAuthority = try CertificateAuthority(
                 certificatePEM: try RequiredFile.read(path, flag: "--cluster-signing-cert-file"),

@@ -7,6 +7,7 @@ internal import KubernetesClient
 struct AutoscalerPass: Sendable {
     let autoscaler: AutoscalingV2.HorizontalPodAutoscaler
     let now: Instant
+    private let period: Duration
     private(set) var scale = AutoscalingV1.Scale()
     private var status: AutoscalingV2.HorizontalPodAutoscalerStatus
     private var events: [EventNote] = []
@@ -16,10 +17,11 @@ struct AutoscalerPass: Sendable {
     var key: ObjectKey { ObjectKey(self.autoscaler.metadata) }
     var current: Int { Int(self.scale.spec.replicas) }
 
-    init(_ autoscaler: AutoscalingV2.HorizontalPodAutoscaler, now: Instant) {
+    init(_ autoscaler: AutoscalingV2.HorizontalPodAutoscaler, now: Instant, period: Duration) {
         self.autoscaler = autoscaler
         self.status = autoscaler.status
         self.now = now
+        self.period = period
     }
 
     /// Returns the pass with the target's scale filled in.
@@ -160,7 +162,7 @@ struct AutoscalerPass: Sendable {
     func reconciliation(didRescale: @escaping @Sendable (Int) -> Void) -> Reconciliation {
         var result = Reconciliation()
         result.events = self.events
-        result.requeue(at: self.now + HorizontalPodAutoscalerController.period)
+        result.requeue(at: self.now + self.period)
         if let (replicas, reason) = self.rescaling, let resource = self.resource {
             var scale = self.scale
             scale.spec.replicas = Int32(replicas)

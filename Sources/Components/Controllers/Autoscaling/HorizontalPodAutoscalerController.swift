@@ -4,13 +4,13 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Synchronization
 
-/// Scales workloads by their metrics: every 15 seconds it reads the target's scale, then the metrics, and decides.
+/// Scales workloads by their metrics: once a period it reads the target's scale, then the metrics, and decides.
 ///
 /// State: `Mutex`, for each autoscaler's history; one key is never reconciled twice at a time.
 package final class HorizontalPodAutoscalerController: Controller {
     package static let name = "horizontal-pod-autoscaler"
-    /// `--horizontal-pod-autoscaler-sync-period`.
-    static let period = Duration.seconds(15)
+    /// The default of `--horizontal-pod-autoscaler-sync-period`.
+    package static let defaultPeriod = Duration.seconds(15)
 
     /// The state kept for one autoscaler.
     struct Memory: Sendable {
@@ -18,10 +18,11 @@ package final class HorizontalPodAutoscalerController: Controller {
         var selector: LabelSelector?
     }
 
+    private let period: Duration
     private let memories = Mutex<[ObjectKey: Memory]>([:])
 
-    /// Makes the controller.
-    package init() {}
+    /// Makes a controller that looks at each autoscaler once a `period`.
+    package init(period: Duration = defaultPeriod) { self.period = period }
 
     package var watches: [Watch<ObjectKey>] {
         [
@@ -43,7 +44,7 @@ package final class HorizontalPodAutoscalerController: Controller {
             return Reconciliation()
         }
         let reference = autoscaler.spec.scaleTargetRef
-        let pass = AutoscalerPass(autoscaler, now: now)
+        let pass = AutoscalerPass(autoscaler, now: now, period: self.period)
         guard let resource = Self.resource(of: reference, world) else {
             let group = GroupVersionKind(apiVersion: reference.apiVersion, kind: reference.kind).group
             return pass.failing(toGetScale: "no matches for kind \"\(reference.kind)\" in group \"\(group)\"")

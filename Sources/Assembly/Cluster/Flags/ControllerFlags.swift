@@ -2,8 +2,8 @@ internal import ArgumentParser
 package import Controllers
 internal import Core
 
-/// The kube-controller-manager flags for unresponsive nodes and for terminated pods.
-package struct NodeLifecycleFlags: ParsableArguments {
+/// The kube-controller-manager flags for unresponsive nodes, terminated pods and autoscalers.
+package struct ControllerFlags: ParsableArguments {
     @Option(help: "Interval at which the node controller checks nodes.") var nodeMonitorPeriod = "5s"
     @Option(help: "Time without a heartbeat before a node is marked unhealthy.") var nodeMonitorGracePeriod = "50s"
     @Option(help: "Time without a heartbeat before a new node is marked unhealthy.")
@@ -16,17 +16,30 @@ package struct NodeLifecycleFlags: ParsableArguments {
     var largeClusterSizeThreshold = 50
     @Option(help: "Number of terminated pods to keep before the oldest are deleted; 0 for no limit.")
     var terminatedPodGcThreshold = 12_500
+    @Option(help: "Interval at which each HorizontalPodAutoscaler is evaluated.")
+    var horizontalPodAutoscalerSyncPeriod = "15s"
 
     /// Creates the flags for the argument parser to fill in.
     package init() {}
 
-    /// Sets the node lifecycle controller's options. Throws `BootstrapError` for a value that is not allowed.
+    /// Sets the controllers' options. Throws `BootstrapError` for a value that is not allowed.
     package func apply(to configuration: inout ControllerManager.Configuration) throws {
-        configuration.nodeLifecycle = try self.options()
+        configuration.nodeLifecycle = try self.nodeLifecycle()
+        configuration.autoscalerPeriod = try self.autoscalerPeriod()
         configuration.terminatedPodThreshold = self.terminatedPodGcThreshold
     }
 
-    func options() throws -> NodeLifecycleOptions {
+    /// Throws `BootstrapError` for a value that is not allowed.
+    func check() throws {
+        _ = try self.nodeLifecycle()
+        _ = try self.autoscalerPeriod()
+    }
+
+    private func autoscalerPeriod() throws -> Duration {
+        try Self.duration(self.horizontalPodAutoscalerSyncPeriod, flag: "--horizontal-pod-autoscaler-sync-period")
+    }
+
+    private func nodeLifecycle() throws -> NodeLifecycleOptions {
         var options = NodeLifecycleOptions()
         options.monitorPeriod = try Self.duration(self.nodeMonitorPeriod, flag: "--node-monitor-period")
         options.monitorGracePeriod = try Self.duration(
