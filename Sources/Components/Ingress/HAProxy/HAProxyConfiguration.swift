@@ -91,6 +91,8 @@ struct HAProxyConfiguration: Sendable {
             // Former workers finish their connections, within limits.
             "hard-stop-after 1h", "mworker-max-reloads 50",
             "ssl-load-extra-files none", "ssl-default-bind-options ssl-min-ver TLSv1.2",
+            // Nothing uses HAProxy's own HTTP client, for which each reload would spend 0.1 s on the system's CAs.
+            "httpclient.ssl.verify none",
         ]
         // The path is absolute, because threads load the script after the default path no longer applies.
         let script = self.scripts.map { "lua-load-per-thread \(directory)/\($0)" }
