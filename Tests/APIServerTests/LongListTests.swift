@@ -1,5 +1,6 @@
 import Core
 import Documents
+import Foundation
 import KubernetesAPI
 import NIOCore
 import Store
@@ -28,7 +29,9 @@ struct LongListTests {
                     $0.metadata.name = "m\(number)"
                     $0.metadata.namespace = "default"
                     $0.metadata.labels = ["half": String(number % 2)]
-                    $0.data = ["k": String(repeating: "x", count: bytes)]
+                    $0.data = [
+                        "k": String(decoding: [UInt8](repeating: UInt8(ascii: "x"), count: bytes), as: UTF8.self)
+                    ]
                 }
                 let key = Array("/registry/configmaps/default/m\(number)".utf8)
                 _ = try await server.store.put(key, ObjectEnvelope(object.underlying).bytes())
@@ -144,7 +147,8 @@ struct LongListTests {
             }
             // The server itself writes, too, which the list's own version at its beginning tells.
             let items = before.bytes.count - 200
-            #expect(bytes.suffix(items).elementsEqual(before.bytes.suffix(items)), "\(bytes.count) bytes")
+            let isSame = Data(bytes.suffix(items)) == Data(before.bytes.suffix(items))
+            #expect(isSame, "\(bytes.count) bytes")
         }
     }
 

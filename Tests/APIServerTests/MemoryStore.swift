@@ -1,3 +1,4 @@
+import Core
 import Store
 import Synchronization
 import TestSupport
@@ -32,6 +33,14 @@ final class MemoryStore: KeyValueStore {
     var writeObstacle: String? { self.obstacle.withLock { $0 } }
     /// As etcd's by default.
     private static let requestBytesMax = 3 << 19
+
+    /// A store with the same values and history, and without watches.
+    func copy() -> MemoryStore {
+        let copy = MemoryStore()
+        let state = self.state.withLock { State(revision: $0.revision, values: $0.values, history: $0.history) }
+        copy.state.withLock { $0 = state }
+        return copy
+    }
 
     private func check(_ keys: some Sequence<[UInt8]>) throws {
         guard let key = self.damaged.withLock({ damaged in keys.first { damaged.contains($0) } }) else { return }

@@ -9,14 +9,32 @@ import Store
 import Transport
 import Wire
 
-/// A server on a loopback port over a store in memory, with certificates of its own.
+/// A server on a loopback port over a store in memory.
 struct TestServer: Sendable {
     let port: Int
     let store: MemoryStore
     let authority: CertificateAuthority
     let admin: HTTPClient
 
-    /// Runs `body` against a server of its own.
+    /// The CA and the bootstrap objects of a server with the default settings. Making them is most of a server's start.
+    private static let template = Task {
+        let authority = try CertificateAuthority(commonName: "test", now: SystemWallClock().now())
+        let store = MemoryStore()
+        try await Self.run(authority: authority, store: store) { _ in
+        } _: { server in
+            _ = try await server.send("GET", "/readyz")
+        }
+        return (authority: authority, store: store)
+    }
+
+    /// Runs `body` against a server with the default settings. All such servers share their CA and begin with a copy of
+    /// one store, so that a test may still change or count any object.
+    static func run(_ body: (TestServer) async throws -> Void) async throws {
+        let template = try await Self.template.value
+        try await Self.run(authority: template.authority, store: template.store.copy(), { _ in }, body)
+    }
+
+    /// Runs `body` against a server that starts from nothing.
     static func run(
         authority: CertificateAuthority? = nil,
         store: MemoryStore = MemoryStore(),

@@ -67,14 +67,17 @@ import Testing
         #expect { try YAMLReader.value([UInt8](text.utf8)) } throws: { ($0 as? YAMLError)?.code == .excessiveAliasing }
     }
 
-    @Test(arguments: [
+    private static let deepTexts: [String] = [
         String(repeating: "[", count: 100_000), String(repeating: "- ", count: 100_000) + "x",
         "a: " + String(repeating: "{a: ", count: 100_000), String(repeating: "[\n", count: 100_000),
         "&a " + String(repeating: "[", count: 100_000),
         "- &a []\n" + String(repeating: "- &a [&b [*a], &c x]\n", count: 200),
         (0..<2_000).map { String(repeating: " ", count: $0) + "a:\n" }.joined(),
-    ])
-    func refusesDeepNesting(text: String) {
+    ]
+
+    /// Swift Testing would take seconds to describe each text, if that were the argument.
+    @Test(arguments: Self.deepTexts.indices) func refusesDeepNesting(index: Int) {
+        let text = Self.deepTexts[index]
         #expect { try YAMLReader.value([UInt8](text.utf8)) } throws: { ($0 as? YAMLError)?.code == .tooDeep }
     }
 

@@ -13,7 +13,9 @@ extension Transcript.Command {
             let digits = (match.2 ?? "").compactMap(\.hexDigitValue)
             let numbers = stride(from: 0, to: digits.count, by: 2).map { UInt8(digits[$0] * 16 + digits[$0 + 1]) }
             let unit = match.1.map { Array($0.utf8) } ?? numbers
-            return Array(repeatElement(unit, count: match.3.flatMap { Int($0) } ?? 1).joined())
+            let count = match.3.flatMap { Int($0) } ?? 1
+            guard unit.count != 1 else { return Array(repeating: unit[0], count: count) }
+            return Array(repeatElement(unit, count: count).joined())
         }
     }
 }

@@ -22,7 +22,7 @@ import Wire
             let object = CoreV1.ConfigMap {
                 $0.metadata.name = "m\(number)"
                 $0.metadata.namespace = "default"
-                $0.data = ["k": String(repeating: "x", count: 80_000)]
+                $0.data = ["k": String(decoding: [UInt8](repeating: UInt8(ascii: "x"), count: 80_000), as: UTF8.self)]
             }
             let key = Array("/registry/configmaps/default/m\(number)".utf8)
             _ = try await store.put(key, ObjectEnvelope(object.underlying).bytes())

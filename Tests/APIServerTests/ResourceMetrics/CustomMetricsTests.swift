@@ -5,7 +5,7 @@ import Wire
 
 @testable import APIServer
 
-/// The parts of the adapter for `custom.metrics.k8s.io`; `LoadAutoscalingTests` scrapes real pods.
+/// The parts of the adapter for `custom.metrics.k8s.io`; the transcript `Autoscaling/custom-metrics` scrapes pods.
 struct CustomMetricsTests {
     private static let text = """
         # TYPE hits_total counter
