@@ -40,7 +40,12 @@ package enum AsyncMain {
     package static func run(_ body: @escaping @Sendable () async throws -> Void) -> Never {
         // The bridge from synchronous code: this is the process's root task.
         Task {
-            do { try await body() } catch { ProcessExit.exit(withError: error) }
+            do {
+                try await CompilerCheck.run()
+                try await body()
+            } catch {
+                ProcessExit.exit(withError: error)
+            }
             ProcessExit.exit()
         }
         dispatchMain()

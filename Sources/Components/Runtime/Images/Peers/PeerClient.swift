@@ -177,15 +177,22 @@ final class PeerClient: Sendable {
         return await withTaskGroup(of: (ImagePeer, ImageSearch.Answer).self) { group in
             for connection in connections {
                 group.addTask {
-                    do {
-                        return (connection.node, try await connection.search(search))
-                    } catch {
-                        await self.drop(connection, after: error)
-                        return (connection.node, ImageSearch.Answer())
-                    }
+                    // No `await` belongs inside the tuple: findings/swift-async-result-stores-dropped.sh.
+                    let answer = await self.ask(connection, for: search)
+                    return (connection.node, answer)
                 }
             }
             return await group.reduce(into: []) { $0.append($1) }
+        }
+    }
+
+    /// Returns a node's answer, which is empty if the node fails.
+    private func ask(_ connection: PeerConnection, for search: ImageSearch) async -> ImageSearch.Answer {
+        do {
+            return try await connection.search(search)
+        } catch {
+            await self.drop(connection, after: error)
+            return ImageSearch.Answer()
         }
     }
 
