@@ -1,4 +1,4 @@
-# Builds the Debian package and the archive for a tag, and keeps them as the run's artifacts.
+# Tests the optimized programs of a tag, packages them, and keeps the packages as the run's artifacts. It uses no cache.
 name: Package
 on:
   push:
@@ -7,14 +7,15 @@ permissions:
   contents: read
 jobs:
   package:
-    runs-on: ubuntu-latest
-    container: swift:6.3-bookworm
-    timeout-minutes: 120
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
     steps:
-      - run: apt-get update -q && apt-get install -y -q --no-install-recommends make
       - uses: actions/checkout@v4
-      # The package's version has the time of the commit, which git must be allowed to read.
-      - run: git config --global --add safe.directory "$PWD" && make package
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/make
+        with:
+          targets: test-release package
       - uses: actions/upload-artifact@v4
         with:
           name: martlet-${{ github.ref_name }}
