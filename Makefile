@@ -1,4 +1,4 @@
-# What each target does is said by `make help`. A fresh Debian 12 with Swift 6.3 at /opt/swift is all it needs.
+# What each target does is said by `make help`. A fresh Debian 12 with Swift 6.3.1 at /opt/swift is all it needs.
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DELETE_ON_ERROR:
@@ -9,29 +9,37 @@ RUN_PACKAGES := crun runc containernetworking-plugins nftables iptables iproute2
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
     libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 busybox-static $(RUN_PACKAGES)
 PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
-    openssl python3-venv shellcheck dbus-daemon tinyproxy-bin chromium chromium-driver python3-selenium fonts-inter
+    openssl python3-venv shellcheck dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 FORMATTED := Package.swift Sources Tests
-SHELL_SCRIPTS = .ci/run $(addprefix Sources/Packaging/,postinst postrm prerm) $(shell find Sources Tests findings -name '*.sh')
+# All clones of a user share what has been compiled and linted.
+MARTLET_CACHE ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/martlet
+TOOLCHAIN := $(shell dirname "$$(PATH='$(PATH)' swiftc -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)\/swift".*/\1/p')")
+# The toolchain of releases. Its optimizer's faults are known, and `make test-release` has passed with it.
+SWIFT_VERSION := $(file < .swift-version)
+# The package manager calls the compilers through Sources/Packaging/Compilers/launcher.py.
+LAUNCHERS := $(CURDIR)/.build/toolchain/bin
 # The compiler spends an eighth of its time in glibc's allocator, and little in this one. The programs do not link it.
-SWIFT := LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always,metadata_thp:always swift
-# The package manager puts its own -g after any -Xcc flag, so that only its own option spares the C sources theirs.
-LINE_TABLES := -debug-info-format none -Xswiftc -gline-tables-only
+# The package manager evaluates all manifests again when the environment changes, as make's own variables do.
+SWIFT := env -u MAKEFLAGS -u MAKELEVEL -u MFLAGS -u SHLVL LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always,metadata_thp:always \
+    MARTLET_CACHE='$(MARTLET_CACHE)' MARTLET_TOOLCHAIN='$(TOOLCHAIN)/bin' \
+    SWIFT_EXEC='$(LAUNCHERS)/swiftc' CC='$(LAUNCHERS)/clang' SWIFT_EXEC_MANIFEST='$(TOOLCHAIN)/bin/swiftc' swift
+COMMON_FLAGS := --force-resolved-versions -Xcc '-I$(CURDIR)/.build/headers'
+# Of what debuggers can know, the lines are enough. The package manager puts its own -g after any -Xcc flag, so that
+# only its own option spares the C sources theirs.
+COMMON_FLAGS += -debug-info-format none -Xswiftc -gline-tables-only
+# Package.swift explains this workaround, which a manifest cannot apply to its dependencies.
+COMMON_FLAGS += -Xswiftc -Xllvm -Xswiftc $(shell grep -o -- '-dse-[a-z-]*=[0-9]*' Package.swift)
 # Headers of the C++ library, precompiled once for each level of optimization.
 precompiled = -Xcxx -include-pch -Xcxx '$(CURDIR)/.build/headers/$(1).pch'
-# Nothing reads the index, and of what debuggers can know the lines are enough: a fourth of the build's time.
-DEBUG_FLAGS := --disable-index-store $(LINE_TABLES) $(call precompiled,O0)
-# Whole modules are a fourth less to compile. With INCREMENTAL=1 an edit compiles only the files that it affects.
-ifndef INCREMENTAL
-DEBUG_FLAGS += -Xswiftc -whole-module-optimization -Xswiftc -num-threads -Xswiftc 2
-endif
+# The index, and the compiler's checks of its own output, would take a fourth of the build's time.
+DEBUG_FLAGS := $(COMMON_FLAGS) $(call precompiled,O0) --disable-index-store \
+    -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
 # The Swift runtime is linked in, so that the programs run where there is no toolchain.
-RELEASE_FLAGS := -c release --static-swift-stdlib $(LINE_TABLES) $(call precompiled,O2)
-# Swift 6.3.1 drops stores to the result of an async function (findings/swift-async-result-stores-dropped.sh). This keeps
-# LLVM's dead store elimination within basic blocks. Without the second flag, object files from before would be kept.
-RELEASE_FLAGS += -Xswiftc -Xllvm -Xswiftc -dse-memoryssa-otherbb-cost=1000 -Xswiftc -Xfrontend -Xswiftc -disable-incremental-llvm-codegen
+RELEASE_FLAGS := -c release --static-swift-stdlib $(COMMON_FLAGS) $(call precompiled,O2) \
+    -Xswiftc -Xfrontend -Xswiftc -disable-incremental-llvm-codegen
 # With a section for each function the linker drops the unused ones, and puts those that every cluster runs side by side.
 HOT_SYMBOLS := Sources/Packaging/hot-symbols.gz
 RELEASE_FLAGS += -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcxx -ffunction-sections \
@@ -42,11 +50,11 @@ PRODUCTS := martlet mctl containerd-shim-martlet-v1
 # It has the time at which the last complete release build began.
 RELEASE_STAMP := .build/release-stamp
 release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] && \
-    [ -z "$$(find Package.swift Sources Generated -newer $(RELEASE_STAMP) -type f -not -name '*.md' -print -quit)" ]
+    [ -z "$$(find Package.swift Sources Generated -newer $(RELEASE_STAMP) -type f -not -name '*.md' -not -name '*.pyc' -print -quit)" ]
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance lint format compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape soak pause simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance lint format compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape soak pause simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -83,22 +91,34 @@ define install
 	    $(SUDO) env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "$${missing[@]}"; fi
 endef
 
+# What every build needs first: the launchers, the dependencies' versions, and the commit for `martlet version`.
+prepare: deps
+	@mkdir -p '$(LAUNCHERS)' .build/headers && ln -sfn '$(TOOLCHAIN)/lib' .build/toolchain/lib
+	@for name in swiftc clang; do printf '#!/bin/sh\nexec "%s" %s "$$@"\n' '$(CURDIR)/Sources/Packaging/Compilers/launcher.py' $$name | \
+	    install /dev/stdin '$(LAUNCHERS)'/$$name; done
+	@MARTLET_CACHE='$(MARTLET_CACHE)' Sources/Packaging/Compilers/cache.py
+	@Sources/Packaging/resolve.py
+	@line="#define MARTLET_COMMIT \"$$(git describe --always --dirty --abbrev=12 --exclude '*' 2>/dev/null || echo unknown)\""; \
+	    grep -qsxF "$$line" .build/headers/martlet_build.h || echo "$$line" > .build/headers/martlet_build.h
+
 # Made at each build, in a second, as the headers of a new libstdc++ may have old dates.
-.build/headers/%.pch: deps
-	@mkdir -p $(@D) && clang -x c++-header -std=c++17 -$* -fPIC -fblocks -fpch-instantiate-templates \
+.build/headers/%.pch: prepare
+	@clang -x c++-header -std=c++17 -$* -fPIC -fblocks -fpch-instantiate-templates \
 	    -Xclang -fno-pch-timestamp '$(CURDIR)/Sources/Packaging/precompiled.h' -o $@
 
 # The package manager does not know that the program's layout depends on these.
 .build/hot-symbols: $(HOT_SYMBOLS) Sources/Packaging/unnamed-functions.ld
 	@mkdir -p $(@D) && rm -f .build/release/martlet && gzip -dc $< > $@
 
-build test-build generate: .build/headers/O0.pch
+build test-build: .build/headers/O0.pch
 release: .build/headers/O2.pch .build/hot-symbols
 
 build: deps ## Build the programs without optimization, as make up and make test do.
-	@$(SWIFT) build $(DEBUG_FLAGS) 2>&1 | Sources/Packaging/progress.py
+	@for product in $(PRODUCTS); do $(SWIFT) build $(DEBUG_FLAGS) --product $$product; done 2>&1 | Sources/Packaging/progress.py programs
 
 release: deps ## Build the optimized programs.
+	@[[ "$$(swiftc --version 2>&1)" = *'version $(SWIFT_VERSION) '* ]] || { echo "Optimized builds need Swift $(SWIFT_VERSION)." \
+	    "To try another, run make test-release SWIFT_VERSION=ITS-VERSION." >&2; exit 2; }
 	@[ -e .build/release/mctl ] || echo "The first optimized build takes 30 to 45 minutes of processor time," \
 	    "of which $$(nproc) cores share most."
 	@touch $(RELEASE_STAMP).new
@@ -134,27 +154,26 @@ hot-symbols: release ## Record anew which functions a cluster runs; due when `ma
 	gzip -9n < .build/hot-symbols.new > $(HOT_SYMBOLS)
 
 lint: ## Hold the sources against .swift-format, and the shell scripts against shellcheck.
-	$(call install,shellcheck)
-	@shellcheck $(SHELL_SCRIPTS)
-	swift format lint --strict --parallel --recursive $(FORMATTED)
+	$(call install,shellcheck python3)
+	@Tests/Harness/lint.py '$(MARTLET_CACHE)'
 
 format: ## Format the sources in place.
 	swift format format --in-place --parallel --recursive $(FORMATTED)
 
 test-build: deps
-	$(SWIFT) build --build-tests $(DEBUG_FLAGS)
+	@$(SWIFT) build --build-tests $(DEBUG_FLAGS) 2>&1 | Sources/Packaging/progress.py tests
 
 test: test-deps lint test-build ## Build and run the tests; the slowest, the skipped and the failed are named at the end.
-	$(SUDO) Tests/run.sh
+	$(SUDO) Tests/run.py
 
 test-unit: peers test-build ## Build and run the quick tests, without root.
-	Tests/run.sh --unit
+	Tests/run.py --unit
 
 test-long: test-deps lint test-build ## Like make test, with the tests and seeds that take minutes: run it before a release.
-	$(SUDO) Tests/run.sh --long
+	$(SUDO) Tests/run.py --long
 
 test-release: test-deps test-build release ## Run the cluster tests, or those of PARTS, on the optimized programs.
-	$(SUDO) env MARTLET_PROGRAM='$(CURDIR)/.build/release/martlet' Tests/run.sh --long $(or $(PARTS),ClusterTests)
+	$(SUDO) env MARTLET_PROGRAM='$(CURDIR)/.build/release/martlet' Tests/run.py --long $(or $(PARTS),Transcripts)
 
 test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtual Debian machines with systemd.
 	$(call install,qemu-system-x86 qemu-utils debootstrap openssh-client e2fsprogs)
@@ -189,7 +208,7 @@ GENERATED ?= Generated
 PLUGIN ?= .build/debug/protoc-gen-martlet
 PROTOS = $(shell cd Protos && find . -name '*.proto' -not -path './martlet/*' -printf '%P\n' | LC_ALL=C sort)
 
-generate: deps ## Make Generated/ from Protos/ again.
+generate: deps $(if $(filter Generated,$(GENERATED)),.build/headers/O0.pch) ## Make Generated/ from Protos/ again.
 	[ "$(GENERATED)" != Generated ] || $(SWIFT) build $(DEBUG_FLAGS) --product protoc-gen-martlet
 	rm -rf $(GENERATED) && mkdir -p $(GENERATED)/Descriptors $(GENERATED)/Messages $(GENERATED)/RPCMessages
 	protoc-c -IProtos -I/usr/include --c_out=$(GENERATED)/Descriptors \
@@ -202,7 +221,8 @@ SEED ?= 1
 SEEDS ?= $(if $(HOURS),100,1000)
 
 SIMULATED = RAFT_SEED=$$seed RAFT_SEEDS=$(SEEDS) SIMULATION_SEED=$$seed SIMULATION_SEEDS=$(SEEDS) \
-    swift test --skip-build --no-parallel --filter 'RaftClusterTests|StoreSimulationTests.StoreSimulationTests'
+    PROGRAMS=.build/debug .build/debug/martletPackageTests.xctest --testing-library swift-testing \
+    --no-parallel --filter 'RaftClusterTests|StoreSimulationTests.StoreSimulationTests'
 
 simulate: test-build ## Run Raft and the store through SEEDS simulated clusters with faults, from SEED on; or anew for HOURS.
 ifdef HOURS
@@ -218,7 +238,7 @@ FUZZ_TARGETS ?= $(shell sed -n 's/^    case \([a-zA-Z0-9]*\)$$/\1/p' Tests/Fuzzi
 FUZZ_SECONDS ?= 60
 
 fuzz: deps ## Look for bytes that a reader mishandles, FUZZ_SECONDS for each of FUZZ_TARGETS; what is found joins the samples.
-	MARTLET_FUZZ=1 $(SWIFT) build --sanitize fuzzer --scratch-path .build/fuzz --product martlet-fuzz
+	MARTLET_FUZZ=1 swift build --sanitize fuzzer --scratch-path .build/fuzz --product martlet-fuzz
 	@for target in $(FUZZ_TARGETS); do \
 	    kept=.build/fuzz/corpus/$$target; samples=Tests/FuzzTests/Corpus/$$target; mkdir -p $$kept; \
 	    echo "$$target"; SWIFT_BACKTRACE=enable=no FUZZ_TARGET=$$target .build/fuzz/debug/martlet-fuzz -max_total_time=$(FUZZ_SECONDS) -max_len=4096 \
@@ -299,7 +319,7 @@ example: ## Run the example NAME on the cluster of make up, or with REMOVE=1 rem
 	        printf 'make example NAME=%-16s%s\n' "$$(basename "$${script%/*}")" "$$(sed -n 2p "$$script")"; done; \
 	    [ -z '$(NAME)' ] || { echo 'There is no example $(NAME).' >&2; exit 2; }; \
 	else \
-	    $(if $(REMOVE),,$(if $(wildcard $(EXAMPLE)/*.swift),$(MAKE) --no-print-directory build;)) \
+	    $(if $(REMOVE),,$(if $(wildcard $(EXAMPLE)/*.swift),$(MAKE) --no-print-directory build PRODUCTS=$(NAME);)) \
 	    MARTLET_FLAGS='$(shell grep -oE -- '--data-dir[ =]+[^ ]+' <<< '$(UP_FLAGS)' || true)' \
 	        $(EXAMPLE)/run.sh $(if $(REMOVE),--remove); fi
 

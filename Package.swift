@@ -10,6 +10,11 @@ let strict: [SwiftSetting] = [
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
     .treatAllWarnings(as: .error),
+    // Swift 6.3.1 drops stores to the result of an async function (findings/swift-async-result-stores-dropped.sh). This
+    // keeps LLVM's dead store elimination within basic blocks. The Makefile gives it to the dependencies, too.
+    .unsafeFlags(["-Xllvm", "-dse-memoryssa-otherbb-cost=1000"]),
+    // Object files from before a change to LLVM's options would otherwise be kept.
+    .unsafeFlags(["-Xfrontend", "-disable-incremental-llvm-codegen"], .when(configuration: .release)),
 ]
 
 let nio = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
@@ -86,23 +91,21 @@ func example(_ name: String, _ dependencies: [Target.Dependency], exclude: [Stri
     )
 }
 
-func tests(_ name: String, _ dependencies: [Target.Dependency], resources: [Resource] = []) -> Target {
+func tests(
+    _ name: String,
+    _ dependencies: [Target.Dependency],
+    exclude: [String] = [],
+    resources: [Resource] = []
+) -> Target {
     .testTarget(
         name: name,
         dependencies: dependencies,
+        exclude: exclude,
         resources: resources,
-        swiftSettings: strict + [indexed],
+        swiftSettings: strict,
         linkerSettings: [linker]
     )
 }
-
-/// On Linux the package manager looks for tests in the index of their sources. With this flag theirs is written even
-/// where `--disable-index-store` spares that of all others, a fifth of the build's time.
-#if arch(arm64)
-    let indexed = SwiftSetting.unsafeFlags(["-index-store-path", ".build/aarch64-unknown-linux-gnu/debug/index/store"])
-#else
-    let indexed = SwiftSetting.unsafeFlags(["-index-store-path", ".build/x86_64-unknown-linux-gnu/debug/index/store"])
-#endif
 
 /// A target's own README.md, where it has one, is not a source file.
 func readme(_ target: String) -> [String] {
@@ -172,6 +175,7 @@ let package = Package(
         ),
         .target(name: "CLinux", path: "Sources/C/CLinux"),
         .target(name: "CCrash", path: "Sources/C/CCrash", linkerSettings: [.linkedLibrary("backtrace")]),
+        .target(name: "CCommit", path: "Sources/C/CCommit"),
         .target(name: "CDeviceFilter", path: "Sources/C/CDeviceFilter"),
         .target(name: "CDashboard", path: "Sources/C/CDashboard"),
         .target(name: "CTOML", path: "Sources/C/CTOML", linkerSettings: [.linkedLibrary("tomlplusplus")]),
@@ -358,7 +362,7 @@ let package = Package(
             ]
         ),
         // Layer 7: programs
-        program("martlet", ["Cluster", "MartletCommands", "CommandLineTool"]),
+        program("martlet", ["CCommit", "Cluster", "MartletCommands", "CommandLineTool"]),
         program("martlet-bench", ["Benchmarks", arguments]),
         example("LeaderElection", ["KubernetesClient", logging, lifecycle], exclude: ["reporter.yaml"]),
         example("WatchPods", ["KubernetesClient"]),
@@ -370,6 +374,7 @@ let package = Package(
         program("containerd-shim-martlet-v1", ["Shim"], releaseFlags: ["-static-executable"]),
         program("protoc-gen-martlet", ["CProtobufC", "CDescriptors", "Linux"]),
         // Tests
+        .target(name: "CPlainRun", path: "Tests/CPlainRun"),
         .target(
             name: "TestSupport",
             dependencies: ["Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Linux"],
@@ -522,7 +527,7 @@ let package = Package(
                 arguments,
             ]
         ),
-        .testTarget(name: "TidyTests", exclude: ["counts.py"], swiftSettings: strict + [indexed]),
+        .testTarget(name: "TidyTests", dependencies: ["CPlainRun"], exclude: ["counts.py"], swiftSettings: strict),
         tests(
             "NodeTests",
             [
@@ -535,12 +540,9 @@ let package = Package(
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient",
                 "Store", "APIServer", "Kubelet", "LocalVolumes", "Cluster", "MartletCommands", "Benchmarks",
-                "TestSupport", arguments, logging,
+                "CommandLineTool", "TestSupport", arguments, logging,
             ],
-            resources: [
-                .copy("Browser"), .copy("Scripts"), .copy("described.yaml"),
-                .copy("MultiNode/local-cluster.sh"),
-            ]
+            exclude: ["Browser", "Functions", "README.md", "Transcripts", "shared-cluster.yaml"]
         ),
     ],
     // Not gnu11, in which "linux", the name of fields of ours, is a macro.

@@ -1,58 +1,62 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """Turns the output of `swift build` into a progress line with an estimate of the time that is left.
 
+Usage: progress.py programs | tests
+
 The build's own step counter says little: a step may take a tenth of a second or two minutes. So progress is counted
-in the C++ files of the two TLS libraries, and in the bytes of Martlet's own modules. Other lines pass through.
+in the C++ files of the two TLS libraries, and in the bytes of those of Martlet's modules that have never been built.
+Other lines pass through.
 """
 import pathlib
 import re
 import sys
 import time
 
-# The share of a first build that the dependencies take.
-DEPENDENCIES = 0.4
-STEP = re.compile(r"\[\d+/\d+\] (?:Compiling (\S+))?")
-NOISE = re.compile(r"Building for|Computing|Computed|Creating working|Working copy|Fetched|.*whole.module.optimization")
+# The dependencies take as long as this many bytes of Martlet's own sources, for each of their C++ files.
+BYTES_PER_DEPENDENCY_FILE = 18_000
+DEPENDENCY_FILES = 500
+STEP = re.compile(r"\[\d+/\d+\] (?:(Compiling|Wrapping AST for) (\S+))?")
+NOISE = re.compile(r"Building for|Build of product|Computing|Computed|Creating working|Working copy|Fetched")
+ERASE = "\r\x1b[K" if sys.stdout.isatty() else ""
 
 
-def main():
+def is_built(module):
+    return pathlib.Path(f".build/debug/Modules/{module}.swiftmodule").exists()
+
+
+def main(subject):
+    folders = [*pathlib.Path("Sources").glob("*/*"), *(pathlib.Path("Tests").glob("*Tests") if subject == "tests" else [])]
     modules = {folder.name: sum(file.stat().st_size for file in folder.rglob("*.swift"))
-               for folder in pathlib.Path("Sources").glob("*/*")}
-    total = sum(modules.values())
-    is_first = not pathlib.Path(".build/debug/martlet").exists()
-    start, files, compiled, done, shown = None, 0, 0, 0, -1
+               for folder in folders if not is_built(folder.name)}
+    total = sum(modules.values()) + (0 if is_built("NIOSSL") else DEPENDENCY_FILES * BYTES_PER_DEPENDENCY_FILE)
+    is_first = not is_built("ClusterTests" if subject == "tests" else "martlet")
+    start, done, shown = time.monotonic(), 0, set()
     for line in sys.stdin:
         step = STEP.match(line)
         if not step:
             if not NOISE.match(line):
-                print("\r\x1b[K" if sys.stdout.isatty() else "", line, sep="", end="", flush=True)
-            continue
-        if start is None:
-            start = time.monotonic()
-            files = sum(1 for _ in pathlib.Path(".build/checkouts").glob("*/Sources/*BoringSSL/**/*.cc"))
-        name = step[1] or ""
-        compiled += name.endswith(".cc")
-        done += modules.pop(name, 0)
-        share = DEPENDENCIES * min(1, compiled / max(1, files)) + (1 - DEPENDENCIES) * done / total
-        if not is_first:
-            if name:
-                show(f"Compiling {name}", is_new=name != shown)
-                shown = name
-            continue
-        text = f"Building: {min(99, int(100 * share))} %"
-        if share >= 0.05:
-            text += f", about {max(1, round((time.monotonic() - start) * (1 - share) / share / 60))} min left"
-        show(text, is_new=int(10 * share) != shown)
-        shown = int(10 * share)
+                print(ERASE, line, sep="", end="", flush=True)
+        elif is_first:
+            name = step[2] or ""
+            done += BYTES_PER_DEPENDENCY_FILE if name.endswith(".cc") else modules.pop(name, 0)
+            share = min(0.99, done / total)
+            text = f"Building the {subject}: {int(100 * share)} %"
+            if share >= 0.05:
+                text += f", about {max(1, round((time.monotonic() - start) * (1 - share) / share / 60))} min left"
+            show(text, int(10 * share), shown)
+        elif step[1] == "Compiling":
+            show(f"Compiling {step[2]}", step[2], shown)
+    print(ERASE, end="")
 
 
-def show(text, is_new):
-    """Rewrites the line at a terminal. A log gets a line only for something new."""
-    if sys.stdout.isatty():
-        print(f"\r\x1b[K{text}", end="", flush=True)
-    elif is_new:
+def show(text, stage, shown):
+    """Rewrites the line at a terminal. A log gets one line for each stage."""
+    if ERASE:
+        print(ERASE + text, end="", flush=True)
+    elif stage not in shown:
         print(text, flush=True)
+    shown.add(stage)
 
 
 if __name__ == "__main__":
-    main()
+    main(sys.argv[1])

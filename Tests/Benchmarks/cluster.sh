@@ -7,8 +7,8 @@ export PATH=$PATH:/usr/sbin:/sbin ETCDCTL_API=3
 M=$(realpath "$1") many=${2:-100} D=$(mktemp -d)
 F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
 export KUBECONFIG=$D/kubeconfig
-# shellcheck source=../ClusterTests/MultiNode/local-cluster.sh
-. "$(dirname "$0")/../ClusterTests/MultiNode/local-cluster.sh"
+# shellcheck source=../ClusterTests/Functions/local-cluster.sh
+. "$(dirname "$0")/../ClusterTests/Functions/local-cluster.sh"
 until_true() { for _ in $(seq 1200); do "$@" >/dev/null 2>&1 && return; sleep 0.05; done; return 1; }
 reset() { $M reset --force $F >/dev/null; }
 trap 'reset; rm -rf $D' EXIT

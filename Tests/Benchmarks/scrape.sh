@@ -13,8 +13,8 @@ if [ $$ != 1 ]; then
 fi
 D=$(mktemp -d) address=192.0.2.1 image=martlet.local/idle:1
 export KUBECONFIG=$D/kubeconfig
-# shellcheck source=../ClusterTests/MultiNode/local-cluster.sh
-. "$(dirname "$0")/../ClusterTests/MultiNode/local-cluster.sh"
+# shellcheck source=../ClusterTests/Functions/local-cluster.sh
+. "$(dirname "$0")/../ClusterTests/Functions/local-cluster.sh"
 # shellcheck source=real-kubernetes.sh
 . "$(dirname "$0")/real-kubernetes.sh"
 until_true() { for _ in $(seq 600); do "$@" >/dev/null 2>&1 && return; sleep 1; done; tail $D/*.log >&2; exit 1; }

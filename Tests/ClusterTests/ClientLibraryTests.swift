@@ -5,21 +5,11 @@ import Testing
 
 /// The client library's calls that need a running pod.
 struct ClientLibraryTests {
-    /// The cluster has a network of its own, so the test starts itself again in there.
-    @Test(.isolatedMachine) func logsCommandsAndPortsOfAPod() async throws {
-        guard ProcessInfo.processInfo.environment["MARTLET_TEST_INSIDE"] == nil else { return try await self.usePod() }
-        let output = try IsolatedMachine.run(
-            """
-            timeout 100 $M up $F --detach --sample >/dev/null
-            echo '== test'
-            KUBECONFIG=$D/kubeconfig MARTLET_TEST_INSIDE=1 timeout 200 '\(Files.linkTarget("/proc/self/exe") ?? "")' \\
-                --testing-library swift-testing --filter logsCommandsAndPortsOfAPod 2>&1
-            """
-        )
-        #expect(output["test"]?.contains("logsCommandsAndPortsOfAPod() passed") == true, "\(output)")
-    }
+    /// Whether `Transcripts/Streams/client-library.txt` has started this process on the machine of its cluster.
+    private static let isInCluster = ProcessInfo.processInfo.environment["MARTLET_TEST_INSIDE"] != nil
 
-    private func usePod() async throws {
+    @Test(.enabled(if: Self.isInCluster, "a transcript runs it in a cluster"))
+    func logsCommandsAndPortsOfAPod() async throws {
         let client = try KubernetesClient()
         let script = "echo served > /dev/shm/page; httpd -p 8080 -h /dev/shm; echo one; echo two; exec sleep 1000"
         let container = CoreV1.Container(name: "web", image: "martlet.local/hello:1", command: ["sh", "-c", script])

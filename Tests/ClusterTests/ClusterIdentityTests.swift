@@ -148,7 +148,7 @@ struct ClusterIdentityTests {
             """
     }
 
-    @Test(.enabled(if: IsolatedMachine.has("openssl"), "needs openssl"), arguments: ForeignAuthority.allCases)
+    @Test(.needs("/usr/bin/openssl"), arguments: ForeignAuthority.allCases)
     func authoritiesOfOthersSign(_ foreign: ForeignAuthority) async throws {
         try await Self.with { files in
             try FileManager.default.createDirectory(atPath: files.pki, withIntermediateDirectories: true)

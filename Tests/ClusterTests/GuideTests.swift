@@ -6,7 +6,7 @@ import Testing
 
 /// The commands and links of the user guide.
 struct GuideTests {
-    /// A fenced block of a page. Those of `sh` are run, and `text` after one has lines that it must print.
+    /// A fenced block of a page. `Transcripts/Guide/tutorial.txt` runs those of `sh`.
     private struct Block {
         var language: String
         var lines: [String] = []
@@ -15,13 +15,6 @@ struct GuideTests {
     private static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent()
     private static let guide = "Sources/Guide.docc"
-    /// The pages with blocks to run, in the order in which they build on each other.
-    private static let tutorial = [
-        "FirstApplication", "HelmAndKustomize", "History", "Storage", "Access", "AdmissionPolicies", "Backups",
-    ]
-
-    /// A cluster in the script's own directories, and the file that `docker save` would have written.
-    private static let prelude = ShellScript.text("Guide/prelude")
 
     private static func pages() throws -> [String] {
         try FileManager.default.contentsOfDirectory(atPath: Self.root.appending(path: Self.guide).path).sorted()
@@ -45,31 +38,13 @@ struct GuideTests {
         return blocks
     }
 
-    @Test(.isolatedMachine) func theTutorialRunsAsItIsWritten() throws {
-        var (script, expected) = (Self.prelude, [String: [String]]())
-        for page in Self.tutorial {
-            var name = page
-            for (index, block) in try Self.blocks(of: page).enumerated() {
-                if block.language == "text" { expected[name, default: []] += block.lines }
-                guard block.language == "sh" else { continue }
-                name = "\(page) \(index)"
-                expected[name] = ["status 0"]
-                let commands = block.lines.joined(separator: "\n")
-                script += "echo '== \(name)'; (set -e\n\(commands)\n) < /dev/null; echo status $?\n"
-            }
-        }
-        let output = try IsolatedMachine.run(script)
-        for (name, lines) in expected {
-            let printed = output[name]?.components(separatedBy: "\n") ?? []
-            #expect(lines.allSatisfy(printed.contains), "\(name):\n\(output[name] ?? "\(output)")")
-        }
-    }
-
     @Test func allOtherCommandsOfMartletParse() throws {
+        let tutorial = try Self.text("Tests/ClusterTests/Transcripts/Guide/tutorial.txt")
         var count = 0
         for page in try Self.pages() {
             let blocks = try Self.blocks(of: page)
-            #expect(Self.tutorial.contains(page) == blocks.contains { $0.language == "sh" }, "\(page)")
+            let isFollowed = tutorial.contains("\n$ follow \(page)\n")
+            #expect(isFollowed == blocks.contains { $0.language == "sh" }, "\(page)")
             for line in blocks.filter({ $0.language == "shell" }).flatMap(\.lines) {
                 let words = line.components(separatedBy: " ").drop { $0 == "sudo" }
                 guard words.first?.hasSuffix("martlet") == true else { continue }
@@ -80,6 +55,18 @@ struct GuideTests {
             }
         }
         #expect(count > 10)
+    }
+
+    @Test func everyExampleIsTestedAndInTheGuide() throws {
+        let folder = Self.root.appending(path: "Sources/Examples").path
+        let names = try FileManager.default.contentsOfDirectory(atPath: folder).filter { !$0.contains(".") }
+        let transcripts = try ["examples", "all-examples"].map {
+            try Self.text("Tests/ClusterTests/Transcripts/Guide/\($0).txt")
+        }
+        let tested = transcripts.joined(separator: "\n").matches(of: /\n\$ example (\w+)/).map { String($0.1) }
+        let guide = try Self.text("\(Self.guide)/Examples.md")
+        #expect(Set(names) == Set(tested))
+        #expect(names.filter { !guide.contains("`\($0)`") } == [])
     }
 
     @Test func linksLeadToFilesAndEveryPageIsListed() throws {

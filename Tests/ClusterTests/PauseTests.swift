@@ -2,21 +2,8 @@ import Testing
 
 @testable import Benchmarks
 
-/// A whole cluster on a machine that sleeps, and that has no time for it.
+/// How `make pause` compares a cluster with its earlier state.
 struct PauseTests {
-    /// Seconds of what `make pause` does for minutes: a node controller's verdict on the silent node is written by
-    /// hand, as the cluster's own would take longer to give it.
-    @Test(.isolatedMachine)
-    func aClusterThatSleptComesRightByItself() throws {
-        let output = try IsolatedMachine.run(
-            """
-            echo "== pause"; timeout 600 $M-bench pause --pause-minutes 0.03 --starve-minutes 0.03; echo "status $?"
-            """
-        )
-        let pause = output["pause"] ?? ""
-        #expect(pause.hasSuffix("no pod was restarted, evicted or replaced.\nstatus 0"), "\(pause)")
-    }
-
     @Test func whatIsNotAsBeforeIsNamed() {
         let pod = ClusterView.Pod(uid: "u1")
         let names = ["same", "gone", "other", "evicted", "restarted", "unready"]

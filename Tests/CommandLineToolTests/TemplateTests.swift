@@ -3,7 +3,7 @@ import Testing
 
 @testable import CommandLineTool
 
-/// The limits of output templates. `MctlParityTests` compares their results with kubectl's.
+/// The limits of output templates. The transcript `Mctl/reading` compares their results with kubectl's.
 struct TemplateTests {
     @Test(arguments: [
         "{{", "{{.a}", "{{end}}", "{{range .}}{{else}}{{else}}{{end}}", "{{\"a}}", "{{(.a}}", "{{.a .b}}", "{{$x}}",

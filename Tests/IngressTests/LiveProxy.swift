@@ -12,7 +12,6 @@ import Testing
 /// `x-names`, `x-real`, `x-url` and `x-version`. `GET /count` gives the sum of the sizes of the bodies that it has got,
 /// and `/close` gets no answer.
 struct LiveProxy {
-    static let isPossible = getuid() == 0 && HAProxyProcess.program != nil && Files.exists("/usr/bin/curl")
     static let (http, https) = (18_080, 18_443)
     /// `tls` speaks TLS, and `silent` never answers.
     static let pods = ["a": 18_001, "b": 18_002, "c": 18_003, "tls": 18_004, "silent": 18_005, "failing": 18_006]
@@ -56,6 +55,7 @@ struct LiveProxy {
     private static var podsText: String {
         let head =
             "global\n default-path config\n nbthread 1\n maxconn 100\n tune.bufsize 99000\n tune.http.maxhdr 300\n"
+            + " httpclient.ssl.verify none\n"
         return head + "defaults\n mode http\n timeout tarpit 10m\n" + Self.pods.map(Self.frontend).joined()
     }
 

@@ -8,7 +8,7 @@ import Testing
 @testable import Ingress
 
 /// Requests through the real HAProxy. Its ports are fixed, so that the tests run one after another.
-@Suite(.serialized, .enabled(if: LiveProxy.isPossible, "needs root, haproxy and curl"))
+@Suite(.serialized, .isolatedRoot, .needs("/usr/sbin/haproxy", "/usr/bin/curl"))
 struct RoutingTests {
     private static let listener = "{name: http, port: \(LiveProxy.http), protocol: HTTP}"
     private static let root = "rules: [\(Scene.rule("web.test", Scene.path("/", to: "a")))]"

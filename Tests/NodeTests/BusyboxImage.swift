@@ -38,7 +38,7 @@ struct BusyboxImage {
         let plain = scratch + "/layer.tar"
         try Self.run("/bin/tar", ["--numeric-owner", "-C", root, "-cf", plain, "."])
         let diffID = ImageDigest(of: try Files.read(plain, upTo: 64 << 20))
-        try Self.run("/bin/gzip", ["-n", "-f", plain])
+        try Self.run("/bin/gzip", ["--fast", "-n", "-f", plain])
         let layer = try Self.store(try Files.read(plain + ".gz", upTo: 64 << 20), blobs)
         let process =
             #"{"Env":["PATH=/bin","FROM=image"],"WorkingDir":"/home","Cmd":["sh","-c","echo from image"]"#

@@ -11,7 +11,7 @@ import Wire
 @testable import Kubelet
 
 /// Volumes of a CSI driver, for pods on the real runtime.
-@Suite(asRoot, .serialized) struct CSITests {
+@Suite(.isolatedRoot, .serialized) struct CSITests {
     /// Runs a kubelet beside a driver that has registered.
     private static func run(
         _ body: (RuntimeFixture, KubeletFixture, TestCSIDriver, KubeletFixture.Cluster) async throws -> Void

@@ -10,7 +10,7 @@ import Wire
 @testable import Kubelet
 
 /// Control groups of pods, in the kernel.
-@Suite(asRoot, .serialized) struct CgroupTests {
+@Suite(.isolatedRoot, .serialized) struct CgroupTests {
     private static let layout = (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init)
 
     /// The files of a group that say something else than was set.

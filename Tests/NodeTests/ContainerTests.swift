@@ -2,10 +2,11 @@ import Linux
 import RPC
 import RPCMessages
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
-@Suite(asRoot, .serialized) struct ContainerTests {
+@Suite(.isolatedRoot, .serialized) struct ContainerTests {
     /// Runs a script in a container of its own and answers its log and status.
     private func run(
         _ runtime: RuntimeFixture,

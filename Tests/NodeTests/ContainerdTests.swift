@@ -10,7 +10,7 @@ import Wire
 @testable import Kubelet
 
 /// Martlet's parts beside containerd's: each side has to find the other as good as its own.
-@Suite(asRoot, .serialized, .enabled("needs Debian's containerd") { ContainerdFixture.isPossible })
+@Suite(.isolatedRoot, .serialized, .enabled("needs Debian's containerd") { ContainerdFixture.isPossible })
 struct ContainerdTests {
     private static let script = "echo out; echo err >&2; trap 'exit 3' TERM; sleep 1000 & wait"
 

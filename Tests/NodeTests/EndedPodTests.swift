@@ -7,7 +7,7 @@ import Wire
 @testable import Kubelet
 
 /// What is left on the node of pods that have ended.
-@Suite(asRoot) struct EndedPodTests {
+@Suite(.isolatedRoot) struct EndedPodTests {
     @Test func anEndedPodKeepsItsContainersUntilTheNodeIsShort() async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()

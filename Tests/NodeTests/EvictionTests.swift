@@ -9,7 +9,7 @@ import Wire
 @testable import Kubelet
 
 /// Pods that a real node gives up.
-@Suite(asRoot, .serialized) struct EvictionTests {
+@Suite(.isolatedRoot, .serialized) struct EvictionTests {
     private static func manager(_ kubelet: KubeletFixture) -> EvictionManager {
         EvictionManager(
             context: kubelet.context,

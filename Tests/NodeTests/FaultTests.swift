@@ -7,7 +7,7 @@ import Testing
 import Wire
 
 /// Programs of others that fail under the runtime: it says so, and nothing of the attempt is left.
-@Suite(asRoot, .serialized) struct FaultTests {
+@Suite(.isolatedRoot, .serialized) struct FaultTests {
     /// An OCI runtime that is killed in the middle of one kind of call.
     private func dyingRuntime(_ runtime: RuntimeFixture, in command: String) throws {
         let real = ["/usr/sbin/runc", "/usr/bin/runc", "/usr/bin/crun"].first(where: Files.exists) ?? ""

@@ -1,12 +1,13 @@
 import KubernetesAPI
 import Synchronization
+import TestSupport
 import Testing
 import Wire
 
 @testable import Kubelet
 
 /// Pods whose objects are gone before anything of them has ended: `kubectl delete --force`.
-@Suite(asRoot, .serialized) struct ForcedDeletionTests {
+@Suite(.isolatedRoot, .serialized) struct ForcedDeletionTests {
     /// Nodes may not even ask for pods that are not theirs, and what is gone is nobody's.
     @Test func theKubeletForgetsThem() async throws {
         try await RuntimeFixture.run { runtime in

@@ -44,7 +44,7 @@ private struct SmallDisk {
     func makeRoom(bytes: Int) throws { try Descriptor(path: self.path + "/filler", .writeOnly).shorten(by: bytes) }
 }
 
-@Suite(asRoot, .serialized) struct FullDiskTests {
+@Suite(.isolatedRoot, .serialized) struct FullDiskTests {
     /// A runtime that has run a pod before, so that what it makes once is there.
     private func run(
         diskAt name: String,

@@ -2,10 +2,11 @@ import Linux
 import RPC
 import RPCMessages
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
-@Suite(asRoot) struct ImageVolumeTests {
+@Suite(.isolatedRoot) struct ImageVolumeTests {
     @Test func volumesOfAnImageAreWritableAndBeginWithItsContent() async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox(volumes: ["/bin/", "/data/new", "/mine"])

@@ -1,5 +1,6 @@
 import Archives
 import Linux
+import TestSupport
 import Testing
 
 @testable import Runtime
@@ -23,7 +24,7 @@ private struct TarPart {
 }
 
 /// Image archives of people who mean harm: whatever they hold, nothing outside is read, moved or written.
-@Suite(asRoot) struct ImportTests {
+@Suite(.isolatedRoot) struct ImportTests {
     /// A store, a directory to make archives in, and one that is none of their business.
     private struct Scene {
         let path: String

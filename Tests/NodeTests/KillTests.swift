@@ -6,7 +6,7 @@ import Testing
 import Wire
 
 /// The runtime as a process of its own, ended by SIGKILL at many moments of a pod's life.
-@Suite(asRoot, .serialized, .enabled("needs the martlet program beside the tests") { MartletProcess.isPossible })
+@Suite(.isolatedRoot, .serialized, .enabled("needs the martlet program beside the tests") { MartletProcess.isPossible })
 struct KillTests {
     /// One call, given up after some time together with the runtime.
     private func interrupt(

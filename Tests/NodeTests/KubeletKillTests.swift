@@ -7,7 +7,7 @@ import Wire
 
 /// The kubelet as a process of its own, ended by SIGKILL at many moments of a pod's life. There is no API server: what
 /// it finds at its next start is the runtime's and its own directories alone.
-@Suite(asRoot, .serialized, .enabled("needs the martlet program beside the tests") { MartletProcess.isPossible })
+@Suite(.isolatedRoot, .serialized, .enabled("needs the martlet program beside the tests") { MartletProcess.isPossible })
 struct KubeletKillTests {
     private static let manifest = """
         apiVersion: v1

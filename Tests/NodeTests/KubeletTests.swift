@@ -10,7 +10,7 @@ import Wire
 @testable import Runtime
 
 /// The kubelet's pods on the real runtime.
-@Suite(asRoot, .serialized) struct KubeletTests {
+@Suite(.isolatedRoot, .serialized) struct KubeletTests {
     @Test func aPodRunsIsAdoptedAndGoes() async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()

@@ -1,10 +1,11 @@
 import Archives
 import Linux
+import TestSupport
 import Testing
 
 @testable import Runtime
 
-@Suite(asRoot) struct LayerTests {
+@Suite(.isolatedRoot) struct LayerTests {
     private func withScratch(_ body: (String) throws -> Void) throws {
         let path = "/tmp/martlet-layer-\(RandomID.make().prefix(12))"
         try Files.makeDirectories(path + "/in")

@@ -6,7 +6,7 @@ import Testing
 import Wire
 
 /// What the runtime tells of the use of pods beside their stats.
-@Suite(asRoot, .serialized) struct MetricsTests {
+@Suite(.isolatedRoot, .serialized) struct MetricsTests {
     @Test func everyNumberIsAnnounced() async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()

@@ -1,7 +1,8 @@
 import Linux
+import TestSupport
 import Testing
 
-@Suite(asRoot) struct NamespacePinTests {
+@Suite(.isolatedRoot) struct NamespacePinTests {
     private let system = LinuxSystemCalls()
 
     /// A directory with an empty file per namespace.

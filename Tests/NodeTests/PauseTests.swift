@@ -8,7 +8,7 @@ import Testing
 import Wire
 
 /// Processes that are stopped for a while, as all are when a machine is suspended, miss nothing that matters.
-@Suite(asRoot, .serialized) struct PauseTests {
+@Suite(.isolatedRoot, .serialized) struct PauseTests {
     private func signal(_ pid: Int32, _ name: String) throws {
         try LinuxSystemCalls().kill(pid: pid, signal: try #require(Signal.number(name)))
     }

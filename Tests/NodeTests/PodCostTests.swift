@@ -7,7 +7,7 @@ import Testing
 import Wire
 
 /// The programs that a pod's life takes, and the work that the runtime does in their place.
-@Suite(asRoot, .serialized) struct PodCostTests {
+@Suite(.isolatedRoot, .serialized) struct PodCostTests {
     /// Puts scripts before crun and the CNI plugins that note each call in the file `calls`.
     private func noteCalls(_ runtime: RuntimeFixture) throws {
         for path in ["/usr/bin/crun"] + ["bridge", "host-local", "portmap"].map({ "/usr/lib/cni/" + $0 }) {

@@ -10,7 +10,7 @@ import Wire
 @testable import Kubelet
 
 /// What pods may do on a real node, and what becomes of them.
-@Suite(asRoot, .serialized) struct PodRulesTests {
+@Suite(.isolatedRoot, .serialized) struct PodRulesTests {
     @Test func nobodyTouchesTheHostsKernel() async throws {
         let pattern = Files.line("/proc/sys/kernel/core_pattern")
         try await RuntimeFixture.run { runtime in

@@ -2,10 +2,11 @@ import Linux
 import RPC
 import RPCMessages
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
-@Suite(asRoot, .serialized) struct PodTests {
+@Suite(.isolatedRoot, .serialized) struct PodTests {
     @Test func aPodLivesAndLeavesNothing() async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()

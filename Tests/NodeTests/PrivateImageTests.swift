@@ -1,13 +1,14 @@
 import Core
 import KubernetesAPI
 import Synchronization
+import TestSupport
 import Testing
 import Wire
 
 @testable import Kubelet
 
 /// An image that one pod has pulled with a Secret.
-@Suite(asRoot) struct PrivateImageTests {
+@Suite(.isolatedRoot) struct PrivateImageTests {
     @Test func otherPodsNeedTheCredentialsEvenAfterARestart() async throws {
         try await RuntimeFixture.run { runtime in
             try await CountingRegistry(BusyboxImage(in: runtime.scratch), needsLogin: true).serving { image in

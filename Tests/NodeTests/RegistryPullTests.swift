@@ -8,7 +8,7 @@ import Wire
 
 /// Pulls from Debian's registry on loopback.
 @Suite(
-    asRoot,
+    .isolatedRoot,
     .serialized,
     .enabled("needs docker-registry and skopeo") {
         Files.exists("/usr/bin/skopeo") && Files.exists("/usr/bin/docker-registry")

@@ -14,7 +14,7 @@ import Wire
 @testable import Kubelet
 
 /// CPUs of their own and devices, for pods on the real runtime.
-@Suite(asRoot, .serialized) struct ResourceTests {
+@Suite(.isolatedRoot, .serialized) struct ResourceTests {
     private static let hasTwoCPUs = CPUTopology.read().cpus.count >= 2
 
     private static func limits(_ amounts: [String: String]) -> CoreV1.ResourceRequirements {

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 import Wire
 
-@Suite(asRoot, .serialized) struct RestartTests {
+@Suite(.isolatedRoot, .serialized) struct RestartTests {
     @Test func aRestartedRuntimeTakesUpWhatRuns() async throws {
         let runtime = try RuntimeFixture()
         var ids: (sandbox: String, staying: String, ending: String) = ("", "", "")

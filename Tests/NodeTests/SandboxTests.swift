@@ -8,7 +8,7 @@ import Testing
 import Wire
 
 /// What a sandbox shares, keeps and loses.
-@Suite(asRoot, .serialized) struct SandboxTests {
+@Suite(.isolatedRoot, .serialized) struct SandboxTests {
     private func status(_ runtime: RuntimeFixture, _ id: String, verbose: Bool = false) async throws
         -> CRI.PodSandboxStatusResponse
     {

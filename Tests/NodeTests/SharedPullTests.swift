@@ -2,10 +2,11 @@ import Linux
 import RPC
 import RPCMessages
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
-@Suite(asRoot) struct SharedPullTests {
+@Suite(.isolatedRoot) struct SharedPullTests {
     @Test func podsThatWantAnImageAtOnceFetchItOnce() async throws {
         try await RuntimeFixture.run { runtime in
             let registry = try CountingRegistry(try BusyboxImage(in: runtime.scratch))

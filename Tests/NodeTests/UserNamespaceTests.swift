@@ -2,11 +2,12 @@ import Linux
 import RPC
 import RPCMessages
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
 /// Pods whose users are nobody on the host.
-@Suite(asRoot, .serialized) struct UserNamespaceTests {
+@Suite(.isolatedRoot, .serialized) struct UserNamespaceTests {
     private static let ids = [
         CRI.IDMapping {
             $0.hostId = 3_000_000

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Proxy
 
-/// The place of Martlet's rule in other programs' chains. `FirewallTests` reads real ones.
+/// The place of Martlet's rule in other programs' chains. The transcript `Firewall/all-kinds` reads real ones.
 struct FilterTableTests {
     private typealias Rule = FilterTable.Rule
 

@@ -2,15 +2,16 @@ import Core
 import Foundation
 import KubernetesClient
 import Linux
+import TestSupport
 import Testing
 
 @testable import Proxy
 
 /// A table in the machine's own kernel, without hooks, so that no packet meets it.
 @Suite(.serialized) struct KernelTableTests {
-    private static let isPossible = getuid() == 0 && FileManager.default.isExecutableFile(atPath: "/usr/sbin/nft")
+    private static let needsTools = ConditionTrait.needs("/usr/sbin/nft")
 
-    @Test(.enabled(if: isPossible, "needs root and nft"))
+    @Test(.isolatedRoot, needsTools)
     func whateverOthersDoToTheTableIsSeenAndUndone() async throws {
         let name = "martlet-test-\(UUID().uuidString.prefix(8).lowercased())"
         var table = NftTable(name: name)
@@ -82,7 +83,7 @@ import Testing
         try await kernel.put(table, elements: elements)
     }
 
-    @Test(.enabled(if: isPossible, "needs root and nft"))
+    @Test(.isolatedRoot, needsTools)
     func bulkElementsAreKeptAndPutBack() async throws {
         let name = "martlet-test-\(UUID().uuidString.prefix(8).lowercased())"
         let (nft, place) = (try NftClient(), "inet \(name)")

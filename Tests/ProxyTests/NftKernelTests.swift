@@ -2,15 +2,14 @@ import Core
 import Foundation
 import KubernetesAPI
 import KubernetesClient
+import TestSupport
 import Testing
 
 @testable import Proxy
 
 /// The rules in a real kernel: network namespaces as pods behind a bridge, real servers, real connections.
 struct NftKernelTests {
-    private static let isPossible =
-        getuid() == 0
-        && ["/usr/sbin/nft", "/usr/sbin/conntrack", "/usr/bin/python3"].allSatisfy(FileManager.default.isExecutableFile)
+    private static let needsTools = ConditionTrait.needs("/usr/sbin/nft", "/usr/sbin/conntrack", "/usr/bin/python3")
 
     /// The addresses of the test's network in one family.
     private struct Network {
@@ -45,7 +44,8 @@ struct NftKernelTests {
     }
 
     @Test(
-        .enabled(if: isPossible, "needs root, nft, conntrack and python3"),
+        .isolatedRoot,
+        needsTools,
         arguments: IPFamily.allCases,
         [true, false]
     )
@@ -90,7 +90,7 @@ struct NftKernelTests {
         #expect(output.split(separator: "\n").map(String.init) == expected)
     }
 
-    @Test(.enabled(if: isPossible, "needs root, nft, conntrack and python3"), arguments: IPFamily.allCases)
+    @Test(.isolatedRoot, needsTools, arguments: IPFamily.allCases)
     func clientsKeepToEndpointsAndPoliciesAreForThoseOutside(family: IPFamily) throws {
         let net = Network(family: family)
         var (maps, known) = (ServiceMaps(.dualStack()), NftTable?.none)
@@ -128,7 +128,7 @@ struct NftKernelTests {
         #expect(output.split(separator: "\n").map(String.init) == expected)
     }
 
-    @Test(.enabled(if: isPossible, "needs root, nft, conntrack and python3"), arguments: IPFamily.allCases)
+    @Test(.isolatedRoot, needsTools, arguments: IPFamily.allCases)
     func nodePortsAreOpenOnlyAtTheChosenAddresses(family: IPFamily) throws {
         let net = Network(family: family)
         var rules = ServiceRules.dualStack()
@@ -148,7 +148,7 @@ struct NftKernelTests {
     }
 
     /// The machine outside is a second node. One pod admits the ingress; the other nobody, and then its node's address.
-    @Test(.enabled(if: isPossible, "needs root, nft, conntrack and python3"), arguments: IPFamily.allCases)
+    @Test(.isolatedRoot, needsTools, arguments: IPFamily.allCases)
     func policiesTellTheIngressFromItsNode(family: IPFamily) throws {
         let net = Network(family: family)
         var inputs = PolicyInputs()

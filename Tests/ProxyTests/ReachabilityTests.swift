@@ -5,7 +5,7 @@ import Wire
 
 @testable import Proxy
 
-/// The detection of dead nodes, and its effect on endpoints. `BalancerClusterTests` has real probes.
+/// The detection of dead nodes, and its effect on endpoints. The transcript `Balancer/ingress` has real probes.
 struct ReachabilityTests {
     private var detector = FailureDetector()
     private var peers: [FailureDetector.Peer] = []

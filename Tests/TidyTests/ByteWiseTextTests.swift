@@ -23,6 +23,13 @@ struct ByteWiseTextTests {
 
     private static let files = SourceTree.sources.filter { !Self.exempt.contains($0.target) }
 
+    /// For a module that make's debug build optimizes, it also writes an object file in which nothing is inlined.
+    private static func objectFile(of file: SourceTree.File) -> String {
+        let folder = "\(SourceTree.root.path)/.build/debug/\(file.target).build"
+        let isOptimized = FileManager.default.fileExists(atPath: "\(folder)/unoptimized.o")
+        return "\(folder)/\(isOptimized ? "unoptimized" : URL(filePath: file.path).lastPathComponent).o"
+    }
+
     @Test func everyTargetSeesTheByteWiseOperations() {
         let exporting = Self.files.filter { $0.lines.contains("@_exported public import Core") }.map(\.target)
         #expect(Set(Self.files.map(\.target)).subtracting(exporting) == ["Core"])
@@ -30,15 +37,13 @@ struct ByteWiseTextTests {
 
     /// Only the compiled code tells which overload an expression uses.
     @Test func noSourceUsesAGraphemeWiseOperation() throws {
-        let objects = Self.files.map { ".build/debug/\($0.target).build/\(URL(filePath: $0.path).lastPathComponent).o" }
-        let symbols = try SourceTree.run("nm", ["--undefined-only", "--print-file-name"] + objects)
+        let objects = Set(Self.files.map(Self.objectFile)).sorted()
+        let script = #"set -o pipefail; nm --undefined-only --print-file-name "$@" | grep -F ' $sS'"#
+        let symbols = try SourceTree.run("bash", ["-c", script, "bash"] + objects)
         try #require(symbols.status == 0, "\(symbols.output.suffix(500))")
-        let lines = symbols.output.utf8.split(separator: UInt8(ascii: "\n"))
-        let found = lines.compactMap { line -> String? in
-            guard let start = line.firstIndex(of: UInt8(ascii: "$")) else { return nil }
-            let (file, symbol) = (line.prefix { $0 != UInt8(ascii: ":") }, line[start...])
-            guard symbol.starts(with: "$sS".utf8) else { return nil }
-            return Self.operations.first { symbol.starts(with: $0.key.utf8) }.map { "\(Substring(file)): \($0.value)" }
+        let lines = symbols.output.components(separatedBy: "\n")
+        let found = lines.compactMap { line in
+            Self.operations.first { line.contains($0.key) }.map { "\(line.prefix { $0 != ":" }): \($0.value)" }
         }
         #expect(lines.count > objects.count)
         #expect(found.isEmpty, "\(found.joined(separator: "\n"))")

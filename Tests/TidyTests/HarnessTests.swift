@@ -3,62 +3,9 @@ import Testing
 
 /// `make test` must not report success for tests that did not run.
 struct HarnessTests {
-    /// The recorded run of a part with one test.
-    struct Case: Sendable, CustomTestStringConvertible {
-        var testDescription: String
-        /// Event kinds, each followed by the text of its message if it has one.
-        var events: [String]
-        var status = 0
-        var lastLine: String
-    }
-
-    private static let failed = "0 passed, 1 failed, 0 skipped"
-    private static let cases = [
-        Case(
-            testDescription: "a pass",
-            events: ["function", "testStarted", "testEnded", "runEnded"],
-            lastLine: "1 passed, 0 failed, 0 skipped"
-        ),
-        Case(
-            testDescription: "an allowed skip",
-            events: ["function", #"testSkipped Test t() skipped: \"make test-long runs it\""#, "runEnded"],
-            lastLine: "0 passed, 0 failed, 1 skipped"
-        ),
-        Case(
-            testDescription: "another skip",
-            events: ["function", #"testSkipped Test t() skipped: \"needs kubectl\""#, "runEnded"],
-            lastLine: Self.failed
-        ),
-        Case(
-            testDescription: "a skip without a reason",
-            events: ["function", "testSkipped Test t() skipped.", "runEnded"],
-            lastLine: Self.failed
-        ),
-        Case(
-            testDescription: "a warning",
-            events: ["function", "testStarted", "issueRecorded not tried", "testEnded", "runEnded"],
-            lastLine: Self.failed
-        ),
-        Case(testDescription: "a crash", events: ["function", "testStarted"], status: 132, lastLine: Self.failed),
-        Case(testDescription: "an exit with status 0", events: ["function", "testStarted"], lastLine: Self.failed),
-        Case(testDescription: "a target without tests", events: ["runEnded"], status: 69, lastLine: Self.failed),
-    ]
-
-    @Test(arguments: Self.cases) func theReportTellsWhatHappened(_ run: Case) throws {
-        let folder = FileManager.default.temporaryDirectory.appending(path: "martlet-report-\(UUID().uuidString)")
-        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-        defer { try? FileManager.default.removeItem(at: folder) }
-        let records = run.events.map { event in
-            let words = event.split(separator: " ", maxSplits: 1)
-            let test = #""testID":"A.B/t()/B.swift:1:1","instant":{"absolute":0},"issue":{}"#
-            return #"{"payload":{"kind":"\#(words[0])",\#(test),"messages":[{"text":"\#(words.last ?? "")"}]}}\#n"#
-        }
-        for (name, text) in ["A.events": records.joined(), "A.log": "", "A.end": "\(run.status)\n1 1 0\n"] {
-            try Data(text.utf8).write(to: folder.appending(path: name))
-        }
-        let report = try SourceTree.run("Tests/Harness/report.py", [folder.path])
-        #expect(report.output.hasSuffix("\n\(run.lastLine)\n"), "\(report.output)")
-        #expect(report.status == (run.lastLine == Self.failed ? 1 : 0))
+    @Test func theRunnerAndTheCompilersCachePassTheirOwnTests() throws {
+        let result = try SourceTree.run("/usr/bin/python3", ["-B", "-m", "unittest", "discover", "Tests/Harness"])
+        #expect(result.status == 0 && !result.output.contains("Ran 0 tests"), "\(result.output)")
     }
 
     @Test func theComparisonWithAReleaseNamesWhatIsMissing() throws {

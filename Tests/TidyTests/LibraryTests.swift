@@ -33,11 +33,10 @@ struct LibraryTests {
             expected.formUnion(added + [library])
             #expect(reached(from: library).symmetricDifference(expected) == [], "\(library)")
         }
-        let unsafe = targets.filter { "\($0["settings"] ?? "")".contains("unsafeFlags") }.compactMap {
-            $0["name"] as? String
-        }
-        try #require(unsafe.contains("martlet"))
-        #expect(expected.intersection(unsafe) == [])
+        // The workaround for the optimizer is in all of Martlet's Swift code, however a user builds it.
+        let swiftTargets = targets.filter { "\($0["settings"] ?? "")".contains("swiftLanguageMode") }
+        try #require(swiftTargets.count > 50)
+        #expect(swiftTargets.allSatisfy { "\($0["settings"] ?? "")".contains("-dse-memoryssa") })
     }
 
     /// The byte-wise operations in `Core/Text` would change how the strings of other packages compare.

@@ -169,6 +169,7 @@ struct TidyTests {
 
     /// The module that a line imports: `package import Core` gives `Core`.
     private static func importedModule(_ line: String) -> String? {
+        guard line.contains("import ") else { return nil }
         let words = line.split(separator: " ")
         guard let index = words.firstIndex(of: "import"), index <= 2, index + 1 < words.count else { return nil }
         let isImport = words[..<index].allSatisfy {
@@ -184,6 +185,7 @@ struct TidyTests {
 
     /// Whether `word` stands in `text` other than as the end of a longer name (`blueprint(` is no `print(`).
     private static func contains(_ text: String, word: String) -> Bool {
+        guard text.contains(word) else { return false }
         var rest = Substring(text)
         while let range = rest.firstRange(of: word) {
             let before = range.lowerBound == text.startIndex ? nil : text[text.index(before: range.lowerBound)]

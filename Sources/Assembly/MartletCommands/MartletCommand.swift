@@ -63,15 +63,8 @@ package struct MartletCommand: AsyncParsableCommand {
             AsyncMain.run { await Self.main() }
         }
         do {
-            // The settings are parsed later in any case, so skipping them here saves a debug build a second or more.
-            // The whole command is parsed only for its help and for errors.
-            let others = (try? CommandLineSettings(Array(CommandLine.arguments.dropFirst(2))))?.others
-            if let start = others.flatMap({ try? StartFlags.parse($0) }) {
-                try start.run()
-            } else {
-                var command = try Self.parseAsRoot()
-                try command.run()
-            }
+            var command = try Self.parseAsRoot()
+            try command.run()
         } catch {
             Self.exit(withError: error)
         }

@@ -23,13 +23,6 @@ struct UpCommand: ParsableCommand {
 
     @OptionGroup var node: NodeFlags
     @OptionGroup(title: "Nodes on this machine") var localNodes: LocalCluster.Flags
-    @OptionGroup var start: StartFlags
-
-    func run() throws { try self.start.run() }
-}
-
-/// The flags of `martlet up` that apply to a single start and are not settings.
-struct StartFlags: ParsableArguments {
     @OptionGroup var logging: LoggingFlags
 
     @Flag(help: "Return once the cluster is ready, and leave it running.")

@@ -1,3 +1,4 @@
+internal import CCommit
 internal import Cluster
 internal import CommandLineTool
 internal import MartletCommands
@@ -7,6 +8,7 @@ internal import MartletCommands
 @main
 struct Martlet {
     static func main() {
+        ProgramVersion.record(commit: String(cString: martlet_commit()))
         let words = CommandLine.arguments
         if MctlCommand.names.contains(String(words.first?.split(separator: "/").last ?? "")) {
             AsyncMain.run { await MctlCommand.run(commandLine: words) }

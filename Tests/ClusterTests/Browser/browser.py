@@ -1,6 +1,6 @@
 """One Chromium for all tests of the dashboard, and the words in which they speak to it.
 
-The tests need a cluster that Scripts/Dashboard/shop.sh has filled, with $KUBECONFIG and $MCTL set.
+The tests need the cluster and the variables of Transcripts/Dashboard/browser.txt.
 """
 
 import atexit
@@ -8,7 +8,6 @@ import base64
 import functools
 import os
 import pathlib
-import tempfile
 import unittest
 
 from selenium import webdriver
@@ -20,6 +19,8 @@ from selenium.webdriver.common.keys import Keys
 from cluster import Dashboard, until
 
 APPEARANCES = {"phone": (390, 780, "light"), "dark": (1360, 860, "dark"), "light": (1360, 860, "light")}
+# The dark appearance has the size of the light one, and changing the colours makes the browser compute all styles anew.
+SHOWS_DARK = os.environ.get("DARK") == "yes" or bool(os.environ.get("SCREENSHOTS"))
 
 # Live updates may replace or cover an element between finding and using it.
 PASSING = (
@@ -28,6 +29,10 @@ PASSING = (
     exceptions.ElementNotInteractableException,
     exceptions.JavascriptException,
 )
+
+FITS = """
+    return [...document.querySelectorAll('html, main, dialog')].every((node) => node.scrollWidth <= node.clientWidth);
+"""
 
 FIND = """
     const [selector, text] = arguments;
@@ -39,7 +44,12 @@ FIND = """
 @functools.cache
 def chromium():
     options = webdriver.ChromeOptions()
+    # This build has no windows or services around the page, and so has less to do.
+    options.binary_location = "/usr/lib/chromium/chromium-headless-shell"
     for flag in ("headless", "no-sandbox", "disable-gpu", "disable-dev-shm-usage", "no-proxy-server"):
+        options.add_argument(f"--{flag}")
+    # Fewer processes exchange fewer messages.
+    for flag in ("in-process-gpu", "enable-features=NetworkServiceInProcess2", "disable-software-rasterizer"):
         options.add_argument(f"--{flag}")
     options.accept_insecure_certs = True
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
@@ -55,11 +65,12 @@ def shared_dashboard():
     return dashboard
 
 
-@functools.cache
-def screenshots():
-    folder = pathlib.Path(os.environ.get("SCREENSHOTS") or tempfile.mkdtemp(prefix="screenshots-"))
-    folder.mkdir(parents=True, exist_ok=True)
-    return folder
+def save_screenshot(name):
+    """Takes a picture if $SCREENSHOTS names a folder for it. Pictures cost much time, and no test looks at them."""
+    if folder := os.environ.get("SCREENSHOTS"):
+        os.makedirs(folder, exist_ok=True)
+        image = chromium().execute_cdp_cmd("Page.captureScreenshot", {"optimizeForSpeed": True})
+        pathlib.Path(folder, f"{name}.png").write_bytes(base64.b64decode(image["data"]))
 
 
 class BrowserTest(unittest.TestCase):
@@ -93,7 +104,7 @@ class BrowserTest(unittest.TestCase):
         try:
             return until(attempt, description)
         except TimeoutError as error:
-            self.driver.save_screenshot(str(screenshots() / f"failed-{self._testMethodName}.png"))
+            save_screenshot(f"failed-{self._testMethodName}")
             raise AssertionError(f"{error}\n{self.driver.current_url} shows:\n{self.text()[-2000:]}") from None
 
     def all(self, selector, text=""):
@@ -140,28 +151,28 @@ class BrowserTest(unittest.TestCase):
 
     def appear(self, appearance):
         self.driver.execute_cdp_cmd("Emulation.setFocusEmulationEnabled", {"enabled": True})
-        width, height, scheme = APPEARANCES[appearance]
+        *_, scheme = APPEARANCES[appearance]
         features = {"prefers-color-scheme": scheme, "prefers-reduced-motion": "reduce"}
         self.driver.execute_cdp_cmd(
             "Emulation.setEmulatedMedia", {"features": [{"name": n, "value": v} for n, v in features.items()]}
         )
+        self.resize(appearance)
+
+    def resize(self, appearance):
+        width, height, _ = APPEARANCES[appearance]
         self.driver.execute_cdp_cmd(
             "Emulation.setDeviceMetricsOverride",
             {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": False},
         )
 
     def photograph(self, name):
-        """Saves the page in each appearance, and checks that it is never wider than the window."""
+        """Shows the page in each appearance, and checks that it fits the width of the window."""
         self.gone(".loading")
-        for appearance in APPEARANCES:
-            self.appear(appearance)
-            image = self.driver.execute_cdp_cmd("Page.captureScreenshot", {"optimizeForSpeed": True})
-            (screenshots() / f"{name}-{appearance}.png").write_bytes(base64.b64decode(image["data"]))
-            overflowing = self.run_script(
-                "return [...document.querySelectorAll('html, main, dialog')]"
-                ".filter((node) => node.scrollWidth > node.clientWidth).map((node) => node.localName)"
-            )
-            self.assertEqual(overflowing, [], f"{name} is too wide in the appearance {appearance}")
+        change, appearances = (self.appear, APPEARANCES) if SHOWS_DARK else (self.resize, ["phone", "light"])
+        for appearance in appearances:
+            change(appearance)
+            self.until(lambda: self.run_script(FITS), f"{name} to fit the window in the appearance {appearance}")
+            save_screenshot(f"{name}-{appearance}")
 
 
 class SignedInTest(BrowserTest):

@@ -18,10 +18,12 @@ PATIENCE = float(os.environ.get("PATIENCE", 90))
 def until(condition, description):
     """Returns the first true result of a function. The time limit only ends a test that fails, and is generous."""
     deadline = time.monotonic() + PATIENCE
+    pause = 0.03
     while not (result := condition()):
         if time.monotonic() > deadline:
             raise TimeoutError(f"waited in vain for {description}")
-        time.sleep(0.05)
+        time.sleep(pause)
+        pause = min(1.5 * pause, 0.5)
     return result
 
 

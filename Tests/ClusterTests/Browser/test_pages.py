@@ -1,6 +1,7 @@
 """Each page shows what the cluster has."""
 
 import json
+import os
 
 from selenium.webdriver.common.keys import Keys
 
@@ -12,7 +13,7 @@ MARKUP = '<img src=x onerror="alert(1)"><a href="javascript:alert(1)">here</a>'
 
 class Pages(SignedInTest):
     def test_the_overview_says_whether_all_is_well(self):
-        self.go("?namespace=default")
+        self.go(f"?namespace={os.environ['NS']}")
         self.see("h1", "All is well")
         self.photograph("overview-well")
         self.go("")

@@ -1,6 +1,5 @@
 import Core
 import Linux
-import TestSupport
 import Testing
 
 @testable import Cluster
@@ -112,27 +111,5 @@ final class HostPathsTests {
         facts.rangeCollisions = ["--pod-cidr 10.244.0.0/16 overlaps 10.244.0.0/32 of flannel.1"]
         facts.pathConflicts = [conflict]
         #expect(facts.findings == [conflict.finding])
-    }
-
-    @Test(.long, .isolatedMachine) func podsFindTheUsualPathsUntilTheReset() throws {
-        let output = try IsolatedMachine.run(ShellScript.text("HostPaths/pods-find-the-usual-paths-until-the-reset"))
-        KubectlScript.compare(
-            output,
-            [
-                "logs": "marker\nmarker",
-                "volumes": "/var/lib/kubelet\nlater",
-                "namespaces": "2",
-                "plugins": "runtime-endpoint\n/opt/cni/bin/macvlan",
-                "chained": "1000\n1",
-                "provider": "1\n1\n10.244",
-                "handed over": "10.77\n10-flannel.conflist",
-                "reset": """
-                Nothing of the cluster is left.
-                /etc/cni/net.d/10-flannel.conflist
-                /opt/cni/bin/flannel
-                /var/log/pods/other_pod_1/0.log
-                """,
-            ]
-        )
     }
 }

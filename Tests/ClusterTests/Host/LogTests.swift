@@ -1,12 +1,10 @@
 import Foundation
 import Linux
-import TestSupport
 import Testing
 
 @testable import Cluster
 
-/// The log of a node and of components that run alone.
-@Suite(.serialized)
+/// The log of a node.
 struct LogTests {
     @Test func twoLogsAreMergedByTime() throws {
         let file = """
@@ -59,26 +57,5 @@ struct LogTests {
             }
         }
         #expect(names.contains("kubelet") && names.subtracting(LogQuery.components) == [])
-    }
-
-    @Test(.isolatedMachine) func aComponentSaysThatItHasNoAPIServer() throws {
-        let output = try IsolatedMachine.run(ShellScript.text("Log/a-component-says-that-it-has-no-api-server"))
-        KubectlScript.compare(output, ["scheduler": "few lines", "controller-manager": "warning controller-manager"])
-    }
-
-    @Test(.isolatedMachine) func failuresAndRecoveriesAreLogged() throws {
-        let output = try IsolatedMachine.run(ShellScript.text("Log/failures-and-recoveries-are-logged"))
-        KubectlScript.compare(
-            output,
-            [
-                "healthy": "0",
-                "failures": "pull\nmount\nprobe",
-                "recovery": "mount\nfollowed",
-                "level": "The level of kubelet is debug until the node's next start.\nkubelet:",
-                "unknown": "refused",
-                "stopped": "1\n0",
-                "json": "Starting a cluster\ntrue",
-            ]
-        )
     }
 }

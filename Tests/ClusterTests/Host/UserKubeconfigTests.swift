@@ -44,30 +44,4 @@ struct UserKubeconfigTests {
         #expect(merged["clusters"] == entries["clusters"] && merged["users"] == entries["users"])
         #expect(merged["contexts"] == old["contexts"] && merged["current-context"] == "work")
     }
-
-    @Test(.isolatedMachine) func aUserOfSudoGetsTheContextUntilTheReset() throws {
-        let output = try IsolatedMachine.run(
-            ShellScript.text("UserKubeconfig/a-user-of-sudo-gets-the-context-until-the-reset")
-        )
-        KubectlScript.compare(
-            output,
-            [
-                "up": """
-                Ready: kubectl and mctl use the context martlet-local in /home/.kube/config
-                4321:4321 600
-                4321
-                1
-                """,
-                "broken": """
-                Error: the cluster could not be added to /home/.kube/config: it is not a kubeconfig
-                clusters: 1
-                """,
-                "not theirs": "Permission denied",
-                "device": "not a regular file",
-                "tunnel": "ok",
-                "refused": #"Error: clusterroles.rbac.authorization.k8s.io "edt" not found"#,
-                "reset": "  the context martlet-local in /home/.kube/config\nNothing of the cluster is left.",
-            ]
-        )
-    }
 }

@@ -1,6 +1,5 @@
 import KubernetesAPI
 import Runtime
-import TestSupport
 import Testing
 import Transport
 import Wire
@@ -24,18 +23,5 @@ struct ImageTravelTests {
         let endpoint = HTTPEndpoint.tcp(host: "192.0.2.1", port: 10250)
         let expected = ["first", "a"].map { ImagePeer(name: $0, endpoint: endpoint, isControlPlane: $0 == "first") }
         #expect(ImageSources.peers(among: nodes, of: "own") == expected)
-    }
-
-    @Test(.isolatedMachine, .long) func anImportOnOneNodeServesAll() throws {
-        let script = ShellScript.text("MultiNode/an-import-on-one-node-serves-all")
-        let expected = [
-            "from a worker": "from node-2; its name was resolved by node-2",
-            "from a control plane": "from node-1; its name was resolved by node-1",
-            "always": "ErrImagePull",
-            "clients": "anonymous 401\nproxy 403\nkubelet 200",
-            "silent node": "from node-1; its name was resolved by node-1\nfailed to fetch an image from a node",
-            "turned off": "ErrImagePull\nkubelet 403",
-        ]
-        KubectlScript.compare(try IsolatedMachine.run(ShellScript.localCluster + script), expected)
     }
 }

@@ -3,12 +3,11 @@ import Core
 import Foundation
 import Identity
 import Linux
-import TestSupport
 import Testing
 
 @testable import Cluster
 
-/// The host's part in a cluster of `martlet up --nodes`: its ports, its files, and the commands for all nodes.
+/// The host's part in a cluster of `martlet up --nodes`: its ports and its files.
 struct LocalClusterTests {
     private static func options(in directory: String) throws -> ClusterOptions {
         var options = ClusterOptions(
@@ -89,42 +88,5 @@ struct LocalClusterTests {
             try files.linkImages(into: own)
             #expect(ImageArchives(directory: own.images).names == ["a.tar", "from-host-b.tar"])
         }
-    }
-
-    @Test(.isolatedMachine, .long, .needs("/usr/bin/jq", "/usr/sbin/haproxy", "/usr/bin/pgrep"))
-    func theHostPublishesPortsAndKeepsItsRules() throws {
-        let script = ShellScript.text("LocalCluster/the-host-publishes-ports-and-keeps-its-rules")
-        let expected = [
-            "api": "https://192.0.2.1:6443\nok",
-            "files": "shop\nshop",
-            "ingress": "shop\nshop",
-            "new address": "ok",
-            "reloaded": "1\n1",
-            "taken": "the nodes' port 30081 is not published at *:8081\nfreed",
-            "added": "node-1 control-plane running Ready\nnode-2 worker running Ready\nnode-3 worker running Ready",
-            "paused": "node-1 control-plane paused Unknown\nshop",
-            "restarted": "closed\nshop",
-            "reset": "Nothing of the cluster is left.\n0\n0\n0",
-        ]
-        KubectlScript.compare(try IsolatedMachine.run(ShellScript.localCluster + script), expected)
-    }
-
-    @Test(.isolatedMachine, .long, .needs("/usr/bin/pgrep")) func allNodesAreUpgraded() throws {
-        let output = try IsolatedMachine.run(ShellScript.text("LocalCluster/all-nodes-are-upgraded"))
-        KubectlScript.compare(output, ["plan": "node-1, node-2", "programs": "new", "pods": "same", "published": "ok"])
-    }
-
-    @Test(.isolatedMachine, .long, .needs("/usr/bin/etcdctl"), arguments: [true, false])
-    func allNodesAreRestored(afterReset: Bool) throws {
-        let script = ShellScript.text("LocalCluster/all-nodes-are-restored", variables: ["resets": "\(afterReset)"])
-        let expected = [
-            "backup": "saved revision",
-            "damaged": "is damaged\nconfigmap/after\nconfigmap/before",
-            "restored": "configmap/before",
-            "warnings": afterReset ? "1" : "0",
-            "members": "node-1 voter\nnode-2 voter",
-            "worker": "ok",
-        ]
-        KubectlScript.compare(try IsolatedMachine.run(ShellScript.localCluster + script), expected)
     }
 }

@@ -1,6 +1,5 @@
 import Documents
 import KubernetesAPI
-import TestSupport
 import Testing
 import Wire
 
@@ -118,29 +117,5 @@ struct MigrationTests {
         var found = CoreV1.ConfigMap { $0.data = ["kubelet": "former"] }
         JoinObjects.correct(&found, to: CoreV1.ConfigMap { $0.data = ["kubelet": "own"] })
         #expect(found.data["kubelet"] == "own" && found.data["kubelet.original"] == "former")
-    }
-
-    /// The snapshot is from a real etcd, and the keys are laid out as those of k3s.
-    @Test(.long, .isolatedMachine) func aK3sClusterMovesIn() throws {
-        KubectlScript.compare(
-            try IsolatedMachine.run(ShellScript.text("Recovery/a-k3s-cluster-moves-in")),
-            [
-                "refused": """
-                is not the one in the snapshot's ConfigMap
-                /registry/secrets/default/password: no provider is configured for it
-                cannot unpack cut.zip
-                leave out --service-cidr
-                """,
-                "dry run": """
-                Found a k3s cluster with 5 objects:
-                /registry/leasecandidates (1) are kept
-                /registry/configmaps/default/broken:
-                Nothing was changed.
-                """,
-                "migrated": "swordfish\n10.43.0.1\nkept\nnonsense",
-                "token": "system:serviceaccount:default:robot",
-                "again": "never replaces\nunchanged",
-            ]
-        )
     }
 }

@@ -6,7 +6,7 @@ import Testing
 import Wire
 
 /// The areas "container", "multiple containers" and "logs" of the public CRI validation suite.
-@Suite(asRoot, .serialized) struct ContainerValidation {
+@Suite(.isolatedRoot, .serialized) struct ContainerValidation {
     private static let labels: @Sendable (inout CRI.ContainerConfig) -> Void = {
         $0.labels = ["name": $0.metadata.name]
     }

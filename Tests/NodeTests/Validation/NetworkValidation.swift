@@ -6,7 +6,7 @@ import Testing
 import Wire
 
 /// The area "networking" of the public CRI validation suite.
-@Suite(asRoot, .serialized, .enabled("needs curl") { Files.exists("/usr/bin/curl") })
+@Suite(.isolatedRoot, .serialized, .enabled("needs curl") { Files.exists("/usr/bin/curl") })
 struct NetworkValidation {
     private static func fetch(_ url: String) async throws -> String {
         try await eventualValue("\(url) must answer") {

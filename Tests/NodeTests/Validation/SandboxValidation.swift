@@ -1,11 +1,12 @@
 import Linux
 import RPC
 import RPCMessages
+import TestSupport
 import Testing
 import Wire
 
 /// The areas "runtime info" and "PodSandbox" of the public CRI validation suite.
-@Suite(asRoot, .serialized) struct SandboxValidation {
+@Suite(.isolatedRoot, .serialized) struct SandboxValidation {
     @Test(arguments: RuntimeUnderTest.present)
     func theRuntimeSaysWhatItIs(_ kind: RuntimeUnderTest) async throws {
         try await kind.run { runtime in

@@ -1,11 +1,12 @@
 import Linux
 import RPC
 import RPCMessages
+import TestSupport
 import Testing
 import Wire
 
 /// The area "security context" of the public CRI validation suite: namespaces, users, capabilities, seccomp, paths.
-@Suite(asRoot, .serialized) struct SecurityValidation {
+@Suite(.isolatedRoot, .serialized) struct SecurityValidation {
     private typealias Security = CRI.LinuxContainerSecurityContext
 
     @Test(arguments: RuntimeUnderTest.present)

@@ -1,11 +1,12 @@
 import Linux
 import RPC
 import RPCMessages
+import TestSupport
 import Testing
 import Wire
 
 /// The areas "volume" and "mount propagation" of the public CRI validation suite.
-@Suite(asRoot, .serialized) struct VolumeValidation {
+@Suite(.isolatedRoot, .serialized) struct VolumeValidation {
     private static func mount(_ host: String, _ change: (inout CRI.Mount) -> Void = { _ in }) -> CRI.Mount {
         var mount = CRI.Mount {
             $0.containerPath = "/volume"

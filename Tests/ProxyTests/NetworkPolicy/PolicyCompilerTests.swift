@@ -3,6 +3,7 @@ import Documents
 import Foundation
 import KubernetesAPI
 import KubernetesClient
+import TestSupport
 import Testing
 import Wire
 
@@ -183,10 +184,8 @@ struct PolicyCompilerTests {
     /// 50 namespaces of 10 workloads with 10 replicas, 110 of which are on this node, each of another workload. Every
     /// workload has a policy in both directions, and every namespace a default denial. Prints the times.
     @Test(
-        .enabled(
-            if: getuid() == 0 && FileManager.default.isExecutableFile(atPath: "/usr/sbin/nft"),
-            "needs root and nft"
-        )
+        .isolatedRoot,
+        .needs("/usr/sbin/nft")
     )
     mutating func fiveThousandPodsFitOneTransaction() async throws {
         try self.addLargeCluster()

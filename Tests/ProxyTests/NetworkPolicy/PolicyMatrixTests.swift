@@ -46,10 +46,9 @@ struct PolicyMatrixTests {
     )
 
     private static let ports = ["tcp80", "tcp81", "udp80", "udp81", "sctp80"]
-    private static let isPossible =
-        getuid() == 0 && ["/usr/sbin/nft", "/usr/bin/python3"].allSatisfy(FileManager.default.isExecutableFile)
+    private static let needsTools = ConditionTrait.needs("/usr/sbin/nft", "/usr/bin/python3")
 
-    @Test(.enabled(if: isPossible, "needs root, nft and python3"), arguments: LongTests.cases(layouts, few: 2))
+    @Test(.isolatedRoot, needsTools, arguments: LongTests.cases(layouts, few: 2))
     func onlyWhatPoliciesAllowGetsThrough(in layout: Layout) throws {
         let ranges = layout.nodeCount == 1 ? ["10.244.0.0/23"] : ["10.244.0.0/24", "10.244.1.0/24"]
         let nodes = ranges.enumerated().map { index, range in

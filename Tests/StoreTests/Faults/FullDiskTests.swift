@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// A store alone on a disk that fills up.
-@Suite(.enabled(if: SmallDisk.obstacle == nil, "\(SmallDisk.obstacle ?? "")"), .timeLimit(.minutes(3)))
+@Suite(.isolatedRoot, .timeLimit(.minutes(3)))
 struct FullDiskTests {
     @Test func refusesWritesServesReadsAndResumes() async throws {
         let directory = try TemporaryDirectory()

@@ -6,9 +6,6 @@ final class SmallDisk: Sendable {
         var output: String
     }
 
-    /// Why there can be none here; nil when there can.
-    static var obstacle: String? { getuid() == 0 ? nil : "mounting needs root" }
-
     private let path: String
     private var filler: String { self.path + "/filler" }
 

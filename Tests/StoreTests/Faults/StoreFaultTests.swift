@@ -56,7 +56,7 @@ struct StoreFaultTests {
         }
     }
 
-    @Test(.enabled(if: SmallDisk.obstacle == nil, "\(SmallDisk.obstacle ?? "")"))
+    @Test(.isolatedRoot)
     func aMemberWhoseDiskIsFullGoesOnOnceThereIsRoom() async throws {
         let cluster = try StoreCluster(3)
         let member = cluster.members[0]

@@ -5,6 +5,11 @@ internal import Logs
 internal import Proxy
 
 extension ClusterOptions {
+    private struct AllFlags: ParsableArguments {
+        @OptionGroup var node: NodeFlags
+        @OptionGroup var local: LocalCluster.Flags
+    }
+
     /// The flags that commands record for a node, and that cannot be given on a command line. Earlier versions recorded
     /// the worker role as `--worker`.
     static let recordedFlags: Set = ["--role", "--has-store", "--kubeadm-cluster", "--worker"]
@@ -12,11 +17,9 @@ extension ClusterOptions {
     /// Parses a node's flags. Throws for the first invalid value.
     /// - Parameter families: the IP families to use if the flags name none; by default the machine's.
     init(flags: [String: String], preferring families: [IPFamily]? = nil) throws {
-        // The two groups are parsed separately, since each level of nesting is four times slower in a debug build.
-        let names = LocalCluster.Shape.flagNames
-        let local = try LocalCluster.Flags.checked(SavedFlags.arguments(flags.filter { names.contains($0.key) }))
-        let others = flags.filter { !Self.recordedFlags.contains($0.key) && !names.contains($0.key) }
-        let node = try NodeFlags.checked(SavedFlags.arguments(others))
+        let parsed = try AllFlags.checked(SavedFlags.arguments(flags.filter { !Self.recordedFlags.contains($0.key) }))
+        let node = parsed.node
+        let local = parsed.local
         self = try node.cluster.options(preferring: local.networks()?.map(\.family) ?? families)
         self.givenFlags = flags.filter { Setting.isSet($0.key, to: $0.value) && $0.key != "--worker" }
         self.role = NodeRole(flags: flags)

@@ -19,7 +19,6 @@ package struct NodeFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Format of the node's log: text or json.", valueName: "format"))
     var loggingFormat = "text"
 
-    // The groups are not nested further, since a debug build of the parser validates each level five times over.
     @OptionGroup(title: "Node and cluster") var cluster: ClusterFlags
     @OptionGroup(title: "Labels and taints") var marks: NodeMarks.Flags
     @OptionGroup(title: "Several nodes") var network: MultiNodeFlags

@@ -1,0 +1,82 @@
+# shellcheck shell=bash
+# Shell functions for clusters of `martlet up --nodes`, in tests and in `make bench-cluster`.
+# They need $M (martlet), $D (a directory), $F (the flags for a cluster in it), $KUBECONFIG and `until_true`.
+
+# node VERB NAME [-- COMMAND]: `martlet node`. at NAME ARGUMENTS: martlet on a node, with that node's data directory.
+node() { local verb=$1 name=$2; shift 2; $M node $verb $name --data-dir $D/data "$@" 2>&1; }
+at() { local name=$1; shift; node exec $name -- $M "$@" --data-dir $D/data/nodes/$name; }
+address_of() { echo 172.30.0.$((10 + ${1#node-})); }
+holds_vip() { node exec $1 -- ip -br address | grep -q '172.30.0.2/'; }
+# The control plane with the virtual IP, which is the store's leader.
+leader() { for name in node-1 node-2 node-3; do holds_vip $name && echo $name && return; done; return 1; }
+# The supervisor of a node, whose end is that of all its martlet processes.
+process_of() { pgrep -o -f -- "up --data-dir $D/data/nodes/$1 --ready"; }
+members_at() {
+    local pki=$D/data/nodes/$1/pki/etcd
+    etcdctl --cacert $pki/ca.crt --cert $pki/client.crt --key $pki/client.key \
+        --endpoints https://$(address_of $1):2379 member list | awk -F ', ' '{ print $3, $6 == "true" ? "learner" : "voter" }' | sort
+}
+# Prints what changes when a pod is replaced or a container restarts.
+pod_lives() { kubectl get pods -o jsonpath='{range .items[*]}{.metadata.uid} {..restartCount}{"\n"}{end}'; }
+milliseconds() { echo $((${EPOCHREALTIME/./} / 1000)); }
+
+# make_image NAME MEGABYTES: writes $D/image/image.tar, an image that sleeps and has so many random bytes.
+make_image() (
+    mkdir -p $D/image/bin; cd $D/image || exit; cp /bin/busybox bin; head -c "$2"MB /dev/urandom > bin/ballast
+    tar -cf layer.tar bin
+    jq -n --arg layer "sha256:$(sha256sum layer.tar | cut -c 1-64)" --arg machine "$(dpkg --print-architecture)" '{
+        os: "linux", architecture: $machine, rootfs: {type: "layers", diff_ids: [$layer]},
+        config: {Cmd: ["/bin/busybox", "sleep", "600"], StopSignal: "SIGKILL"}}' > config.json
+    echo '[{"Config": "config.json", "RepoTags": ["'$1'"], "Layers": ["layer.tar"]}]' > manifest.json
+    tar -cf image.tar manifest.json config.json layer.tar
+)
+# import_image NODE NAME MEGABYTES: imports such an image on that node alone.
+import_image() { make_image $2 $3; at $1 image import $D/image/image.tar > $D/image/log || cat $D/image/log; }
+
+# api PATH [CURL ARGUMENTS]: a request about the ConfigMaps of the default namespace, to $SERVER.
+api() {
+    local path=$1 pki=${PKI:-$D/data/nodes/node-1/pki}; shift
+    curl -s --cacert $pki/ca.crt --cert $pki/admin.crt --key $pki/admin.key \
+        -H 'Content-Type: application/json' "$SERVER/api/v1/namespaces/default/configmaps$path" "$@"
+}
+
+# One client that writes and reads back, and one that watches, until `end_load`; both come again when they fail.
+# $LOAD_PAUSE and $REQUEST_TIMEOUT are the writer's seconds between two writes and for one request.
+begin_load() {
+    rm -f $D/load.*; touch $D/load.{acknowledged,failed,watched,stale}
+    local version=$(api '' | jq -r .metadata.resourceVersion) run=$RANDOM
+    for ((number = 0; number < 100000; number++)); do
+        [ ! -e $D/load.end ] || break
+        local name=load-$run-$number
+        local status=$(api '' -m ${REQUEST_TIMEOUT:-2} -o /dev/null -w '%{http_code}' -d '{"metadata": {"name": "'$name'"}}')
+        [ $status = 201 ] || { echo $status >> $D/load.failed; sleep ${LOAD_PAUSE:-0.02}; continue; }
+        echo $name $(milliseconds) >> $D/load.acknowledged
+        [ $(api /$name -m ${REQUEST_TIMEOUT:-2} -o /dev/null -w '%{http_code}') != 404 ] || echo $name >> $D/load.stale
+        sleep ${LOAD_PAUSE:-0.02}
+    done &
+    writer=$!
+    until [ -e $D/load.done ]; do
+        api "?watch=1&timeoutSeconds=2&resourceVersion=$version" -N -m 4 |
+            jq -rR 'fromjson? | select(.type == "ADDED").object.metadata | "\(.name) \(.resourceVersion)"' >> $D/load.watched
+        [ ! -s $D/load.watched ] || version=$(tail -n 1 $D/load.watched | cut -d ' ' -f 2)
+        sleep 0.1
+    done &
+    watcher=$!
+    writes_go_on
+}
+acknowledged() { [ $(wc -l < $D/load.acknowledged) -ge $1 ]; }
+writes_go_on() { until_true acknowledged $(($(wc -l < $D/load.acknowledged) + 5)) || { echo "no writes"; return 1; }; }
+# The names of acknowledged writes that the input lacks.
+missing() { comm -23 <(cut -d ' ' -f 1 $D/load.acknowledged | sort) <(cut -d ' ' -f 1 | sort); }
+all_watched() { [ -z "$(missing < $D/load.watched)" ]; }
+# Ends the load, and counts what its clients must never see.
+end_load() {
+    touch $D/load.end; wait $writer; until_true all_watched; touch $D/load.done; wait $watcher
+    echo "lost $(api '' | jq -r '.items[].metadata.name' | missing | wc -l), stale $(wc -l < $D/load.stale)," \
+        "unwatched $(missing < $D/load.watched | wc -l), watched twice $(sort $D/load.watched | uniq -d | wc -l)"
+}
+
+# The faults of a control plane, each of which `node start` ends.
+fault_kill() { kill -9 $(process_of $1); }
+fault_pause() { node pause $1; }
+fault_cut() { node disconnect $1; }

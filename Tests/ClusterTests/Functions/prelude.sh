@@ -1,0 +1,109 @@
+# shellcheck shell=bash
+# The variables and functions that every transcript has. ../README.md lists the variables.
+export M=$MARTLET_PROGRAM MCTL=${MARTLET_PROGRAM%/*}/mctl
+F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
+IMAGE=martlet.local/hello:1
+PYTHON=$ROOT/.build/tools/python/bin/python
+export PATH=${M%/*}:$ROOT/.build/tools/bin:$PATH KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D.harness/cache ETCDCTL_API=3
+export LC_ALL=C.UTF-8
+# Most Go programs here end within a second, and need a fifth less time without a garbage collector and other threads.
+export GOGC=off GOMEMLIMIT=256MiB GOMAXPROCS=1
+
+# use NAME...: loads more functions from the files of this folder.
+use() {
+    local harness_name
+    for harness_name; do . "$ROOT/Tests/ClusterTests/Functions/$harness_name.sh" || return; done
+}
+
+# quietly COMMAND: prints the output of a command only if it fails.
+quietly() {
+    local harness_file=$D.harness/quiet-$BASHPID-${#FUNCNAME[@]}
+    "$@" > $harness_file 2>&1 && return
+    set -- $?
+    cat $harness_file
+    return $1
+}
+
+# until_true COMMAND: repeats a command until it succeeds. It is for functions; a transcript has the prompt `~`.
+until_true() {
+    local deadline=$((SECONDS + PATIENCE)) tries=0
+    until "$@" > /dev/null 2>&1; do
+        [ $SECONDS -lt $deadline ] || { echo "timed out: $*"; return 1; }
+        sleep 0.$((++tries < 8 ? tries / 2 + 1 : 5))
+    done
+}
+
+# await RESOURCE[/NAME] CONDITION [FLAG...]: watches until a jq expression is true. With a name, its input is that
+# object, or null while there is none. Without a name, it is the array of all objects that kubectl's flags select.
+await() {
+    local resource=${1%%/*} condition=$2 subject=. deadline=$((SECONDS + PATIENCE)) flags=("${@:3}") verdict
+    [[ $1 != */* ]] || { subject=first; flags+=(--field-selector "metadata.name=${1#*/}"); }
+    local program="include \"await\"; until_holds($subject | ($condition))"
+    # A deletion can fall between the list and the watch, and the API server may be away. Both are then begun anew.
+    while [ $SECONDS -lt $deadline ]; do
+        verdict=$(exec < <(list_and_watch $resource "${flags[@]}")
+            jq -n -L "$ROOT/Tests/ClusterTests/Functions" "$program"
+            set -- $?; kill $! 2> /dev/null; exit $1)
+        [ $? != 3 ] || return 1 # jq has reported a syntax error.
+        [ "$verdict" != true ] || return 0
+        sleep 0.3
+    done
+    echo "timed out: $1: $condition"
+    kubectl get $resource "${flags[@]}" -o yaml --request-timeout 10s | tail -n 80
+    return 1
+}
+
+list_and_watch() {
+    exec 2> /dev/null
+    kubectl get "$@" -o json --request-timeout 30s &&
+        exec kubectl get "$@" -o json --watch --output-watch-events --request-timeout 5s
+}
+
+# apply [FLAG...]: applies the YAML of its input, which may be in flow style, without a word.
+# Without validation, kubectl does not download the OpenAPI documents in order to create an object.
+apply() { { echo ---; cat; } | quietly kubectl apply --validate=false -f - "$@"; }
+
+# store ARGUMENT...: etcdctl on the store of the cluster in $D/data.
+store() {
+    local pki=$D/data/pki/etcd
+    etcdctl --dial-timeout 60s --command-timeout 60s --endpoints https://127.0.0.1:2379 \
+        --cacert $pki/ca.crt --cert $pki/client.crt --key $pki/client.key "$@"
+}
+
+# busybox_image NAME [CONFIG]: prints an image archive with busybox, which serves its pod's name at port 8080.
+# CONFIG is a jq object that overrides fields of the image's configuration.
+busybox_image() (
+    cd "$(mktemp -d -p $D.harness)" && mkdir -p root/{bin,etc,tmp,www} && cp /bin/busybox root/bin || exit
+    for tool in sh httpd hostname sleep cat echo wget nslookup ls env id tar sha256sum stty tty wc nc true; do
+        ln -s busybox root/bin/$tool
+    done
+    echo root:x:0:0::/:/bin/sh > root/etc/passwd
+    tar --mtime @0 --sort name -C root -cf layer.tar .
+    jq -n --arg layer "sha256:$(sha256sum layer.tar | cut -c 1-64)" --arg machine "$(dpkg --print-architecture)" '{
+        os: "linux", architecture: $machine, rootfs: {type: "layers", diff_ids: [$layer]},
+        config: {Env: ["PATH=/bin"], Cmd: ["sh", "-c", "hostname > /www/index.html; exec httpd -f -p 8080 -h /www"]}
+    } | .config += '"${2:-null}" > config.json
+    echo '[{"Config": "config.json", "RepoTags": ["'$1'"], "Layers": ["layer.tar"]}]' > manifest.json
+    tar -c manifest.json config.json layer.tar
+)
+
+# add_image [DATA_DIRECTORY]: gives a node $IMAGE, at a fraction of the cost of `--sample`.
+add_image() {
+    [ -e $D.harness/image.tar ] || busybox_image $IMAGE > $D.harness/image.tar
+    quietly $M image import $D.harness/image.tar --data-dir ${1:-$D/data}
+}
+
+# start_cluster [FLAG...]: starts the cluster in $D/data, which has $IMAGE and no pods.
+start_cluster() { quietly $M up $F --detach "$@" && add_image $D/data; }
+
+# deploy_hello [REPLICAS]: runs the Deployment and the Service `hello` of the sample, by default with one pod.
+deploy_hello() {
+    apply << END && await deployment/hello rolled_out
+{apiVersion: v1, kind: Service, metadata: {name: hello},
+ spec: {type: NodePort, selector: {app: hello}, ports: [{port: 80, targetPort: 8080, nodePort: 30080}]}}
+---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: hello, labels: {app: hello}},
+ spec: {replicas: ${1:-1}, selector: {matchLabels: {app: hello}}, template: {metadata: {labels: {app: hello}}, spec: {
+   terminationGracePeriodSeconds: 1, containers: [{name: hello, image: "$IMAGE", ports: [{containerPort: 8080}]}]}}}}
+END
+}

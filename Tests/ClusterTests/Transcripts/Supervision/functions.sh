@@ -1,0 +1,21 @@
+# shellcheck shell=bash
+# Functions for the transcripts about crashes.
+
+# kill_alone NAME: kills one of the node's processes, and waits for its successor. Fails if another one has changed.
+kill_alone() {
+    local old=$(pgrep -x $1)
+    local others=$(node_processes | grep -vx $old)
+    kill -KILL $old &&
+        until_true eval "pgrep -x $1 | grep -vx $old" &&
+        node_processes | grep -vx "$(pgrep -x $1)" | diff - <(echo "$others") &&
+        until_true kubectl get --raw /livez
+}
+
+# await_skipped KIND NAME: waits for the warning that this object is skipped.
+await_skipped() {
+    await events 'length > 0' \
+        --field-selector type=Warning,reason=SkippedAfterCrashes,involvedObject.kind=$1,involvedObject.name=$2
+}
+
+# blamed TEXT NAME: prints the line about the object of that name from each crash report that contains the text.
+blamed() { grep -l "$1" $D/data/crashes/*.txt | xargs grep -h "^object: .*/$2 "; }

@@ -1,0 +1,17 @@
+# The settings of the clusters that transcripts share. They shorten the timers for which tests would wait.
+apiVersion: martlet.io/v1
+kind: ClusterConfiguration
+# These features are off by default, and do nothing until a test uses them.
+featureGates:
+  ClusterTrustBundle: true
+  ClusterTrustBundleProjection: true
+  DRADeviceTaintRules: true
+  HPAScaleToZero: true
+apiServer:
+  runtimeConfig: [resource.k8s.io/v1beta1=true]
+dashboard:
+  enabled: true
+# Ingress/requests reads the log.
+ingress: {accessLog: true, trustedProxies: [192.0.2.1/32]}
+# The default of 15 seconds would keep the tests of autoscalers waiting.
+controllers: {autoscalerSyncPeriod: 3s}

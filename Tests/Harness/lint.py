@@ -1,0 +1,64 @@
+#!/usr/bin/python3 -B
+"""`make lint`: runs swift-format on the Swift files, and shellcheck on the scripts and on the transcripts' commands.
+
+Usage: lint.py CACHE. That directory remembers the files that have passed, so that only changed ones are read again.
+"""
+import hashlib
+import pathlib
+import shutil
+import subprocess
+import sys
+
+from transcript import FOLDER, FormatError, Transcript
+
+REMEMBERED_MAX = 20_000
+EXTRACTED = pathlib.Path(".build/transcripts")
+SHELL_RULES = FOLDER.parent / ".shellcheckrc"
+
+
+def find(*patterns):
+    """The files with such names, without those behind the links to Generated/."""
+    paths = [path for folder in ["Sources", "Tests", "findings"] for path in pathlib.Path(folder).rglob("*")]
+    return [path for path in paths if any(map(path.match, patterns)) and not path.is_symlink()]
+
+
+def extract_transcripts():
+    EXTRACTED.mkdir(parents=True, exist_ok=True)
+    shutil.copy(SHELL_RULES, EXTRACTED)
+    for transcript in Transcript.all():
+        script = EXTRACTED / f"{transcript.name}.txt"
+        script.parent.mkdir(exist_ok=True)
+        script.write_text(transcript.script())
+        yield script
+
+
+def lint(command, rules, files):
+    """Returns true if the linter accepts all files."""
+    memory = pathlib.Path(sys.argv[1], f"passed-{command[0]}")
+    passed = memory.read_text().split() if memory.exists() else []
+    linter = subprocess.check_output([command[0], "--version"]) + " ".join(command).encode() + rules.read_bytes()
+    by_digest = {hashlib.sha256(linter + bytes(file) + file.read_bytes()).hexdigest(): file for file in files}
+    changed = by_digest.keys() - set(passed)
+    if not changed:
+        return True
+    print(f"Checking {len(changed)} files with {command[0]}", flush=True)
+    if subprocess.call(command + sorted(by_digest[digest] for digest in changed)):
+        return False
+    try:
+        memory.parent.mkdir(parents=True, exist_ok=True)
+        memory.write_text("\n".join([*passed, *changed][-REMEMBERED_MAX:]))
+    except OSError as error:
+        print(f"warning: cannot write to the cache, which MARTLET_CACHE can move: {error}", file=sys.stderr)
+    return True
+
+
+try:
+    scripts = [pathlib.Path(".ci/run"), *find("*.sh", "postinst", "postrm", "prerm"), *extract_transcripts()]
+except FormatError as error:
+    sys.exit(str(error))
+swift_files = [pathlib.Path("Package.swift"), *find("*.swift")]
+verdicts = [
+    lint(["shellcheck", "--external-sources", "--source-path=SCRIPTDIR"], SHELL_RULES, scripts),
+    lint(["swift-format", "lint", "--strict", "--parallel"], pathlib.Path(".swift-format"), swift_files),
+]
+sys.exit(not all(verdicts))
