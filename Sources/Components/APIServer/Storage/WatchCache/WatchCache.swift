@@ -198,7 +198,8 @@ final class WatchCache: Sendable {
                 }
                 // The window may have moved past the cursor while nothing in it was of interest.
                 cursor = max(cursor, passed ?? cursor)
-                isConfirmed = passed == cursor
+                // The cursor may also be ahead of the window, which does not move with changes to other resources.
+                isConfirmed = passed != nil
             }
         }
     }
