@@ -17,7 +17,7 @@ FORMATTED := Package.swift Sources Tests
 # All clones of a user share what has been compiled and linted.
 MARTLET_CACHE ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/martlet
 TOOLCHAIN := $(shell dirname "$$(PATH='$(PATH)' swiftc -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)\/swift".*/\1/p')")
-# The toolchain of releases. Its optimizer's faults are known, and `make test-release` has passed with it.
+# The toolchain of releases. Run `make test-release` before changing it, since an optimizer can have faults of its own.
 SWIFT_VERSION := $(file < .swift-version)
 # The package manager calls the compilers through Sources/Packaging/Compilers/launcher.py.
 LAUNCHERS := $(CURDIR)/.build/toolchain/bin
@@ -172,7 +172,7 @@ test-unit: peers test-build ## Build and run the quick tests, without root.
 test-long: test-deps lint test-build ## Like make test, with the tests and seeds that take minutes: run it before a release.
 	$(SUDO) Tests/run.py --long
 
-test-release: test-deps test-build release ## Run the cluster tests, or those of PARTS, on the optimized programs.
+test-release: test-deps test-build release-bench ## Run the cluster tests, or those of PARTS, on the optimized programs.
 	$(SUDO) env MARTLET_PROGRAM='$(CURDIR)/.build/release/martlet' Tests/run.py --long $(or $(PARTS),Transcripts)
 
 test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtual Debian machines with systemd.
