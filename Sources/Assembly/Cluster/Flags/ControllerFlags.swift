@@ -2,7 +2,7 @@ internal import ArgumentParser
 package import Controllers
 internal import Core
 
-/// The kube-controller-manager flags for unresponsive nodes, terminated pods and autoscalers.
+/// The kube-controller-manager flags for unresponsive nodes and for autoscalers.
 package struct ControllerFlags: ParsableArguments {
     @Option(help: "Interval at which the node controller checks nodes.") var nodeMonitorPeriod = "5s"
     @Option(help: "Time without a heartbeat before a node is marked unhealthy.") var nodeMonitorGracePeriod = "50s"
@@ -14,10 +14,8 @@ package struct ControllerFlags: ParsableArguments {
     var unhealthyZoneThreshold = 0.55
     @Option(help: "Node count up to which evictions stop entirely in an unhealthy zone.")
     var largeClusterSizeThreshold = 50
-    @Option(help: "Number of terminated pods to keep before the oldest are deleted; 0 for no limit.")
-    var terminatedPodGcThreshold = 12_500
     @Option(help: "Interval at which each HorizontalPodAutoscaler is evaluated.")
-    var horizontalPodAutoscalerSyncPeriod = "15s"
+    var horizontalPodAutoscalerSyncPeriod = "\(HorizontalPodAutoscalerController.defaultPeriod.components.seconds)s"
 
     /// Creates the flags for the argument parser to fill in.
     package init() {}
@@ -26,7 +24,6 @@ package struct ControllerFlags: ParsableArguments {
     package func apply(to configuration: inout ControllerManager.Configuration) throws {
         configuration.nodeLifecycle = try self.nodeLifecycle()
         configuration.autoscalerPeriod = try self.autoscalerPeriod()
-        configuration.terminatedPodThreshold = self.terminatedPodGcThreshold
     }
 
     /// Throws `BootstrapError` for a value that is not allowed.

@@ -19,6 +19,8 @@ struct ControllerManagerCommand: AsyncParsableCommand {
     @Option(help: "CA certificate for signing CertificateSigningRequests.") var clusterSigningCertFile: String?
     @Option(help: "Private key for --cluster-signing-cert-file.") var clusterSigningKeyFile: String?
     @OptionGroup var controllerFlags: ControllerFlags
+    @Option(help: "Number of terminated pods to keep before the oldest are deleted; 0 for no limit.")
+    var terminatedPodGcThreshold = 12_500
     @Option(help: "Run each controller under its own service account: true or false.")
     var useServiceAccountCredentials = false
     @OptionGroup var serving: SecureServingFlags
@@ -41,6 +43,7 @@ struct ControllerManagerCommand: AsyncParsableCommand {
         configuration.features = try self.features.gates(logger: logger)
         configuration.clusterCIDRs = try FamilyList.ranges(self.clusterCidr, flag: "--cluster-cidr")
         try self.controllerFlags.apply(to: &configuration)
+        configuration.terminatedPodThreshold = self.terminatedPodGcThreshold
         if let path = self.clusterSigningCertFile {
             configuration.signingAuthority = try CertificateAuthority(
                 certificatePEM: try RequiredFile.read(path, flag: "--cluster-signing-cert-file"),
