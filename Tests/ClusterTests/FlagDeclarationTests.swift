@@ -21,6 +21,16 @@ struct FlagDeclarationTests {
         try Self.check(MctlCommand.self)
     }
 
+    /// For a name that is left out, the parser searches all conformances of the program at each start.
+    @Test func allCommandsOfMartletSpellOutTheirNames() {
+        var commands: [any ParsableCommand.Type] = [MartletCommand.self]
+        while let command = commands.popLast() {
+            let configuration = command.configuration
+            #expect(configuration.commandName != nil, "\(configuration.abstract)")
+            commands += configuration.subcommands
+        }
+    }
+
     @Test func aNameThatIsUsedTwiceIsFound() {
         #expect(throws: (any Error).self) { try Self.check(Ambiguous.self) }
     }

@@ -13,7 +13,10 @@ struct CertsCommand: AsyncParsableCommand {
     )
 
     struct CheckExpiration: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "List this node's certificates and when they expire.")
+        static let configuration = CommandConfiguration(
+            commandName: "check-expiration",
+            abstract: "List this node's certificates and when they expire."
+        )
 
         @OptionGroup var node: InstalledNode
 
@@ -25,6 +28,7 @@ struct CertsCommand: AsyncParsableCommand {
 
     struct Renew: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "renew",
             abstract: "Renew a control plane's certificates now.",
             discussion: """
                 They renew themselves after two thirds of their life. A running node shows the new ones within half a \
@@ -137,6 +141,7 @@ struct CertsCommand: AsyncParsableCommand {
 
     struct Upload: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "upload",
             abstract: "Upload the shared certificates for two hours, and print the command that joins a control plane."
         )
 

@@ -23,6 +23,7 @@ struct ConfigCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Print the settings of the next start as a configuration file, each with its source."
         )
 
@@ -34,6 +35,7 @@ struct ConfigCommand: AsyncParsableCommand {
 
     struct Validate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "validate",
             abstract: "Check the settings of the next start, and the files that they name. Nothing is changed."
         )
 
@@ -44,7 +46,10 @@ struct ConfigCommand: AsyncParsableCommand {
     }
 
     struct Explain: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Describe the keys of the configuration file.")
+        static let configuration = CommandConfiguration(
+            commandName: "explain",
+            abstract: "Describe the keys of the configuration file."
+        )
 
         @Argument(help: "A key such as kubelet.maxPods, a section, or a flag without its dashes; by default all.")
         var key: String?
@@ -64,6 +69,7 @@ struct ConfigCommand: AsyncParsableCommand {
 
     struct Unset: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "unset",
             abstract: "Forget saved settings, so that the next start takes them from the file or has their defaults."
         )
 
@@ -75,7 +81,10 @@ struct ConfigCommand: AsyncParsableCommand {
     }
 
     struct Schema: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Print the file's JSON schema, for editors.")
+        static let configuration = CommandConfiguration(
+            commandName: "schema",
+            abstract: "Print the file's JSON schema, for editors."
+        )
 
         func run() async throws { Console().line(try SettingsReference().schema.text) }
     }

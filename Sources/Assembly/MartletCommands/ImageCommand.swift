@@ -27,6 +27,7 @@ struct ImageCommand: AsyncParsableCommand {
 
     struct Import: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "import",
             abstract: "Import OCI layouts (directories or archives) and `docker save` archives."
         )
 
@@ -61,7 +62,10 @@ struct ImageCommand: AsyncParsableCommand {
     }
 
     struct Pull: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Fetch an image from its registry.")
+        static let configuration = CommandConfiguration(
+            commandName: "pull",
+            abstract: "Fetch an image from its registry."
+        )
 
         @OptionGroup var flags: Flags
         @OptionGroup var logging: LoggingFlags
@@ -82,7 +86,7 @@ struct ImageCommand: AsyncParsableCommand {
     }
 
     struct List: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "List the images.")
+        static let configuration = CommandConfiguration(commandName: "list", abstract: "List the images.")
 
         @OptionGroup var flags: Flags
 
@@ -96,6 +100,7 @@ struct ImageCommand: AsyncParsableCommand {
 
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove an image. Layers of running containers stay until these end."
         )
 

@@ -22,7 +22,10 @@ struct NodeCommand: AsyncParsableCommand {
     }
 
     struct List: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "List the nodes, also those that are off.")
+        static let configuration = CommandConfiguration(
+            commandName: "list",
+            abstract: "List the nodes, also those that are off."
+        )
 
         @OptionGroup var installed: InstalledNode
         @OptionGroup var logging: LoggingFlags
@@ -34,7 +37,10 @@ struct NodeCommand: AsyncParsableCommand {
     }
 
     struct Add: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Add a worker, and wait until it is ready.")
+        static let configuration = CommandConfiguration(
+            commandName: "add",
+            abstract: "Add a worker, and wait until it is ready."
+        )
 
         @OptionGroup var installed: InstalledNode
 
@@ -46,6 +52,7 @@ struct NodeCommand: AsyncParsableCommand {
     /// The host's process, which the other commands start in the background.
     struct Keep: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "keep",
             abstract: "Keep the nodes' published ports and firewall rules.",
             shouldDisplay: false
         )
@@ -65,6 +72,7 @@ struct NodeCommand: AsyncParsableCommand {
 
     struct Stop: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "stop",
             abstract: "Kill all of a node's processes, as a power cut does."
         )
 
@@ -74,7 +82,10 @@ struct NodeCommand: AsyncParsableCommand {
     }
 
     struct Pause: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Suspend all of a node's processes by SIGSTOP.")
+        static let configuration = CommandConfiguration(
+            commandName: "pause",
+            abstract: "Suspend all of a node's processes by SIGSTOP."
+        )
 
         @OptionGroup var choice: Choice
 
@@ -82,7 +93,7 @@ struct NodeCommand: AsyncParsableCommand {
     }
 
     struct Disconnect: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Cut a node's link.")
+        static let configuration = CommandConfiguration(commandName: "disconnect", abstract: "Cut a node's link.")
 
         @OptionGroup var choice: Choice
 
@@ -90,7 +101,10 @@ struct NodeCommand: AsyncParsableCommand {
     }
 
     struct Start: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Bring a node back, and wait until it is ready.")
+        static let configuration = CommandConfiguration(
+            commandName: "start",
+            abstract: "Bring a node back, and wait until it is ready."
+        )
 
         @OptionGroup var choice: Choice
 
@@ -102,6 +116,7 @@ struct NodeCommand: AsyncParsableCommand {
 
     struct Exec: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "exec",
             abstract: "Run a command on a node.",
             discussion: "There the node's own data directory is nodes/NAME below --data-dir."
         )

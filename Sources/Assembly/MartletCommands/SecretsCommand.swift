@@ -27,6 +27,7 @@ struct SecretsCommand: AsyncParsableCommand {
 
     struct Rotate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "rotate",
             abstract: "Make a new key: a running server writes all secrets anew under it within seconds.",
             discussion: "This also ends the history of all objects, which mctl history and undo show."
         )

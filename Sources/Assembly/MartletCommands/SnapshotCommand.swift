@@ -12,6 +12,7 @@ struct SnapshotCommand: AsyncParsableCommand {
 
     struct Restore: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "restore",
             abstract: "Make a member's data directory from a snapshot.",
             discussion: "Or from the state of a member that does not run: an etcd's member/snap/db, or state/state.mdb."
         )
@@ -51,7 +52,7 @@ struct SnapshotCommand: AsyncParsableCommand {
             case json
         }
 
-        static let configuration = CommandConfiguration(abstract: "Say what a snapshot holds.")
+        static let configuration = CommandConfiguration(commandName: "status", abstract: "Say what a snapshot holds.")
 
         @Argument(help: "The snapshot file.") var file: String
         @Option(name: .shortAndLong, help: "Output format.") var writeOut = Format.simple

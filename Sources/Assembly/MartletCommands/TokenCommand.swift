@@ -30,7 +30,7 @@ struct TokenCommand: AsyncParsableCommand {
     }
 
     struct Create: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Create a bootstrap token.")
+        static let configuration = CommandConfiguration(commandName: "create", abstract: "Create a bootstrap token.")
 
         @Argument(help: "The token; by default a random one.") var token: String?
         @Option(help: "Time until the token expires, such as 30m; 0 for never.") var ttl = "24h"
@@ -60,7 +60,7 @@ struct TokenCommand: AsyncParsableCommand {
     }
 
     struct List: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "List the bootstrap tokens.")
+        static let configuration = CommandConfiguration(commandName: "list", abstract: "List the bootstrap tokens.")
 
         @OptionGroup var connection: Connection
 
@@ -88,7 +88,10 @@ struct TokenCommand: AsyncParsableCommand {
     }
 
     struct Delete: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Delete bootstrap tokens; joined nodes stay.")
+        static let configuration = CommandConfiguration(
+            commandName: "delete",
+            abstract: "Delete bootstrap tokens; joined nodes stay."
+        )
 
         @Argument(help: "Tokens, or their IDs.") var tokens: [String]
         @OptionGroup var connection: Connection
@@ -105,7 +108,10 @@ struct TokenCommand: AsyncParsableCommand {
     }
 
     struct Generate: ParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Print a random token without creating it.")
+        static let configuration = CommandConfiguration(
+            commandName: "generate",
+            abstract: "Print a random token without creating it."
+        )
 
         func run() { Console().line(BootstrapToken().text) }
     }

@@ -39,7 +39,10 @@ struct UpgradeCommand: AsyncParsableCommand {
     }
 
     struct Plan: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Show the versions, and check the skew policy.")
+        static let configuration = CommandConfiguration(
+            commandName: "plan",
+            abstract: "Show the versions, and check the skew policy."
+        )
 
         @OptionGroup var target: Target
 
@@ -56,6 +59,7 @@ struct UpgradeCommand: AsyncParsableCommand {
 
     struct Apply: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "apply",
             abstract: "Upgrade this control plane or worker, and go back if the new program does not become ready.",
             discussion: "A control plane is backed up first, to before-upgrade/backup.tar in its data directory.",
             aliases: ["node"]
