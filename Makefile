@@ -13,17 +13,20 @@ PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry cur
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
+# sudo would drop the variables of Tests/run.py.
+TEST_AS_ROOT := $(SUDO) env $(foreach name,JOBS LOGS PATIENCE,$(if $($(name)),$(name)='$($(name))'))
 FORMATTED := Package.swift Sources Tests
 # All clones of a user share what has been compiled and linted.
 MARTLET_CACHE ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/martlet
-TOOLCHAIN := $(shell dirname "$$(PATH='$(PATH)' swiftc -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)\/swift".*/\1/p')")
+TOOLCHAIN = $(shell dirname "$$(PATH='$(PATH)' swiftc -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)\/swift".*/\1/p')")
 # The toolchain of releases. Run `make test-release` before changing it, since an optimizer can have faults of its own.
 SWIFT_VERSION := $(file < .swift-version)
 # The package manager calls the compilers through Sources/Packaging/Compilers/launcher.py.
 LAUNCHERS := $(CURDIR)/.build/toolchain/bin
 # The compiler spends an eighth of its time in glibc's allocator, and little in this one. The programs do not link it.
+ALLOCATOR := LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always,metadata_thp:always
 # The package manager evaluates all manifests again when the environment changes, as make's own variables do.
-SWIFT := env -u MAKEFLAGS -u MAKELEVEL -u MFLAGS -u SHLVL LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always,metadata_thp:always \
+SWIFT = env -u MAKEFLAGS -u MAKELEVEL -u MFLAGS -u SHLVL $(ALLOCATOR) \
     MARTLET_CACHE='$(MARTLET_CACHE)' MARTLET_TOOLCHAIN='$(TOOLCHAIN)/bin' \
     SWIFT_EXEC='$(LAUNCHERS)/swiftc' CC='$(LAUNCHERS)/clang' SWIFT_EXEC_MANIFEST='$(TOOLCHAIN)/bin/swiftc' swift
 COMMON_FLAGS := --force-resolved-versions -Xcc '-I$(CURDIR)/.build/headers'
@@ -38,8 +41,7 @@ precompiled = -Xcxx -include-pch -Xcxx '$(CURDIR)/.build/headers/$(1).pch'
 DEBUG_FLAGS := $(COMMON_FLAGS) $(call precompiled,O0) --disable-index-store \
     -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
 # The Swift runtime is linked in, so that the programs run where there is no toolchain.
-RELEASE_FLAGS := -c release --static-swift-stdlib $(COMMON_FLAGS) $(call precompiled,O2) \
-    -Xswiftc -Xfrontend -Xswiftc -disable-incremental-llvm-codegen
+RELEASE_FLAGS := -c release --static-swift-stdlib $(COMMON_FLAGS) $(call precompiled,O2)
 # With a section for each function the linker drops the unused ones, and puts those that every cluster runs side by side.
 HOT_SYMBOLS := Sources/Packaging/hot-symbols.gz
 RELEASE_FLAGS += -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcxx -ffunction-sections \
@@ -50,7 +52,7 @@ PRODUCTS := martlet mctl containerd-shim-martlet-v1
 # It has the time at which the last complete release build began.
 RELEASE_STAMP := .build/release-stamp
 release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] && \
-    [ -z "$$(find Package.swift Sources Generated -newer $(RELEASE_STAMP) -type f -not -name '*.md' -not -name '*.pyc' -print -quit)" ]
+    [ -z "$$(find Makefile Package.swift Sources Generated -newer $(RELEASE_STAMP) -type f -not -name '*.md' -not -name '*.pyc' -print -quit)" ]
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
@@ -164,16 +166,16 @@ test-build: deps
 	@$(SWIFT) build --build-tests $(DEBUG_FLAGS) 2>&1 | Sources/Packaging/progress.py tests
 
 test: test-deps lint test-build ## Build and run the tests; the slowest, the skipped and the failed are named at the end.
-	$(SUDO) Tests/run.py
+	$(TEST_AS_ROOT) Tests/run.py
 
 test-unit: peers test-build ## Build and run the quick tests, without root.
 	Tests/run.py --unit
 
 test-long: test-deps lint test-build ## Like make test, with the tests and seeds that take minutes: run it before a release.
-	$(SUDO) Tests/run.py --long
+	$(TEST_AS_ROOT) Tests/run.py --long
 
 test-release: test-deps test-build release-bench ## Run the cluster tests, or those of PARTS, on the optimized programs.
-	$(SUDO) env MARTLET_PROGRAM='$(CURDIR)/.build/release/martlet' Tests/run.py --long $(or $(PARTS),Transcripts)
+	$(TEST_AS_ROOT) MARTLET_PROGRAM='$(CURDIR)/.build/release/martlet' Tests/run.py --long $(or $(PARTS),Transcripts)
 
 test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtual Debian machines with systemd.
 	$(call install,qemu-system-x86 qemu-utils debootstrap openssh-client e2fsprogs)
@@ -208,7 +210,7 @@ GENERATED ?= Generated
 PLUGIN ?= .build/debug/protoc-gen-martlet
 PROTOS = $(shell cd Protos && find . -name '*.proto' -not -path './martlet/*' -printf '%P\n' | LC_ALL=C sort)
 
-generate: deps $(if $(filter Generated,$(GENERATED)),.build/headers/O0.pch) ## Make Generated/ from Protos/ again.
+generate: $(if $(filter Generated,$(GENERATED)),.build/headers/O0.pch) ## Make Generated/ from Protos/ again.
 	[ "$(GENERATED)" != Generated ] || $(SWIFT) build $(DEBUG_FLAGS) --product protoc-gen-martlet
 	rm -rf $(GENERATED) && mkdir -p $(GENERATED)/Descriptors $(GENERATED)/Messages $(GENERATED)/RPCMessages
 	protoc-c -IProtos -I/usr/include --c_out=$(GENERATED)/Descriptors \
@@ -238,7 +240,7 @@ FUZZ_TARGETS ?= $(shell sed -n 's/^    case \([a-zA-Z0-9]*\)$$/\1/p' Tests/Fuzzi
 FUZZ_SECONDS ?= 60
 
 fuzz: deps ## Look for bytes that a reader mishandles, FUZZ_SECONDS for each of FUZZ_TARGETS; what is found joins the samples.
-	MARTLET_FUZZ=1 swift build --sanitize fuzzer --scratch-path .build/fuzz --product martlet-fuzz
+	MARTLET_FUZZ=1 $(ALLOCATOR) swift build --sanitize fuzzer --scratch-path .build/fuzz --product martlet-fuzz
 	@for target in $(FUZZ_TARGETS); do \
 	    kept=.build/fuzz/corpus/$$target; samples=Tests/FuzzTests/Corpus/$$target; mkdir -p $$kept; \
 	    echo "$$target"; SWIFT_BACKTRACE=enable=no FUZZ_TARGET=$$target .build/fuzz/debug/martlet-fuzz -max_total_time=$(FUZZ_SECONDS) -max_len=4096 \

@@ -23,6 +23,9 @@ def pin(location, version):
 
 
 wanted = dict(line.split() for line in WANTED.read_text().splitlines() if line and not line.startswith("#"))
-pins = json.loads(RESOLVED.read_text())["pins"] if RESOLVED.exists() else []
+try:
+    pins = json.loads(RESOLVED.read_text())["pins"]
+except (FileNotFoundError, ValueError):
+    pins = []
 if {each["location"]: each["state"].get("version") for each in pins} != wanted:
     RESOLVED.write_text(json.dumps({"pins": [pin(*each) for each in wanted.items()], "version": 3}, indent=2) + "\n")

@@ -82,7 +82,8 @@ class CacheEntry:
         for output, content in zip(self.outputs, contents):
             write(output, content)
         write(self.rule_file, rule.encode())
-        os.utime(path)
+        if os.access(path, os.W_OK):
+            os.utime(path)
         return True
 
     def save(self):
@@ -116,3 +117,5 @@ if __name__ == "__main__":
         prune()
     except FileNotFoundError:
         pass  # The build of another clone is doing the same.
+    except OSError as error:
+        print(f"warning: cannot shrink the cache, which MARTLET_CACHE can move: {error}", file=sys.stderr)

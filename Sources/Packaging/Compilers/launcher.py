@@ -16,8 +16,9 @@ signal.signal(signal.SIGINT, signal.SIG_DFL)
 
 from cache import ROOT, CacheEntry, fingerprint, read, write
 
-# Unoptimized, these few modules and BoringSSL's arithmetic take most of a debug program's time.
-OPTIMIZED_MODULES = {"ArgumentParser", "NIOCore", "NIOPosix", "Core", "Documents", "Wire", "HTTP2"}
+# Unoptimized, these few modules and BoringSSL's arithmetic take most of a debug program's time. After a change to the
+# list of files, remove .build, since the package manager cannot see a reason to compile them again.
+OPTIMIZED_MODULES = {"ArgumentParser", "NIOCore", "NIOPosix", "SwiftASN1", "Core", "Documents", "Wire", "HTTP2", "Raft"}
 OPTIMIZED_FILES = ("/fipsmodule/bcm.cc", "/curve25519.cc", "/scrypt.cc")
 
 
@@ -69,6 +70,7 @@ class SwiftModule:
 
     def compile(self):
         self.choose_flags()
+        remove(f"{self.folder}/unoptimized.o")
         incremental_state = self.file_map[""]["swift-dependencies"].removesuffix("swiftdeps") + "priors"
         may_be_incremental = "-Onone" in self.command and not self.is_dependency and os.path.exists(self.module_file)
         if may_be_incremental and os.path.exists(incremental_state):
