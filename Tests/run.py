@@ -53,6 +53,8 @@ def prepare_environment(options):
     os.environ["PATH"] += ":/usr/sbin:/sbin:/opt/swift/usr/bin"
     # Swift Testing would record a backtrace for each error that any code throws, and the report shows none.
     os.environ["SWT_SWIFT_ERROR_BACKTRACING_ENABLED"] = "0"
+    # Most Go programs here end within a second, and need a fourth less time without garbage collection and threads.
+    os.environ.update(GOGC="off", GOMEMLIMIT="256MiB", GOMAXPROCS="1")
     if options.long:
         os.environ["MARTLET_LONG_TESTS"] = "1"
     if options.rewrite:

@@ -11,7 +11,7 @@ from machine import Machine, MachineError
 from report import Report
 
 # A target that takes longer is split between processes, so that the lanes end together.
-PART_SECONDS = 120
+PART_SECONDS = 240
 
 
 class SwiftPart:
@@ -53,7 +53,7 @@ class SwiftPart:
     @classmethod
     def join_small(cls, parts):
         """Puts the quick targets into one process, since starting one takes more than a second."""
-        small = [part for part in parts if part.name + "." in part.prefixes and 0 < part.seconds < PART_SECONDS / 6]
+        small = [part for part in parts if part.name + "." in part.prefixes and 0 < part.seconds < PART_SECONDS / 8]
         if len(small) < 2:
             return parts
         joined = cls("QuickTargets", [part.name + "." for part in small], sum(part.seconds for part in small))
@@ -134,7 +134,7 @@ class ClusterTest:
             shell.require('rm -rf --one-file-system "$D/work" && mkdir "$D/work" && cd "$D/work"')
             shell.require(self.case.variables)
             if is_shared:
-                machine.init.require(f"make_namespace {self.transcript.path.stem}")
+                machine.init.require(f"make_test_namespace {self.transcript.path.stem}")
                 shell.require("KUBECONFIG=$D.harness/kubeconfig")
             failure = self.play(shell, output)
             report.processor_seconds[self.name] = machine.processor_seconds() - used_before

@@ -53,8 +53,8 @@ request() {
 
 node_settings() { request GET nodes | jq -S '.items[] | .metadata.labels, .spec'; }
 
-# make_namespace NAME: creates a namespace, and a kubeconfig in which it is the default.
-make_namespace() {
+# make_test_namespace NAME: creates a namespace, and a kubeconfig in which it is the default.
+make_test_namespace() {
     sed "s/^    cluster: .*/&\n    namespace: $1/" "$D/kubeconfig" > "$D.harness/kubeconfig" &&
         request POST namespaces "{\"metadata\": {\"name\": \"$1\"}}" &&
         until_true request GET "namespaces/$1/serviceaccounts/default" &&

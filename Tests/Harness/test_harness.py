@@ -56,7 +56,7 @@ class ReportTests(FileTests):
         self.assertEqual(self.counts("runEnded", status=69), FAILED)
 
     def test_the_parts_of_a_target_have_each_suite_once(self):
-        durations = {"A.Long": 100, "A.Longer": 101, "A.Short": 1, "A.free()": 1}
+        durations = {"A.Long": 300, "A.Longer": 301, "A.Short": 1, "A.free()": 1}
         parts = SwiftPart.split("A", set(durations), durations)
         self.assertGreater(len(parts), 1)
         self.assertCountEqual([prefix for part in parts for prefix in part.prefixes], [name + "/" for name in durations])

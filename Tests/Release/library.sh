@@ -46,6 +46,8 @@ M=$(realpath "$3") peers=${4:-} D=$(mktemp -d) address=192.0.2.1 image=martlet.l
 export KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D/cache
 # shellcheck source=../Benchmarks/real-kubernetes.sh
 . "$root/Tests/Benchmarks/real-kubernetes.sh"
+# shellcheck source=../ClusterTests/Functions/images.sh
+. "$root/Tests/ClusterTests/Functions/images.sh"
 until_true() {
     local end=$((SECONDS + 300))
     until "$@" > $D/tried.log 2>&1; do
@@ -58,15 +60,7 @@ printf '%s\n' 'link set lo up' 'link add eth0 up type bridge' "address add $addr
     'route add default via 192.0.2.2' | ip -batch -
 
 # pack NAME COMMAND: makes $D/image/image.tar of the files in $D/files.
-pack() (
-    mkdir -p $D/image && cd $D/image
-    tar -C $D/files -cf layer.tar .
-    jq -n --arg layer "sha256:$(sha256sum layer.tar | cut -c 1-64)" --arg machine "$(dpkg --print-architecture)" \
-        --arg command "$2" '{os: "linux", architecture: $machine, rootfs: {type: "layers", diff_ids: [$layer]},
-        config: {Cmd: ($command / " "), Env: ["PATH=/bin"]}}' > config.json
-    jq -n --arg name "$1" '[{Config: "config.json", RepoTags: [$name], Layers: ["layer.tar"]}]' > manifest.json
-    tar -cf image.tar manifest.json config.json layer.tar
-)
+pack() { mkdir -p $D/image && image_archive $1 $D/files "{Cmd: (\"$2\" / \" \")}" > $D/image/image.tar; }
 install -D /bin/busybox $D/files/bin/busybox
 $D/files/bin/busybox --install $D/files/bin
 pack $image 'sleep 86400'

@@ -31,5 +31,5 @@ move_far() {
 # on HOST COMMAND: runs a command on a host.
 on() { nsenter -t ${host[$1]} -n -u "${@:2}"; }
 
-# at HOST ARGUMENT...: runs martlet on a host, with the directories $D/HOST and $D/HOST-state.
-at() { on $1 $M "${@:2}" --data-dir $D/$1 --state-dir $D/$1-state; }
+# martlet_on HOST ARGUMENT...: runs martlet on a host, with the directories $D/HOST and $D/HOST-state.
+martlet_on() { on $1 $M "${@:2}" --data-dir $D/$1 --state-dir $D/$1-state; }

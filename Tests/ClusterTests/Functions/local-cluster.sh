@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # Shell functions for clusters of `martlet up --nodes`, in tests and in `make bench-cluster`.
 # They need $M (martlet), $D (a directory), $F (the flags for a cluster in it), $KUBECONFIG and `until_true`.
+# shellcheck source=images.sh
+. "${BASH_SOURCE[0]%/*}/images.sh"
 
 # node VERB NAME [-- COMMAND]: `martlet node`. at NAME ARGUMENTS: martlet on a node, with that node's data directory.
 node() { local verb=$1 name=$2; shift 2; $M node $verb $name --data-dir $D/data "$@" 2>&1; }
@@ -20,17 +22,7 @@ members_at() {
 pod_lives() { kubectl get pods -o jsonpath='{range .items[*]}{.metadata.uid} {..restartCount}{"\n"}{end}'; }
 milliseconds() { echo $((${EPOCHREALTIME/./} / 1000)); }
 
-# make_image NAME MEGABYTES: writes $D/image/image.tar, an image that sleeps and has so many random bytes.
-make_image() (
-    mkdir -p $D/image/bin; cd $D/image || exit; cp /bin/busybox bin; head -c "$2"MB /dev/urandom > bin/ballast
-    tar -cf layer.tar bin
-    jq -n --arg layer "sha256:$(sha256sum layer.tar | cut -c 1-64)" --arg machine "$(dpkg --print-architecture)" '{
-        os: "linux", architecture: $machine, rootfs: {type: "layers", diff_ids: [$layer]},
-        config: {Cmd: ["/bin/busybox", "sleep", "600"], StopSignal: "SIGKILL"}}' > config.json
-    echo '[{"Config": "config.json", "RepoTags": ["'$1'"], "Layers": ["layer.tar"]}]' > manifest.json
-    tar -cf image.tar manifest.json config.json layer.tar
-)
-# import_image NODE NAME MEGABYTES: imports such an image on that node alone.
+# import_image NODE NAME MEGABYTES: imports an image of `make_image` on that node alone.
 import_image() { make_image $2 $3; at $1 image import $D/image/image.tar > $D/image/log || cat $D/image/log; }
 
 # api PATH [CURL ARGUMENTS]: a request about the ConfigMaps of the default namespace, to $SERVER.

@@ -6,14 +6,16 @@ IMAGE=martlet.local/hello:1
 PYTHON=$ROOT/.build/tools/python/bin/python
 export PATH=${M%/*}:$ROOT/.build/tools/bin:$PATH KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D.harness/cache ETCDCTL_API=3
 export LC_ALL=C.UTF-8
-# Most Go programs here end within a second, and need a fifth less time without a garbage collector and other threads.
-export GOGC=off GOMEMLIMIT=256MiB GOMAXPROCS=1
+# The seconds between two requests of a client that runs in the background while something is disturbed.
+if [ "$MARTLET_LONG_TESTS" ]; then LOAD_PAUSE=0.02; else LOAD_PAUSE=0.2; fi
 
 # use NAME...: loads more functions from the files of this folder.
 use() {
     local harness_name
     for harness_name; do . "$ROOT/Tests/ClusterTests/Functions/$harness_name.sh" || return; done
 }
+
+use images
 
 # quietly COMMAND: prints the output of a command only if it fails.
 quietly() {
@@ -69,23 +71,6 @@ store() {
     etcdctl --dial-timeout 60s --command-timeout 60s --endpoints https://127.0.0.1:2379 \
         --cacert $pki/ca.crt --cert $pki/client.crt --key $pki/client.key "$@"
 }
-
-# busybox_image NAME [CONFIG]: prints an image archive with busybox, which serves its pod's name at port 8080.
-# CONFIG is a jq object that overrides fields of the image's configuration.
-busybox_image() (
-    cd "$(mktemp -d -p $D.harness)" && mkdir -p root/{bin,etc,tmp,www} && cp /bin/busybox root/bin || exit
-    for tool in sh httpd hostname sleep cat echo wget nslookup ls env id tar sha256sum stty tty wc nc true; do
-        ln -s busybox root/bin/$tool
-    done
-    echo root:x:0:0::/:/bin/sh > root/etc/passwd
-    tar --mtime @0 --sort name -C root -cf layer.tar .
-    jq -n --arg layer "sha256:$(sha256sum layer.tar | cut -c 1-64)" --arg machine "$(dpkg --print-architecture)" '{
-        os: "linux", architecture: $machine, rootfs: {type: "layers", diff_ids: [$layer]},
-        config: {Env: ["PATH=/bin"], Cmd: ["sh", "-c", "hostname > /www/index.html; exec httpd -f -p 8080 -h /www"]}
-    } | .config += '"${2:-null}" > config.json
-    echo '[{"Config": "config.json", "RepoTags": ["'$1'"], "Layers": ["layer.tar"]}]' > manifest.json
-    tar -c manifest.json config.json layer.tar
-)
 
 # add_image [DATA_DIRECTORY]: gives a node $IMAGE, at a fraction of the cost of `--sample`.
 add_image() {

@@ -15,8 +15,10 @@ define() {
 END
 }
 
-# object KIND NAME FIELDS: applies an object of the Gateway API.
-object() { apply <<< "{apiVersion: gateway.networking.k8s.io/v1, kind: $1, metadata: {name: $2}, spec: {$3}}"; }
+# apply_gateway_object KIND NAME FIELDS: applies an object of the Gateway API.
+apply_gateway_object() {
+    apply <<< "{apiVersion: gateway.networking.k8s.io/v1, kind: $1, metadata: {name: $2}, spec: {$3}}"
+}
 
 # deploy_web: creates the Deployment and Service `web`, whose pods run pod.sh. Their preStop hook waits for `release`.
 deploy_web() {
@@ -67,7 +69,7 @@ chat() { outside /usr/bin/python3 $HERE/echo.py $address "$@"; }
 
 # repeat FILE COMMAND: repeats a command in the background until the file `end` exists, and waits for its first output.
 repeat() {
-    until [ -e end ]; do "${@:2}" || echo failed; sleep 0.2; done > $1 2>&1 &
+    until [ -e end ]; do "${@:2}" || echo failed; sleep $LOAD_PAUSE; done > $1 2>&1 &
     until_true test -s $1
 }
 

@@ -71,8 +71,8 @@ forward() {
     kill -INT $background && wait $background && cat out && sed 's/^/! /' errors
 }
 
-# get PATH [FLAG...]: prints the body, the status and the content type of the answer of the proxy at port 8001.
-get() { curl -sS -m 60 -w '%{http_code} %{content_type}\n' "http://127.0.0.1:8001$1" "${@:2}"; }
+# proxied PATH [FLAG...]: prints the body, the status and the content type of the answer of the proxy at port 8001.
+proxied() { curl -sS -m 60 -w '%{http_code} %{content_type}\n' "http://127.0.0.1:8001$1" "${@:2}"; }
 
 # fields POD: prints the labels, the annotations and the spec of a pod, with a line for each field of a container.
 fields() {
