@@ -63,9 +63,11 @@ final class MemoryStore: KeyValueStore {
             try await Task.sleep(for: delay.time)
         }
         return try self.state.withLock { state in
-            let found = try Self.values(of: state, at: revision).values
-                .filter { !$0.key.lexicographicallyPrecedes(start) && $0.key.lexicographicallyPrecedes(end) }
-                .sorted { $0.key.lexicographicallyPrecedes($1.key) }
+            let values = try Self.values(of: state, at: revision)
+            let found = values.keys
+                .filter { !$0.lexicographicallyPrecedes(start) && $0.lexicographicallyPrecedes(end) }
+                .sorted { $0.lexicographicallyPrecedes($1) }
+                .compactMap { values[$0] }
             try self.check(found.map(\.key))
             let isBounded = limit > 0 && self.boundsPages.withLock { $0 }
             let shown = isBounded ? ListPage.bounded(Array(found.prefix(limit))) : found

@@ -24,7 +24,7 @@ struct OwnObjectsTests {
     }
 
     @Test func allThatIsDeletedComesBack() async throws {
-        try await TestServer.run(Self.configure) { server in
+        try await TestServer.run(store: MemoryStore(), Self.configure) { server in
             _ = try await server.send("GET", "/version")
             let made = try await Self.keys(server.store)
             #expect(made.count > 150)
@@ -62,7 +62,7 @@ struct OwnObjectsTests {
                 #""matchingPrecedence":2,"#
             ),
         ]
-        try await TestServer.run(Self.configure) { server in
+        try await TestServer.run(store: MemoryStore(), Self.configure) { server in
             _ = try await server.send("GET", "/version")
             for (path, patch, _) in changes {
                 let headers: HTTPHeaders = ["content-type": "application/merge-patch+json"]
@@ -79,7 +79,7 @@ struct OwnObjectsTests {
         let role = "/apis/rbac.authorization.k8s.io/v1/clusterroles/system:basic-user"
         let slice = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes"
         let mine = #"{"metadata":{"annotations":{"rbac.authorization.kubernetes.io/autoupdate":"false"}},"rules":[]}"#
-        try await TestServer.run(Self.configure) { server in
+        try await TestServer.run(store: MemoryStore(), Self.configure) { server in
             _ = try await server.send("PATCH", role, mine, headers: ["content-type": "application/merge-patch+json"])
             var revisions: [Int64] = []
             // What comes back shows that all has been looked at since it came back before.

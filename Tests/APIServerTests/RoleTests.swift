@@ -282,7 +282,7 @@ struct RoleTests {
     }
 
     @Test func modesDecide() async throws {
-        try await TestServer.run {
+        try await TestServer.run(store: MemoryStore()) {
             $0.authorizationModes = ["AlwaysAllow"]
         } _: { server in
             let jane = try TestServer.client(server.port, server.authority, user: "jane")

@@ -124,7 +124,7 @@ struct ServiceUpdateTests {
     }
 
     @Test func protocolsOfOnePortShareANumber() async throws {
-        try await TestServer.run {
+        try await TestServer.run(store: MemoryStore()) {
             $0.serviceNodePorts = 31_000...31_001
         } _: { server in
             let both = #""type":"NodePort","ports":[{"name":"t","port":53},{"name":"u","port":53,"protocol":"UDP"}]"#

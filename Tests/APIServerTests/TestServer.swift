@@ -20,27 +20,23 @@ struct TestServer: Sendable {
     private static let template = Task {
         let authority = try CertificateAuthority(commonName: "test", now: SystemWallClock().now())
         let store = MemoryStore()
-        try await Self.run(authority: authority, store: store) { _ in
-        } _: { server in
+        try await Self.runUntilStopped(authority: authority, store: store) { server, _ in
             _ = try await server.send("GET", "/readyz")
         }
         return (authority: authority, store: store)
     }
 
-    /// Runs `body` against a server with the default settings. All such servers share their CA and begin with a copy of
-    /// one store, so that a test may still change or count any object.
-    static func run(_ body: (TestServer) async throws -> Void) async throws {
-        let template = try await Self.template.value
-        try await Self.run(authority: template.authority, store: template.store.copy(), { _ in }, body)
-    }
-
-    /// Runs `body` against a server that starts from nothing.
+    /// Runs `body` against a server. By default it has the shared CA and a copy of the bootstrapped store, so that a
+    /// test may still change or count any object. A test of what the first start does passes an empty store.
     static func run(
         authority: CertificateAuthority? = nil,
-        store: MemoryStore = MemoryStore(),
+        store: MemoryStore? = nil,
         _ configure: (inout APIServer.Configuration) -> Void = { _ in },
         _ body: (TestServer) async throws -> Void
     ) async throws {
+        let template = try await Self.template.value
+        let authority = authority ?? template.authority
+        let store = store ?? template.store.copy()
         try await Self.runUntilStopped(authority: authority, store: store, configure) { server, _ in
             try await body(server)
         }

@@ -210,9 +210,16 @@ struct WatchTests {
         }
     }
 
-    @Test func aWatchThatNothingConcernsGetsABookmarkBeforeItsTimeout() async throws {
+    /// After a write to another resource, the watch begins ahead of the cache of ConfigMaps.
+    @Test(arguments: ["configmaps", "secrets"])
+    func aWatchThatNothingConcernsGetsABookmarkBeforeItsTimeout(lastWritten: String) async throws {
         try await TestServer.run { server in
-            let version = try await self.put(server, "a")
+            _ = try await self.put(server, "a")
+            var first = try await WatchedEvents(server, self.configMaps + "?watch=1")
+            #expect(try await first.next()["type"] == "ADDED")
+            let path = "/api/v1/namespaces/default/\(lastWritten)"
+            let created = try await server.send("POST", path, #"{"metadata":{"name":"b"}}"#)
+            let version = try #require(created["metadata.resourceVersion"]?.string)
             let query = "?watch=1&labelSelector=a%3Db&allowWatchBookmarks=true&timeoutSeconds=4&resourceVersion="
             var events = try await WatchedEvents(server, self.configMaps + query + version)
             #expect(try await events.next()["type"] == "BOOKMARK")

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """The documentation of the library products. It needs the debug build, and runs at the top of the repository.
 
-  library-docs.py samples           type-checks the Swift samples as the code of another package
+  library-docs.py samples BUILD     type-checks the Swift samples against a build, such as .build/debug
   library-docs.py reference FOLDER  writes a DocC archive for each library, and fails on a missing doc comment
 
 The samples of one file are the body of one function, in which `client` and `logger` are given. A sample that is an
@@ -23,9 +23,9 @@ def folder(target):
     return next(Path("Sources").glob(f"*/{target}"))
 
 
-def search_flags():
+def search_flags(build=".build/debug"):
     """The flags with which the package manager finds the modules for the topmost library."""
-    plan = Path(".build/debug.yaml").read_text()
+    plan = (Path(build).resolve().parents[1] / "debug.yaml").read_text()
     words = json.loads(re.search(rf'args: (.*"-module-name","{LIBRARIES[-1]}".*)', plan)[1])
     flags, words = [], iter(words)
     for word in words:
@@ -38,7 +38,7 @@ def lines(text):
     return {line.strip() for line in text.splitlines()} - {""}
 
 
-def samples():
+def samples(build):
     compiled = [*Path("Sources/Examples").rglob("*.swift"), *Path("Tests").rglob("*.swift")]
     compiled = [lines(path.read_text()) for path in compiled]
     pages = [Path("README.md"), *Path("Sources").rglob("*.docc/*.md")]
@@ -57,7 +57,7 @@ def samples():
                 head = "private func sample(client: KubernetesClient, logger: Logger) async throws {"
                 Path(scratch, f"{number}.swift").write_text("\n".join([*imports, head, statement.sub("", body), "}"]))
         options = "-typecheck -wmo -swift-version 6 -module-name Samples -suppress-warnings -diagnostic-style llvm"
-        sys.exit(subprocess.call(["swiftc", *options.split(), *search_flags(), *Path(scratch).iterdir()]))
+        sys.exit(subprocess.call(["swiftc", *options.split(), *search_flags(build), *Path(scratch).iterdir()]))
 
 
 def undocumented(path):
@@ -84,8 +84,8 @@ def reference(output):
 
 
 match sys.argv[1:]:
-    case ["samples"]:
-        samples()
+    case ["samples", build]:
+        samples(build)
     case ["reference", output]:
         reference(output)
     case _:

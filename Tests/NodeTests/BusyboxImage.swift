@@ -1,8 +1,14 @@
 import Linux
 import Runtime
+import Synchronization
 
 /// An OCI layout with a small image, made from the host's static busybox: no network is needed.
 struct BusyboxImage {
+    private typealias Layer = (compressed: [UInt8], diffID: ImageDigest)
+
+    /// All images have the same layer, which is made once.
+    private static let sharedLayer = Mutex<Layer?>(nil)
+
     /// The layout's directory.
     let layout: String
 
@@ -17,29 +23,14 @@ struct BusyboxImage {
         volumes: [String] = []
     ) throws {
         self.layout = scratch + "/layout"
-        let root = scratch + "/root"
-        for directory in ["bin", "etc", "tmp", "home", "proc", "sys", "dev"] {
-            try Files.makeDirectories("\(root)/\(directory)")
-        }
-        try Self.run("/bin/cp", ["/bin/busybox", root + "/bin/busybox"])
-        for tool in [
-            "sh", "cat", "echo", "sleep", "id", "ls", "wget", "ip", "ps", "hostname", "mount", "env", "dd", "kill",
-            "grep", "touch", "unshare", "true",
-        ] {
-            try Self.run("/bin/ln", ["-sf", "busybox", "\(root)/bin/\(tool)"])
-        }
-        try Files.write(
-            Array("root:x:0:0::/root:/bin/sh\nweb:x:1000:1001::/home:/bin/sh\n".utf8),
-            to: root + "/etc/passwd"
-        )
-        try Files.write(Array("root:x:0:\nweb:x:1001:\nextra:x:2000:web\n".utf8), to: root + "/etc/group")
         let blobs = self.layout + "/blobs/sha256"
         try Files.makeDirectories(blobs)
-        let plain = scratch + "/layer.tar"
-        try Self.run("/bin/tar", ["--numeric-owner", "-C", root, "-cf", plain, "."])
-        let diffID = ImageDigest(of: try Files.read(plain, upTo: 64 << 20))
-        try Self.run("/bin/gzip", ["--fast", "-n", "-f", plain])
-        let layer = try Self.store(try Files.read(plain + ".gz", upTo: 64 << 20), blobs)
+        let (compressed, diffID) = try Self.sharedLayer.withLock { shared -> Layer in
+            let layer = try shared ?? Self.makeLayer(in: scratch + "/layer")
+            shared = layer
+            return layer
+        }
+        let layer = try Self.store(compressed, blobs)
         let process =
             #"{"Env":["PATH=/bin","FROM=image"],"WorkingDir":"/home","Cmd":["sh","-c","echo from image"]"#
             + (entrypoint.map { #","Entrypoint":\#($0)"# } ?? "")
@@ -71,6 +62,30 @@ struct BusyboxImage {
             """
         try Files.write(Array(index.utf8), to: self.layout + "/index.json")
         try Files.write(Array(#"{"imageLayoutVersion":"1.0.0"}"#.utf8), to: self.layout + "/oci-layout")
+    }
+
+    private static func makeLayer(in scratch: String) throws -> Layer {
+        let root = scratch + "/root"
+        for directory in ["bin", "etc", "tmp", "home", "proc", "sys", "dev"] {
+            try Files.makeDirectories("\(root)/\(directory)")
+        }
+        try Self.run("/bin/cp", ["/bin/busybox", root + "/bin/busybox"])
+        for tool in [
+            "sh", "cat", "echo", "sleep", "id", "ls", "wget", "ip", "ps", "hostname", "mount", "env", "dd", "kill",
+            "grep", "touch", "unshare", "true",
+        ] {
+            try Self.run("/bin/ln", ["-sf", "busybox", "\(root)/bin/\(tool)"])
+        }
+        try Files.write(
+            Array("root:x:0:0::/root:/bin/sh\nweb:x:1000:1001::/home:/bin/sh\n".utf8),
+            to: root + "/etc/passwd"
+        )
+        try Files.write(Array("root:x:0:\nweb:x:1001:\nextra:x:2000:web\n".utf8), to: root + "/etc/group")
+        let plain = scratch + "/layer.tar"
+        try Self.run("/bin/tar", ["--numeric-owner", "-C", root, "-cf", plain, "."])
+        let diffID = ImageDigest(of: try Files.read(plain, upTo: 64 << 20))
+        try Self.run("/bin/gzip", ["--fast", "-n", "-f", plain])
+        return (try Files.read(plain + ".gz", upTo: 64 << 20), diffID)
     }
 
     private static func store(_ bytes: [UInt8], _ blobs: String) throws -> (digest: ImageDigest, size: Int) {

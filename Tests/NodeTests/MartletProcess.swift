@@ -1,13 +1,14 @@
 import Linux
 import RPC
 import Runtime
+import TestSupport
 import Wire
 
 /// One of the program's components as a process of its own, on a fixture's directories.
 struct MartletProcess {
     let pid: Int32
 
-    private static var program: String { Files.parent(Files.linkTarget("/proc/self/exe") ?? "") + "/martlet" }
+    private static let program = TestTools.built("martlet")
 
     static var isPossible: Bool { Files.exists(self.program) }
 

@@ -2,6 +2,7 @@ import Linux
 import Logging
 import RPC
 import Runtime
+import TestSupport
 import Transport
 import Wire
 
@@ -93,9 +94,5 @@ struct RuntimeFixture: CRIFixture {
     }
 
     /// The shim that was built with the tests.
-    static var shimPath: String {
-        let own = Files.linkTarget("/proc/self/exe") ?? ""
-        let beside = Files.parent(own) + "/containerd-shim-martlet-v1"
-        return Files.exists(beside) ? beside : ".build/debug/containerd-shim-martlet-v1"
-    }
+    static let shimPath = TestTools.built("containerd-shim-martlet-v1")
 }

@@ -83,7 +83,10 @@ import Wire
         let router = GRPCRouter(messageBytesMax: 16 << 20)
         router.register(TestMethods.unary) { request, _ in EtcdMVCC.KeyValue { $0.value = request.value } }
         try await GRPCTestServer.run(router) { (http, _) async throws in
-            let value = (0..<(8 << 20)).map { UInt8(truncatingIfNeeded: $0 &* 7) }
+            // The pattern's length is a prime, so that no frame looks like its neighbour.
+            var value = [UInt8](0..<251)
+            while value.count < 8 << 20 { value += value }
+            value.removeLast(value.count - (8 << 20))
             let answer = try await GRPCClient(http: http).call(
                 TestMethods.unary,
                 TestMethods.request("a", value: value)

@@ -71,7 +71,7 @@ import Testing
     /// Opens the state, which counts all there is, and goes on from there.
     private func changeAndCompare(_ keyMax: Int, _ random: inout SeededGenerator) throws {
         let state = try StateFile(disk: PosixDisk(path: self.path))
-        for round in 1...20 {
+        for round in 1...LongTests.size(10, long: 20) {
             let change = try state.change()
             var applier = Applier(space: change, leases: LeaseBook())
             for _ in 0..<Int.random(in: 1...150, using: &random) { try self.change(&applier, keyMax, &random) }

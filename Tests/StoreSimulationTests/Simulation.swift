@@ -17,6 +17,8 @@ final class Simulation: @unchecked Sendable {
     let truth = Truth()
     let leases: LeaseLedger
     private(set) var machines: [NodeID: Machine] = [:]
+    /// The same machines, in the order of their IDs. Each step of the simulation goes through them.
+    private var ordered: [Machine] = []
     private(set) var network: SimulatedNetwork
     /// Machines whose disks were made to fail, so that their members may stop.
     var excused: Set<NodeID> = []
@@ -80,6 +82,7 @@ final class Simulation: @unchecked Sendable {
             machine.clock.rate = 1000 - self.plan.clockDrift + self.scheduler.below(2 * self.plan.clockDrift + 1)
         }
         self.machines[id] = machine
+        self.ordered = self.ids.compactMap { self.machines[$0] }
     }
 
     // MARK: Who is there
@@ -87,7 +90,7 @@ final class Simulation: @unchecked Sendable {
     var ids: [NodeID] { self.machines.keys.sorted() }
 
     /// Machines that take part as far as is known, whether they are on or not.
-    var present: [Machine] { self.ids.compactMap { self.machines[$0] }.filter { !$0.isRetired } }
+    var present: [Machine] { self.ordered.filter { !$0.isRetired } }
 
     var serving: [Machine] { self.present.filter { $0.serving != nil } }
 
@@ -137,7 +140,7 @@ final class Simulation: @unchecked Sendable {
         var hasWorked = true
         while hasWorked, self.truth.violation == nil {
             hasWorked = self.scheduler.runJobs()
-            for machine in self.ids.compactMap({ self.machines[$0] }).shuffled(using: &self.scheduler.random) {
+            for machine in self.ordered.shuffled(using: &self.scheduler.random) {
                 let logFirst = self.scheduler.chance(0.5)
                 for isLog in [logFirst, !logFirst] where isLog ? machine.logIsDue : machine.applyIsDue {
                     if isLog { machine.turnLog() } else { machine.turnApply() }

@@ -89,7 +89,8 @@ struct Etcdctl: Sendable {
         process.executableURL = URL(fileURLWithPath: Self.path)
         // The default of two seconds includes the login. Of two flags the later counts.
         process.arguments = ["--endpoints", self.endpoint, "--dial-timeout", "30s"] + self.options + arguments
-        process.environment = ["ETCDCTL_API": "3", "PATH": "/usr/bin:/bin"]
+        process.environment = ProcessInfo.processInfo.environment.filter { $0.key.hasPrefix("GO") }
+            .merging(["ETCDCTL_API": "3", "PATH": "/usr/bin:/bin"]) { $1 }
         process.standardInput = FileHandle.nullDevice
         return process
     }

@@ -7,14 +7,7 @@ import Transport
 final class MartletProcess: Sendable {
     struct NotStarted: Error {}
 
-    static let path: String = {
-        let tests = (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? ""
-        let besides = URL(fileURLWithPath: tests).deletingLastPathComponent().appendingPathComponent("martlet").path
-        // The test runner may be a tool of the toolchain, which loads the tests from the build directory.
-        let bundle = CommandLine.arguments.first { $0.hasSuffix(".xctest") } ?? ""
-        let built = URL(fileURLWithPath: bundle).deletingLastPathComponent().appendingPathComponent("martlet").path
-        return FileManager.default.isExecutableFile(atPath: besides) ? besides : built
-    }()
+    static let path = TestTools.built("martlet")
 
     static var isBuilt: Bool { FileManager.default.isExecutableFile(atPath: Self.path) }
 

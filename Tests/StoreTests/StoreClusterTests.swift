@@ -58,7 +58,7 @@ struct StoreClusterTests {
             let leader = try await cluster.leader()
             let others = cluster.members.filter { $0 !== leader }
             try await ledger.keepWriting(to: cluster.members) {
-                try await ledger.wait(for: 300)
+                try await ledger.wait(for: LongTests.size(50, long: 300))
                 try await leader.kill()
                 let killed = ContinuousClock.now
                 let before = ledger.count
@@ -66,7 +66,7 @@ struct StoreClusterTests {
                 print("writes resumed, and 100 were made, within \(ContinuousClock.now - killed)")
                 try cluster.start(leader)
                 try await cluster.waitUntilServing(leader)
-                try await ledger.wait(for: before + 600)
+                try await ledger.wait(for: ledger.count + LongTests.size(50, long: 500))
             }
             for member in others + [leader] { try await ledger.check(member) }
         }
@@ -90,7 +90,7 @@ struct StoreClusterTests {
             let ledger = WriteLedger()
             var left: StoreCluster.Member?
             try await ledger.keepWriting(to: cluster.members) {
-                try await ledger.wait(for: 200)
+                try await ledger.wait(for: LongTests.size(50, long: 200))
                 let joining = try cluster.makeJoining(name: "m4")
                 let added = try await cluster.etcdctl().run(
                     "member",

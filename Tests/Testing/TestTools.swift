@@ -14,6 +14,11 @@ package enum TestTools {
     package static let debianKubectl = Self.root + "/debian/usr/bin/kubectl"
     /// An interpreter with the packages of `Tests/Harness/requirements.txt`.
     package static let python = Self.root + "/python/bin/python"
+
+    /// The path of one of Martlet's own programs, as it was built with these tests.
+    package static func built(_ program: String) -> String {
+        URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent().path + "/" + program
+    }
 }
 
 extension Trait where Self == ConditionTrait {

@@ -25,8 +25,9 @@ struct ByteWiseTextTests {
 
     /// For a module that make's debug build optimizes, it also writes an object file in which nothing is inlined.
     private static func objectFile(of file: SourceTree.File) -> String {
-        let folder = "\(SourceTree.root.path)/.build/debug/\(file.target).build"
-        let isOptimized = FileManager.default.fileExists(atPath: "\(folder)/unoptimized.o")
+        let folder = "\(SourceTree.build.path)/\(file.target).build"
+        let isBuiltByMake = ProcessInfo.processInfo.environment["PROGRAMS"] != nil
+        let isOptimized = isBuiltByMake && FileManager.default.fileExists(atPath: "\(folder)/unoptimized.o")
         return "\(folder)/\(isOptimized ? "unoptimized" : URL(filePath: file.path).lastPathComponent).o"
     }
 
@@ -38,7 +39,7 @@ struct ByteWiseTextTests {
     /// Only the compiled code tells which overload an expression uses.
     @Test func noSourceUsesAGraphemeWiseOperation() throws {
         let objects = Set(Self.files.map(Self.objectFile)).sorted()
-        let script = #"set -o pipefail; nm --undefined-only --print-file-name "$@" | grep -F ' $sS'"#
+        let script = #"set -o pipefail; nm --undefined-only --no-sort --print-file-name "$@" | grep -F ' $sS'"#
         let symbols = try SourceTree.run("bash", ["-c", script, "bash"] + objects)
         try #require(symbols.status == 0, "\(symbols.output.suffix(500))")
         let lines = symbols.output.components(separatedBy: "\n")

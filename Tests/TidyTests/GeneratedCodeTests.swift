@@ -3,8 +3,9 @@ import Testing
 
 /// Generated/ is what Protos/ and the generator give today.
 struct GeneratedCodeTests {
-    @Test func generatedCodeIsFresh() throws {
-        let plugin = SourceTree.root.appending(path: ".build/debug/protoc-gen-martlet").path
+    @Test(.enabled(if: FileManager.default.fileExists(atPath: "/usr/bin/protoc-c"), "needs protoc-c: run make deps"))
+    func generatedCodeIsFresh() throws {
+        let plugin = SourceTree.build.appending(path: "protoc-gen-martlet").path
         let fresh = FileManager.default.temporaryDirectory.appending(path: "martlet-generated-\(UUID().uuidString)")
         defer { try? FileManager.default.removeItem(at: fresh) }
         let made = try SourceTree.run("make", ["--silent", "generate", "GENERATED=\(fresh.path)", "PLUGIN=\(plugin)"])

@@ -52,7 +52,7 @@ struct LibraryTests {
     }
 
     @Test func samplesCompile() throws {
-        let result = try SourceTree.run("Tests/Harness/library-docs.py", ["samples"])
+        let result = try SourceTree.run("Tests/Harness/library-docs.py", ["samples", SourceTree.build.path])
         #expect(result.status == 0, "\(result.output)")
     }
 }

@@ -30,13 +30,17 @@ enum SourceTree {
             self.path = path
             self.lines = lines
             self.code = lines.enumerated().map { index, line in
-                (index + 1, line.range(of: "//").map { String(line[..<$0.lowerBound]) } ?? line)
+                let comment = line.contains("//") ? line.range(of: "//") : nil
+                return (index + 1, comment.map { String(line[..<$0.lowerBound]) } ?? line)
             }
         }
     }
 
     static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent()
+
+    /// The directory of the build that these tests are part of.
+    static let build = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
 
     static let sources = Self.files(under: "Sources").filter { !$0.path.hasPrefix("Sources/Examples/") }
     /// These are written as users of the libraries would write them, so that most rules do not apply.
@@ -73,7 +77,7 @@ enum SourceTree {
             guard !path.contains("Generated/") else { return nil }
             let text = try? String(contentsOf: base.appending(path: path), encoding: .utf8)
             return text.map { text in
-                let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+                let lines = text.components(separatedBy: "\n")
                 return File(path: "\(folder)/\(path)", lines: lines)
             }
         }

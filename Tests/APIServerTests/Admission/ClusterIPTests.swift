@@ -30,7 +30,7 @@ struct ClusterIPTests {
     }
 
     @Test func aSecondRangeServesWhenTheFirstIsFull() async throws {
-        try await TestServer.run {
+        try await TestServer.run(store: MemoryStore()) {
             $0.serviceCIDRs = ["10.96.0.0/30"]
             $0.advertiseAddress = "192.0.2.1"
         } _: { server in

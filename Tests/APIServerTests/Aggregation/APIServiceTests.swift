@@ -118,11 +118,11 @@ struct APIServiceTests {
     /// A second server of this kind, over HTTP/2, whose authentication goes by the first one's word.
     @Test func oneServerOffersWhatAnotherHas() async throws {
         let proxy = try FrontProxy()
-        try await TestServer.run {
+        try await TestServer.run(store: MemoryStore()) {
             proxy.configure(&$0)
         } _: { other in
             try await other.define(CustomDefinition.cronTab())
-            try await TestServer.run {
+            try await TestServer.run(store: MemoryStore()) {
                 proxy.configure(&$0)
             } _: { server in
                 try await server.make(
@@ -150,7 +150,7 @@ struct APIServiceTests {
 
     @Test func serversAreToldByWhomUsersAreKnown() async throws {
         let proxy = try FrontProxy()
-        try await TestServer.run {
+        try await TestServer.run(store: MemoryStore()) {
             proxy.configure(&$0)
         } _: { server in
             let map = try await server.send(

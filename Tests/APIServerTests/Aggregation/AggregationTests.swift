@@ -17,7 +17,7 @@ struct AggregationTests {
     /// Runs `body` with a server and one of flunders that it knows of.
     private func run(
         isAggregated: Bool = false,
-        store: MemoryStore = MemoryStore(),
+        store: MemoryStore? = nil,
         _ body: (TestServer, FlunderServer) async throws -> Void
     ) async throws {
         let proxy = try FrontProxy()

@@ -103,7 +103,7 @@ struct ReloadTests {
             CertificateAuthority(commonName: "old", now: now), CertificateAuthority(commonName: "new", now: now)
         )
         try await ConfigurationText.with(old.certificatePEM) { file in
-            try await TestServer.run {
+            try await TestServer.run(store: MemoryStore()) {
                 $0.proxyAuthentication = ProxyAuthentication(authorityPEM: old.certificatePEM)
                 $0.files.proxyAuthority = file.path
                 $0.ownObjectsInterval = .milliseconds(100)

@@ -33,7 +33,7 @@ struct EncryptionAtRestTests {
         let path = FileManager.default.temporaryDirectory.path + "/encryption-\(UUID().uuidString).yaml"
         try text.write(toFile: path, atomically: true, encoding: .utf8)
         defer { try? FileManager.default.removeItem(atPath: path) }
-        try await TestServer.run { configuration in
+        try await TestServer.run(store: MemoryStore()) { configuration in
             configuration.encryptionProviderConfig = path
         } _: { server in
             try await body(server, path)

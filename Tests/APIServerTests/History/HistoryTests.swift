@@ -11,8 +11,7 @@ import Transport
 struct HistoryTests {
     private static let maps = "/api/v1/namespaces/default/configmaps"
 
-    private static func run(store: MemoryStore = MemoryStore(), _ body: (TestServer) async throws -> Void) async throws
-    {
+    private static func run(store: MemoryStore? = nil, _ body: (TestServer) async throws -> Void) async throws {
         try await TestServer.run(store: store, { $0.history = HistoryRetention() }, body)
     }
 
@@ -162,7 +161,10 @@ struct HistoryTests {
             """.write(toFile: file, atomically: true, encoding: .utf8)
         }
         try use(1)
-        try await TestServer.run({ ($0.history, $0.encryptionProviderConfig) = (HistoryRetention(), file) }) { server in
+        try await TestServer.run(store: MemoryStore()) {
+            $0.history = HistoryRetention()
+            $0.encryptionProviderConfig = file
+        } _: { server in
             let secrets = "/api/v1/namespaces/default/secrets"
             try await eventually { try await server.store.get(Array("/martlet/history-beginning".utf8)).value != nil }
             let revision = try await Self.write("a", "Zm9v", in: secrets, server)

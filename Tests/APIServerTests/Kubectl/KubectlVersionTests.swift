@@ -9,6 +9,7 @@ import Testing
 import Transport
 
 /// Every kubectl of this machine does what it does on any cluster: what needs no node and no controller.
+/// `make test` has `KubectlTests`, and the transcripts in Tests/ClusterTests/Transcripts/Kubectl.
 @Suite(.serialized)
 struct KubectlVersionTests {
     private static let sessions = KubectlSession.read(KubectlSessions.writing + "\n" + KubectlSessions.reading)
@@ -16,11 +17,6 @@ struct KubectlVersionTests {
     @Test(.long, .needs(TestTools.debianKubectl)) func debiansDoesItsWork() async throws {
         let program = KubectlProgram(path: TestTools.debianKubectl)
         try await Self.run(program, try #require(try await program.minor()))
-    }
-
-    @Test(.needs(TestTools.kubectl)) func theNewestDoesItsWork() async throws {
-        let (minor, program) = try #require(try await KubectlProgram.byMinor().max { $0.key < $1.key })
-        try await Self.run(program, minor)
     }
 
     @Test(.long, .needs(TestTools.kubectl)) func everyVersionOnThisMachineDoesItsWork() async throws {

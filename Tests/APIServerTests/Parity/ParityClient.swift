@@ -84,7 +84,8 @@ struct ParityClient {
     private func masked(_ value: JSONValue, name: String = "") -> JSONValue {
         switch value {
         case _ where Self.maskedFields.contains(name): return "*"
-        case .string(let text):
+        // Each of the masked texts comes with one of these characters, and the expression is slow.
+        case .string(let text) where text.withCString({ strpbrk($0, "0123456789-") != nil }):
             let all = NSRange(text.startIndex..., in: text)
             return .string(self.mask.stringByReplacingMatches(in: text, range: all, withTemplate: "*"))
         case .object(let object):

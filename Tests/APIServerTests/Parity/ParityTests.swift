@@ -13,7 +13,8 @@ struct ParityTests {
         if let original = try ParityClient.original() { try await Self.record(&transcript, from: original) }
         try #require(!transcript.exchanges.isEmpty)
         let key = try await ServiceAccountKey()
-        try await TestServer.run {
+        let hasOwnBootstrap = name == "families" || name == "gated"
+        try await TestServer.run(store: hasOwnBootstrap ? MemoryStore() : nil) {
             $0.serviceAccountKey = key
             if name == "families" { $0.serviceCIDRs = ["fd00:96::/108", "10.96.0.0/12"] }
             guard name == "gated" else { return }

@@ -70,8 +70,7 @@ struct TopTests {
         error: unable to parse requirement: found '!', expected: identifier
         """
 
-    private static let mctl = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        .deletingLastPathComponent().deletingLastPathComponent().appending(path: ".build/debug/mctl").path
+    private static let mctl = TestTools.built("mctl")
 
     @Test(.needs(TestTools.kubectl))
     func printsWhatIsUsed() async throws {

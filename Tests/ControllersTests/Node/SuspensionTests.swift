@@ -90,10 +90,14 @@ struct SuspensionTests {
         return Outcome(nodes)
     }
 
+    private static let undisturbed: Outcome = {
+        var nodes = Self.cluster()
+        return Self.rollOut(&nodes) { _ in }
+    }()
+
     @Test(arguments: SimulatedNodes.Part.allCases, [2, 20, 100, 400])
     func aRolloutEndsAsIfNothingHadHappened(_ part: SimulatedNodes.Part, seconds: Int) {
-        var undisturbed = Self.cluster()
-        let wanted = Self.rollOut(&undisturbed) { _ in }
+        let wanted = Self.undisturbed
         #expect(wanted.images == ["nginx:2", "nginx:2"] && wanted.served == 2 && wanted.made == 4, "\(wanted)")
         var nodes = Self.cluster()
         let outcome = Self.rollOut(&nodes) { $0.stop(part, seconds: seconds) }
