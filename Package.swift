@@ -91,17 +91,11 @@ func example(_ name: String, _ dependencies: [Target.Dependency], exclude: [Stri
     )
 }
 
-func tests(
-    _ name: String,
-    _ dependencies: [Target.Dependency],
-    exclude: [String] = [],
-    resources: [Resource] = []
-) -> Target {
+func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
     .testTarget(
         name: name,
-        dependencies: dependencies,
+        dependencies: dependencies + ["TestPaths"],
         exclude: exclude,
-        resources: resources,
         swiftSettings: strict,
         linkerSettings: [linker]
     )
@@ -375,9 +369,10 @@ let package = Package(
         program("protoc-gen-martlet", ["CProtobufC", "CDescriptors", "Linux"]),
         // Tests
         .target(name: "CPlainRun", path: "Tests/CPlainRun"),
+        .target(name: "TestPaths", path: "Tests/TestPaths", swiftSettings: strict),
         .target(
             name: "TestSupport",
-            dependencies: ["Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Linux"],
+            dependencies: ["Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Linux", "TestPaths"],
             path: "Tests/Testing",
             swiftSettings: strict
         ),
@@ -396,24 +391,24 @@ let package = Package(
             path: "Tests/Fuzzing",
             swiftSettings: strict
         ),
-        tests("FuzzTests", ["Fuzzing"], resources: [.copy("Corpus")]),
+        tests("FuzzTests", ["Fuzzing"], exclude: ["Corpus"]),
         tests("CoreTests", ["Core", "TestSupport"]),
         tests("CELTests", ["Core", "CEL"]),
         tests("WireTests", ["Wire", "RPCMessages"]),
         tests(
             "KubernetesAPITests",
             ["Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules"],
-            resources: [.copy("Devices/answers.jsonl")]
+            exclude: ["Devices/answers.jsonl"]
         ),
         tests(
             "HTTP2Tests",
             ["Core", "HTTP2", "TestSupport", "TransportTestSupport", nio],
-            resources: [.copy("Transcripts")]
+            exclude: ["Transcripts"]
         ),
-        tests("StreamsTests", ["Core", "Streams", "TestSupport", nio], resources: [.copy("Transcripts")]),
-        tests("RaftTests", ["Core", "Raft", "TestSupport"], resources: [.copy("Transcripts")]),
-        tests("MVCCTests", ["Core", "MVCC", "TestSupport"], resources: [.copy("Transcripts")]),
-        tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"], resources: [.copy("Transcripts")]),
+        tests("StreamsTests", ["Core", "Streams", "TestSupport", nio], exclude: ["Transcripts"]),
+        tests("RaftTests", ["Core", "Raft", "TestSupport"], exclude: ["Transcripts"]),
+        tests("MVCCTests", ["Core", "MVCC", "TestSupport"], exclude: ["Transcripts"]),
+        tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"], exclude: ["Transcripts"]),
         tests("LinuxTests", ["CLinux", "Linux"]),
         tests("LogsTests", ["Core", "Logs", logging]),
         tests("IdentityTests", ["Core", "Identity"]),
@@ -450,7 +445,7 @@ let package = Package(
                 "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Identity",
                 "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "TestSupport", nio, crypto, x509, logging,
             ],
-            resources: [.copy("Parity/Transcripts"), .copy("WatchTranscripts")]
+            exclude: ["Parity/Transcripts", "WatchTranscripts"]
         ),
         tests(
             "SchedulerTests",
@@ -458,7 +453,7 @@ let package = Package(
                 "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Transport", "KubernetesClient", "Scheduler",
                 "TestSupport", nio, logging,
             ],
-            resources: [.copy("Transcripts"), .copy("Parity/answers.jsonl"), .copy("Parity/record.py")]
+            exclude: ["Transcripts", "Parity/answers.jsonl", "Parity/record.py"]
         ),
         tests(
             "ControllersTests",
@@ -475,7 +470,7 @@ let package = Package(
                 "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "CSystemd",
                 "Systemd", nio, logging,
             ],
-            resources: [.copy("Transcripts")]
+            exclude: ["Transcripts"]
         ),
         tests(
             "RuntimeTests",
@@ -527,7 +522,12 @@ let package = Package(
                 arguments,
             ]
         ),
-        .testTarget(name: "TidyTests", dependencies: ["CPlainRun"], exclude: ["counts.py"], swiftSettings: strict),
+        .testTarget(
+            name: "TidyTests",
+            dependencies: ["CPlainRun", "TestPaths"],
+            exclude: ["counts.py"],
+            swiftSettings: strict
+        ),
         tests(
             "NodeTests",
             [
@@ -567,4 +567,10 @@ if Context.environment["MARTLET_FUZZ"] != nil {
 // Whoever works on one component builds only its tests: MARTLET_TESTS=StoreTests,RaftTests swift build --build-tests
 if let wanted = Context.environment["MARTLET_TESTS"]?.split(separator: ",") {
     package.targets.removeAll { $0.type == .test && !wanted.contains(Substring($0.name)) }
+}
+
+// For its own entry point, SwiftPM searches an index of the tests for XCTest cases. There are none, and the index takes
+// time and cannot be cached. So make's builds have Tests/Main, with which a plain `swift test` would run nothing.
+if Context.environment["MARTLET_TOOLCHAIN"] != nil {
+    package.targets.append(.testTarget(name: "Anchor", path: "Tests/Main/Anchor"))
 }

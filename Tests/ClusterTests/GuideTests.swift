@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import TestPaths
 import Testing
 
 @testable import MartletCommands
@@ -12,8 +13,7 @@ struct GuideTests {
         var lines: [String] = []
     }
 
-    private static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        .deletingLastPathComponent()
+    private static let root = Repository.root
     private static let guide = "Sources/Guide.docc"
 
     private static func pages() throws -> [String] {

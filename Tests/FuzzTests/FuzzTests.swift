@@ -1,5 +1,6 @@
 import Foundation
 import Fuzzing
+import TestPaths
 import Testing
 
 /// Every sample that is kept, and many that are made of them, through the readers of foreign bytes.
@@ -12,7 +13,7 @@ import Testing
     private static let seed = ProcessInfo.processInfo.environment["FUZZ_SEED"].flatMap { UInt64($0) } ?? 1
 
     private static func samples(of target: FuzzTarget) throws -> [(name: String, bytes: [UInt8])] {
-        let corpus = try #require(Bundle.module.resourceURL).appending(path: "Corpus/\(target.rawValue)")
+        let corpus = Repository.root.appending(path: "Tests/FuzzTests/Corpus/\(target.rawValue)")
         let files = try FileManager.default.contentsOfDirectory(at: corpus, includingPropertiesForKeys: nil)
         return try files.sorted { $0.path < $1.path }.map { ($0.lastPathComponent, Array(try Data(contentsOf: $0))) }
     }

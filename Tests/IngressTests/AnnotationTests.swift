@@ -1,5 +1,6 @@
 import Core
 import Linux
+import TestPaths
 import Testing
 
 @testable import Ingress
@@ -80,8 +81,8 @@ struct AnnotationTests {
     }
 
     @Test func theGuidesTableOfChartsIsTrue() throws {
-        let root = #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
-        let page = String(decoding: try Files.read("/\(root)/Sources/Guide.docc/IngressCharts.md"), as: UTF8.self)
+        let path = Repository.path("Sources/Guide.docc/IngressCharts.md")
+        let page = String(decoding: try Files.read(path), as: UTF8.self)
         let rows = page.split(separator: "\n").filter { $0.hasPrefix("| ") && $0.contains("`") }
         #expect(rows.count >= 30)
         for cells in rows.map({ $0.split(separator: "|") }) {

@@ -1,10 +1,10 @@
 import Foundation
+import TestPaths
 package import Testing
 
 /// The real clients that `make test-deps` puts into `.build/tools`, since tests run without a network.
 package enum TestTools {
-    private static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        .deletingLastPathComponent().appending(path: ".build/tools").path
+    private static let root = Repository.path(".build/tools")
 
     /// A directory for the front of `PATH`, which holds `kubectl`.
     package static let programs = Self.root + "/bin"
@@ -17,7 +17,7 @@ package enum TestTools {
 
     /// The path of one of Martlet's own programs, as it was built with these tests.
     package static func built(_ program: String) -> String {
-        URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent().path + "/" + program
+        Repository.build.appending(path: program).path
     }
 }
 

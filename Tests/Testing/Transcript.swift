@@ -1,4 +1,5 @@
 internal import Foundation
+import TestPaths
 
 /// A text file that drives a state machine and records its answers:
 ///
@@ -55,9 +56,10 @@ package struct Transcript: Sendable, CustomStringConvertible {
 
     package var description: String { self.file.lastPathComponent }
 
-    /// The `.txt` files of `folder` beside the caller's source file; throws when there is none.
-    package static func all(in folder: String = "Transcripts", beside source: String = #filePath) throws -> [Self] {
-        let folder = URL(filePath: source).deletingLastPathComponent().appending(path: folder)
+    /// The `.txt` files of `folder` in the caller's target; throws when there is none.
+    package static func all(in folder: String = "Transcripts", of fileID: String = #fileID) throws -> [Self] {
+        let target = fileID.components(separatedBy: "/")[0]
+        let folder = Repository.root.appending(path: "Tests/\(target)/\(folder)")
         let names = try FileManager.default.contentsOfDirectory(atPath: folder.path).filter { $0.hasSuffix(".txt") }
         guard !names.isEmpty else { throw Failure("no transcripts in \(folder.path)") }
         return names.sorted().map { Self(file: folder.appending(path: $0)) }

@@ -1,4 +1,5 @@
 import Foundation
+import TestPaths
 import Testing
 
 /// Strings are compared and searched by their bytes (`Sources/Values/Core/README.md`).
@@ -25,7 +26,7 @@ struct ByteWiseTextTests {
 
     /// For a module that make's debug build optimizes, it also writes an object file in which nothing is inlined.
     private static func objectFile(of file: SourceTree.File) -> String {
-        let folder = "\(SourceTree.build.path)/\(file.target).build"
+        let folder = "\(Repository.build.path)/\(file.target).build"
         let isBuiltByMake = ProcessInfo.processInfo.environment["PROGRAMS"] != nil
         let isOptimized = isBuiltByMake && FileManager.default.fileExists(atPath: "\(folder)/unoptimized.o")
         return "\(folder)/\(isOptimized ? "unoptimized" : URL(filePath: file.path).lastPathComponent).o"

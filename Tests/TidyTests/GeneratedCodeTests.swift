@@ -1,11 +1,12 @@
 import Foundation
+import TestPaths
 import Testing
 
 /// Generated/ is what Protos/ and the generator give today.
 struct GeneratedCodeTests {
     @Test(.enabled(if: FileManager.default.fileExists(atPath: "/usr/bin/protoc-c"), "needs protoc-c: run make deps"))
     func generatedCodeIsFresh() throws {
-        let plugin = SourceTree.build.appending(path: "protoc-gen-martlet").path
+        let plugin = Repository.build.appending(path: "protoc-gen-martlet").path
         let fresh = FileManager.default.temporaryDirectory.appending(path: "martlet-generated-\(UUID().uuidString)")
         defer { try? FileManager.default.removeItem(at: fresh) }
         let made = try SourceTree.run("make", ["--silent", "generate", "GENERATED=\(fresh.path)", "PLUGIN=\(plugin)"])

@@ -1,4 +1,5 @@
 import Foundation
+import TestPaths
 import Testing
 
 /// The promises of the library products to the packages that depend on them.
@@ -52,7 +53,7 @@ struct LibraryTests {
     }
 
     @Test func samplesCompile() throws {
-        let result = try SourceTree.run("Tests/Harness/library-docs.py", ["samples", SourceTree.build.path])
+        let result = try SourceTree.run("Tests/Harness/library-docs.py", ["samples", Repository.build.path])
         #expect(result.status == 0, "\(result.output)")
     }
 }

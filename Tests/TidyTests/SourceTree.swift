@@ -1,4 +1,5 @@
 import Foundation
+import TestPaths
 
 /// The repository's Swift files, read once.
 enum SourceTree {
@@ -36,11 +37,7 @@ enum SourceTree {
         }
     }
 
-    static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        .deletingLastPathComponent()
-
-    /// The directory of the build that these tests are part of.
-    static let build = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
+    static let root = Repository.root
 
     static let sources = Self.files(under: "Sources").filter { !$0.path.hasPrefix("Sources/Examples/") }
     /// These are written as users of the libraries would write them, so that most rules do not apply.

@@ -136,6 +136,14 @@ struct TidyTests {
         #expect(found.count == Self.sleepsMax, "use `eventually` or a manual clock:\n\(found.joined(separator: "\n"))")
     }
 
+    /// A module from the compilers' cache has the path of the clone that built it.
+    @Test func noFileIsFoundByThePathOfItsSource() {
+        let literal = "#file" + "Path"
+        let all = SourceTree.sources + SourceTree.tests
+        let found = all.filter { file in file.code.contains { $0.text.contains(literal) } }.map(\.path)
+        #expect(found == [], "use `Repository`")
+    }
+
     @Test func nothingIsLeftToFix() {
         let word = "FIX" + "ME"
         let found = (SourceTree.sources + SourceTree.tests).flatMap { file in

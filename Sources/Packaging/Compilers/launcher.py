@@ -63,8 +63,6 @@ class SwiftModule:
         self.file_map = json.loads(read(command.value("-output-file-map")))
         self.sources = [path for path in self.file_map if path]
         self.is_dependency = self.sources[0].startswith(f"{ROOT}/.build/checkouts/")
-        # Tests find their files by #filePath, so that their code is only valid in its own clone.
-        self.is_portable = self.is_dependency or all(path.startswith(f"{ROOT}/Sources/") for path in self.sources)
         is_for_plugins = self.folder.endswith("-tool.build")
         self.is_optimized_here = self.name in OPTIMIZED_MODULES and "-Onone" in command and not is_for_plugins
 
@@ -80,7 +78,7 @@ class SwiftModule:
 
         whole = self.whole_command()
         entry = CacheEntry(whole, self.sources, self.outputs(), self.file_map[""]["dependencies"])
-        if self.is_portable and entry.restore():
+        if entry.restore():
             return
         if may_be_incremental:
             self.command.become()
@@ -90,12 +88,10 @@ class SwiftModule:
         whole.run()
         if self.unoptimized_object:
             self.unoptimized_command().run()
-        if self.is_portable:
-            entry.save()
+        entry.save()
 
     def choose_flags(self):
-        if self.is_portable:
-            self.command += ["-file-prefix-map", f"{ROOT}/=", "-Xfrontend", "-no-serialize-debugging-options"]
+        self.command += ["-file-prefix-map", f"{ROOT}/=", "-Xfrontend", "-no-serialize-debugging-options"]
         if not self.is_dependency and "-package-name" in self.command:
             # SwiftPM names the package after the clone's folder.
             self.command.replace("-package-name", "martlet")
@@ -107,9 +103,8 @@ class SwiftModule:
             self.command.drop("-Onone")
             self.command += ["-Osize", "-disable-cmo"] + ([] if self.is_dependency else ["-assert-config", "Debug"])
         if self.name.endswith("Tests"):
-            # SwiftPM insists on searching the index of tests for XCTest cases. Nothing else reads an index.
-            store = f"{os.path.dirname(self.folder)}/index/store"
-            self.command += ["-index-store-path", store, "-index-ignore-system-modules", "-index-ignore-clang-modules"]
+            # Expectations name their own lines, and a table for all that their macros expand to takes long.
+            self.command.append("-gnone")
 
     def whole_command(self):
         """The command that compiles the module as a whole, and lists all files that it reads."""

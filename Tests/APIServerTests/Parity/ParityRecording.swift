@@ -1,5 +1,6 @@
 import Documents
 import Foundation
+import TestPaths
 
 /// A file of requests with kube-apiserver's answers, in the form that `Transcripts/README.md` describes.
 struct ParityRecording {
@@ -10,7 +11,7 @@ struct ParityRecording {
         var deviation: String?
     }
 
-    static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Transcripts")
+    static let folder = Repository.root.appending(path: "Tests/APIServerTests/Parity/Transcripts")
 
     var exchanges: [Exchange] = []
     private let file: URL

@@ -2,6 +2,7 @@ import ArgumentParser
 import Documents
 import Foundation
 import KubernetesAPI
+import TestPaths
 import Testing
 import Wire
 
@@ -56,7 +57,7 @@ struct SettingTests {
     @Test func theReferenceInTheGuideIsCurrentAndComplete() throws {
         let reference = try SettingsReference()
         #expect(reference.entries.filter(\.help.isEmpty).map(\.setting.path).isEmpty)
-        let root = URL(filePath: #filePath).appending(path: "../../../..").standardized
+        let root = Repository.root
         let page = try String(
             contentsOf: root.appending(path: "Sources/Guide.docc/ConfigurationReference.md"),
             encoding: .utf8

@@ -1,5 +1,6 @@
 import Foundation
 import Linux
+import TestPaths
 import Testing
 
 @testable import Cluster
@@ -48,7 +49,7 @@ struct LogTests {
     }
 
     @Test func everyComponentCanBeNamed() throws {
-        let root = URL(filePath: #filePath).appending(path: "../../../../Sources/Assembly/Cluster").standardized.path
+        let root = Repository.path("Sources/Assembly/Cluster")
         var names: Set<String> = []
         for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {
             let text = try String(contentsOfFile: "\(root)/\(path)", encoding: .utf8)

@@ -3,6 +3,7 @@ import Core
 import Documents
 import Foundation
 import KubernetesAPI
+import TestPaths
 import Testing
 import Wire
 
@@ -10,7 +11,7 @@ import Wire
 /// Validation is tested by the transcript `devices.txt`.
 struct DeviceAPITests {
     @Test func objectsOfTheBetaVersionConvertWithoutLoss() throws {
-        let path = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "answers.jsonl")
+        let path = Repository.root.appending(path: "Tests/KubernetesAPITests/Devices/answers.jsonl")
         let lines = try Data(contentsOf: path).split(separator: UInt8(ascii: "\n"))
         #expect(lines.count >= 4)
         for line in lines {

@@ -3,6 +3,7 @@ import Documents
 import Foundation
 import KubernetesAPI
 import KubernetesClient
+import TestPaths
 import Testing
 import Wire
 
@@ -11,7 +12,7 @@ import Wire
 /// Holds filters, scores, messages and allocations against those that `record.py` got from kube-scheduler 1.36.2.
 struct SchedulerParityTests {
     @Test func decisionsAreKubeSchedulers() throws {
-        let recorded = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "answers.jsonl").path
+        let recorded = Repository.path("Tests/SchedulerTests/Parity/answers.jsonl")
         let path = ProcessInfo.processInfo.environment["SCHEDULER_ANSWERS"] ?? recorded
         let lines = try Data(contentsOf: URL(filePath: path)).split(separator: UInt8(ascii: "\n")).map(Array.init)
         let settings = try SchedulerSettings(yaml: lines[0]) { _ in "" }
