@@ -4,6 +4,15 @@ import Testing
 
 /// Addresses and ports that were given out, and that no service holds.
 struct LeakedNumbersTests {
+    private let allocator = NumberAllocator(
+        store: MemoryStore(),
+        key: "/registry/ranges/serviceips",
+        range: "10.96.0.0/24",
+        count: 254,
+        reserved: 16,
+        random: { 0 }
+    )
+
     @Test func whatIsLostForLongIsFreed() {
         var leaked = LeakedNumbers()
         // 3 is about to be stored, 4 was lost.
@@ -17,21 +26,23 @@ struct LeakedNumbersTests {
     }
 
     @Test func theStoredRangeFollows() async throws {
-        let allocator = NumberAllocator(
-            store: MemoryStore(),
-            key: "/registry/ranges/serviceips",
-            range: "10.96.0.0/24",
-            count: 254,
-            reserved: 16,
-            random: { 0 }
-        )
-        try await allocator.allocate(5)
+        try await self.allocator.allocate(5)
         var leaked = LeakedNumbers()
-        for _ in 1..<LeakedNumbers.looksMin { try await allocator.repair([9], &leaked) }
-        await #expect(throws: NumberAllocator.Failure.taken) { try await allocator.allocate(5) }
-        try await allocator.repair([9], &leaked)
-        try await allocator.allocate(5)
+        for _ in 1..<LeakedNumbers.looksMin { try await self.allocator.repair(&leaked) { [9] } }
+        await #expect(throws: NumberAllocator.Failure.taken) { try await self.allocator.allocate(5) }
+        try await self.allocator.repair(&leaked) { [9] }
+        try await self.allocator.allocate(5)
         // What a service holds is taken, whatever the range said.
-        await #expect(throws: NumberAllocator.Failure.taken) { try await allocator.allocate(9) }
+        await #expect(throws: NumberAllocator.Failure.taken) { try await self.allocator.allocate(9) }
+    }
+
+    @Test func aNumberThatIsReleasedDuringARepairStaysFree() async throws {
+        try await self.allocator.allocate(5)
+        var leaked = LeakedNumbers()
+        try await self.allocator.repair(&leaked) {
+            try await self.allocator.release(5)
+            return [5]
+        }
+        await #expect(throws: Never.self) { try await self.allocator.allocate(5) }
     }
 }

@@ -60,11 +60,14 @@ struct NumberAllocator: Sendable {
         }
     }
 
-    /// Repairs the stored range while allocations go on. A number that is allocated but not `held` may be about to be
+    /// Repairs the stored range while allocations go on. A number that is allocated but not held may be about to be
     /// used, so it is released only after several repairs have found it unused.
-    func repair(_ held: Set<Int>, _ leaked: inout LeakedNumbers) async throws {
+    /// - Parameter listHeld: returns the numbers that stored objects hold.
+    func repair(_ leaked: inout LeakedNumbers, listHeld: () async throws -> Set<Int>) async throws {
+        // The range is read first, so that a number which is released after the list does not seem to be missing.
         let taken = try await self.change { $0.taken }
-        try await self.repair(held, releasing: leaked.observe(taken: taken, held: held))
+        let held = try await listHeld()
+        try await self.repair(held.subtracting(taken), releasing: leaked.observe(taken: taken, held: held))
     }
 
     private func change<R>(isDryRun: Bool = false, _ body: (inout NumberBitmap) throws -> R) async throws -> R {

@@ -26,11 +26,12 @@ extension ServiceAllocation {
         var leaked = (addresses: self.pools.map { _ in LeakedNumbers() }, ports: LeakedNumbers())
         while (try? await stored.clock.sleep(for: Self.repairInterval)) != nil {
             do {
-                let held = try await self.held(stored)
                 for (place, pool) in self.pools.enumerated() {
-                    try await pool.allocator.repair(pool.range.indices(of: held.addresses), &leaked.addresses[place])
+                    try await pool.allocator.repair(&leaked.addresses[place]) {
+                        pool.range.indices(of: try await self.held(stored).addresses)
+                    }
                 }
-                try await self.portAllocator.repair(held.ports, &leaked.ports)
+                try await self.portAllocator.repair(&leaked.ports) { try await self.held(stored).ports }
             } catch {
                 guard !Task.isCancelled else { return }
                 logger.warning(
