@@ -27,10 +27,12 @@ struct LeakedNumbersTests {
 
     @Test func theStoredRangeFollows() async throws {
         try await self.allocator.allocate(5)
-        var leaked = LeakedNumbers()
-        for _ in 1..<LeakedNumbers.looksMin { try await self.allocator.repair(&leaked) { [9] } }
+        var leaked = [LeakedNumbers()]
+        for _ in 1..<LeakedNumbers.looksMin {
+            try await NumberAllocator.repair([self.allocator], leaked: &leaked) { [[9]] }
+        }
         await #expect(throws: NumberAllocator.Failure.taken) { try await self.allocator.allocate(5) }
-        try await self.allocator.repair(&leaked) { [9] }
+        try await NumberAllocator.repair([self.allocator], leaked: &leaked) { [[9]] }
         try await self.allocator.allocate(5)
         // What a service holds is taken, whatever the range said.
         await #expect(throws: NumberAllocator.Failure.taken) { try await self.allocator.allocate(9) }
@@ -38,10 +40,10 @@ struct LeakedNumbersTests {
 
     @Test func aNumberThatIsReleasedDuringARepairStaysFree() async throws {
         try await self.allocator.allocate(5)
-        var leaked = LeakedNumbers()
-        try await self.allocator.repair(&leaked) {
+        var leaked = [LeakedNumbers()]
+        try await NumberAllocator.repair([self.allocator], leaked: &leaked) {
             try await self.allocator.release(5)
-            return [5]
+            return [[5]]
         }
         await #expect(throws: Never.self) { try await self.allocator.allocate(5) }
     }

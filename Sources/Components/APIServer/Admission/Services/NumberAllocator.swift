@@ -60,14 +60,23 @@ struct NumberAllocator: Sendable {
         }
     }
 
-    /// Repairs the stored range while allocations go on. A number that is allocated but not held may be about to be
+    /// Repairs stored ranges while allocations go on. A number that is allocated but not held may be about to be
     /// used, so it is released only after several repairs have found it unused.
-    /// - Parameter listHeld: returns the numbers that stored objects hold.
-    func repair(_ leaked: inout LeakedNumbers, listHeld: () async throws -> Set<Int>) async throws {
-        // The range is read first, so that a number which is released after the list does not seem to be missing.
-        let taken = try await self.change { $0.taken }
-        let held = try await listHeld()
-        try await self.repair(held.subtracting(taken), releasing: leaked.observe(taken: taken, held: held))
+    /// - Parameters:
+    ///   - leaked: what earlier repairs have found, for each of the allocators.
+    ///   - listHeld: returns the numbers that stored objects hold, for each of the allocators.
+    static func repair(
+        _ allocators: [NumberAllocator],
+        leaked: inout [LeakedNumbers],
+        listHeld: () async throws -> [Set<Int>]
+    ) async throws {
+        // The ranges are read first, so that a number which is released after the list does not seem to be missing.
+        var taken: [Set<Int>] = []
+        for allocator in allocators { taken.append(try await allocator.change { $0.taken }) }
+        for (place, held) in try await listHeld().enumerated() {
+            let lost = leaked[place].observe(taken: taken[place], held: held)
+            try await allocators[place].repair(held.subtracting(taken[place]), releasing: lost)
+        }
     }
 
     private func change<R>(isDryRun: Bool = false, _ body: (inout NumberBitmap) throws -> R) async throws -> R {

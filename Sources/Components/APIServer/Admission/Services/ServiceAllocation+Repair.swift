@@ -23,15 +23,14 @@ extension ServiceAllocation {
 
     /// Periodically repairs the bitmaps from the Services, until the task is cancelled.
     func keepRepaired(from stored: StoredObjects, logger: Logger) async {
-        var leaked = (addresses: self.pools.map { _ in LeakedNumbers() }, ports: LeakedNumbers())
+        let allocators = self.pools.map(\.allocator) + [self.portAllocator]
+        var leaked = allocators.map { _ in LeakedNumbers() }
         while (try? await stored.clock.sleep(for: Self.repairInterval)) != nil {
             do {
-                for (place, pool) in self.pools.enumerated() {
-                    try await pool.allocator.repair(&leaked.addresses[place]) {
-                        pool.range.indices(of: try await self.held(stored).addresses)
-                    }
+                try await NumberAllocator.repair(allocators, leaked: &leaked) {
+                    let held = try await self.held(stored)
+                    return self.pools.map { $0.range.indices(of: held.addresses) } + [held.ports]
                 }
-                try await self.portAllocator.repair(&leaked.ports) { try await self.held(stored).ports }
             } catch {
                 guard !Task.isCancelled else { return }
                 logger.warning(
