@@ -39,6 +39,17 @@ package struct KernelRoutes {
         return try Self.routes(family).filter { $0.link == link }.map(\.range)
     }
 
+    /// The source address of a VXLAN device's packets; nil if it has none, or is another kind of link.
+    static func vxlanSource(link name: String) throws -> IPAddress? {
+        let header = [UInt8](repeating: 0, count: MemoryLayout<ifinfomsg>.size)
+        let request = header + Netlink.attribute(IFLA_IFNAME, name)
+        let link = try Netlink.ask(.route, type: RTM_GETLINK, isDump: false, request).first ?? []
+        let info = NetlinkAttributes(link.dropFirst(header.count)).nested(IFLA_LINKINFO)
+        guard info?.text(IFLA_INFO_KIND) == "vxlan", let settings = info?.nested(IFLA_INFO_DATA) else { return nil }
+        let source = settings.value(IFLA_VXLAN_LOCAL) ?? settings.value(IFLA_VXLAN_LOCAL6)
+        return source.flatMap { IPAddress(bytes: Array($0)) }
+    }
+
     private typealias Route = (range: CIDR, origin: UInt8, link: UInt32, gateway: IPAddress?)
 
     private static func routes(_ family: IPFamily) throws -> [Route] {

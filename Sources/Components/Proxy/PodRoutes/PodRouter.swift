@@ -185,18 +185,22 @@ package struct PodRouter: Sendable {
         let (link, backend) = (try HostLinks().links[tunnel], self.configuration.backend)
         let deletion = link == nil ? [] : ["link delete \(tunnel)"]
         guard needsVXLAN || backend == .wireguard else { return deletion }
-        guard let mtu = try backend.podMTU(nodeAddress: "\(self.configuration.nodeAddress)") else {
-            throw ProxyError(.noRoute, "no link has the node's address \(self.configuration.nodeAddress)")
+        let source = self.configuration.nodeAddress
+        guard let mtu = try backend.podMTU(nodeAddress: "\(source)") else {
+            throw ProxyError(.noRoute, "no link has the node's address \(source)")
         }
         // The device needs no IPv6 address: the kernel picks the one nearest to the destination, the pods' gateway.
         let addresses = ranges.filter { $0.family == .ipv4 }.map(\.address.description)
-        if let link, link.isUp, link.mtu == mtu, link.addresses == Set(addresses) { return [] }
+        if let link, link.isUp, link.mtu == mtu, link.addresses == Set(addresses) {
+            if try backend == .wireguard || KernelRoutes.vxlanSource(link: tunnel) == source { return [] }
+        }
         let setUp = addresses.map { "address add \($0)/32 dev \(tunnel)" } + ["link set \(tunnel) mtu \(mtu) up"]
         if backend == .wireguard {
             return [link == nil ? "link add \(tunnel) type wireguard" : "address flush dev \(tunnel)"] + setUp
         }
-        let local = self.configuration.nodeAddress.isIPv4 ? "" : " local ::"
-        let vxlan = "type vxlan id \(self.configuration.networkIdentifier) dstport \(Self.vxlanPort)\(local) nolearning"
+        // The other nodes' firewalls admit only the Node's address, which need not be the one that a route prefers.
+        let identifier = self.configuration.networkIdentifier
+        let vxlan = "type vxlan id \(identifier) dstport \(Self.vxlanPort) local \(source) nolearning"
         return deletion + ["link add \(tunnel) address \(RoutePlan.endpointMAC(of: ranges[0])) \(vxlan)"] + setUp
     }
 
