@@ -18,7 +18,9 @@ TEST_AS_ROOT := $(SUDO) env $(foreach name,JOBS LOGS PATIENCE,$(if $($(name)),$(
 FORMATTED := Package.swift Sources Tests
 # All clones of a user share what has been compiled and linted.
 MARTLET_CACHE ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/martlet
-TOOLCHAIN = $(shell dirname "$$(PATH='$(PATH)' swiftc -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)\/swift".*/\1/p')")
+find_toolchain = $(shell PATH='$(PATH)' swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\)/lib/swift".*|\1|p')
+# It is looked up at its first use, since some targets need no Swift.
+TOOLCHAIN = $(eval TOOLCHAIN := $(find_toolchain))$(TOOLCHAIN)
 # The toolchain of releases. Run `make test-release` before changing it, since an optimizer can have faults of its own.
 SWIFT_VERSION := $(file < .swift-version)
 # The package manager calls the compilers through Sources/Packaging/Compilers/launcher.py.

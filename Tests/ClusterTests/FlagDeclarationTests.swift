@@ -11,27 +11,25 @@ struct FlagDeclarationTests {
         @Option(name: .customLong("port")) var second = 2
     }
 
-    private static func check(_ command: any ParsableCommand.Type) throws {
-        try command._validate(parent: nil)
-        for subcommand in command.configuration.subcommands { try Self.check(subcommand) }
+    private static func commands(from root: any ParsableCommand.Type) -> [any ParsableCommand.Type] {
+        [root] + root.configuration.subcommands.flatMap { Self.commands(from: $0) }
     }
 
     @Test func allCommandsAreDeclaredCorrectly() throws {
-        try Self.check(MartletCommand.self)
-        try Self.check(MctlCommand.self)
+        for command in Self.commands(from: MartletCommand.self) + Self.commands(from: MctlCommand.self) {
+            try command._validate(parent: nil)
+        }
     }
 
     /// For a name that is left out, the parser searches all conformances of the program at each start.
     @Test func allCommandsOfMartletSpellOutTheirNames() {
-        var commands: [any ParsableCommand.Type] = [MartletCommand.self]
-        while let command = commands.popLast() {
+        for command in Self.commands(from: MartletCommand.self) {
             let configuration = command.configuration
             #expect(configuration.commandName != nil, "\(configuration.abstract)")
-            commands += configuration.subcommands
         }
     }
 
     @Test func aNameThatIsUsedTwiceIsFound() {
-        #expect(throws: (any Error).self) { try Self.check(Ambiguous.self) }
+        #expect(throws: (any Error).self) { try Ambiguous._validate(parent: nil) }
     }
 }

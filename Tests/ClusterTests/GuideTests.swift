@@ -13,16 +13,15 @@ struct GuideTests {
         var lines: [String] = []
     }
 
-    private static let root = Repository.root
     private static let guide = "Sources/Guide.docc"
 
     private static func pages() throws -> [String] {
-        try FileManager.default.contentsOfDirectory(atPath: Self.root.appending(path: Self.guide).path).sorted()
+        try FileManager.default.contentsOfDirectory(atPath: Repository.path(Self.guide)).sorted()
             .filter { $0.hasSuffix(".md") }.map { String($0.dropLast(".md".count)) }
     }
 
     private static func text(_ path: String) throws -> String {
-        try String(contentsOf: Self.root.appending(path: path), encoding: .utf8)
+        try String(contentsOf: Repository.root.appending(path: path), encoding: .utf8)
     }
 
     private static func blocks(of page: String) throws -> [Block] {
@@ -58,7 +57,7 @@ struct GuideTests {
     }
 
     @Test func everyExampleIsTestedAndInTheGuide() throws {
-        let folder = Self.root.appending(path: "Sources/Examples").path
+        let folder = Repository.path("Sources/Examples")
         let names = try FileManager.default.contentsOfDirectory(atPath: folder).filter { !$0.contains(".") }
         let transcripts = try ["examples", "all-examples"].map {
             try Self.text("Tests/ClusterTests/Transcripts/Guide/\($0).txt")
@@ -71,13 +70,13 @@ struct GuideTests {
 
     @Test func linksLeadToFilesAndEveryPageIsListed() throws {
         let pages = try Self.pages()
-        let modules = try FileManager.default.subpathsOfDirectory(atPath: Self.root.appending(path: "Sources").path)
+        let modules = try FileManager.default.subpathsOfDirectory(atPath: Repository.path("Sources"))
         let paths =
             ["README.md"] + ["CONTRIBUTING", "NEW-RELEASE", "SECURITY"].map { ".github/\($0).md" }
             + pages.map { "\(Self.guide)/\($0).md" }
             + modules.filter { $0.hasSuffix("/README.md") }.map { "Sources/\($0)" }
         for path in paths {
-            let folder = Self.root.appending(path: path).deletingLastPathComponent()
+            let folder = Repository.root.appending(path: path).deletingLastPathComponent()
             for link in ((try? Self.text(path)) ?? "").matches(of: /\]\(([^)#:]+\.md)[)#]/) {
                 #expect(FileManager.default.fileExists(atPath: "\(folder.path)/\(link.1)"), "\(path): \(link.1)")
             }

@@ -1,6 +1,7 @@
 import Linux
 import RPC
 import Runtime
+import TestPaths
 import TestSupport
 import Wire
 
@@ -8,7 +9,7 @@ import Wire
 struct MartletProcess {
     let pid: Int32
 
-    private static let program = TestTools.built("martlet")
+    private static let program = Repository.program("martlet")
 
     static var isPossible: Bool { Files.exists(self.program) }
 

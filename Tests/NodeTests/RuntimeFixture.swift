@@ -2,6 +2,7 @@ import Linux
 import Logging
 import RPC
 import Runtime
+import TestPaths
 import TestSupport
 import Transport
 import Wire
@@ -94,5 +95,5 @@ struct RuntimeFixture: CRIFixture {
     }
 
     /// The shim that was built with the tests.
-    static let shimPath = TestTools.built("containerd-shim-martlet-v1")
+    static let shimPath = Repository.program("containerd-shim-martlet-v1")
 }

@@ -1,5 +1,6 @@
 import Foundation
 import Store
+import TestPaths
 import TestSupport
 import Transport
 
@@ -7,7 +8,7 @@ import Transport
 final class MartletProcess: Sendable {
     struct NotStarted: Error {}
 
-    static let path = TestTools.built("martlet")
+    static let path = Repository.program("martlet")
 
     static var isBuilt: Bool { FileManager.default.isExecutableFile(atPath: Self.path) }
 

@@ -16,6 +16,9 @@ package enum Repository {
     /// The directory of the build that these tests are part of, which also has the programs.
     package static let build = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
 
+    /// The path of one of Martlet's own programs, as it was built with these tests.
+    package static func program(_ name: String) -> String { Self.build.appending(path: name).path }
+
     /// The absolute path of a file, given its path from the root.
     package static func path(_ path: String) -> String { Self.root.appending(path: path).path }
 }

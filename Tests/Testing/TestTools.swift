@@ -14,11 +14,6 @@ package enum TestTools {
     package static let debianKubectl = Self.root + "/debian/usr/bin/kubectl"
     /// An interpreter with the packages of `Tests/Harness/requirements.txt`.
     package static let python = Self.root + "/python/bin/python"
-
-    /// The path of one of Martlet's own programs, as it was built with these tests.
-    package static func built(_ program: String) -> String {
-        Repository.build.appending(path: program).path
-    }
 }
 
 extension Trait where Self == ConditionTrait {

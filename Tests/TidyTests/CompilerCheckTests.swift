@@ -1,4 +1,5 @@
 import Foundation
+import TestPaths
 import Testing
 
 /// The self-test by which a wrongly compiled `martlet` refuses to start.
@@ -21,7 +22,7 @@ struct CompilerCheckTests {
     }
 
     @Test func aBuildWithTheManifestsFlagsStarts() throws {
-        let manifest = try String(contentsOf: SourceTree.root.appending(path: "Package.swift"), encoding: .utf8)
+        let manifest = try String(contentsOf: Repository.root.appending(path: "Package.swift"), encoding: .utf8)
         let option = try #require(manifest.firstMatch(of: /"-Xllvm", "(.*?)"/)).1
         #expect(try SourceTree.run("sh", ["-c", Self.script, "sh", "-Xllvm", String(option)]).output == "starts\n")
     }

@@ -1,4 +1,5 @@
 import Foundation
+import TestPaths
 import Testing
 
 /// The table of controllers in `Sources/Components/Controllers/README.md`.
@@ -20,7 +21,7 @@ struct ControllerTableTests {
 
     @Test func everyControllerHasATestOrAReason() throws {
         let text = try String(
-            contentsOf: SourceTree.root.appending(path: "Sources/Components/Controllers/README.md"),
+            contentsOf: Repository.root.appending(path: "Sources/Components/Controllers/README.md"),
             encoding: .utf8
         )
         let rows = text.split(separator: "\n").filter { $0.hasPrefix("| ") }.dropFirst().map { line in

@@ -37,8 +37,6 @@ enum SourceTree {
         }
     }
 
-    static let root = Repository.root
-
     static let sources = Self.files(under: "Sources").filter { !$0.path.hasPrefix("Sources/Examples/") }
     /// These are written as users of the libraries would write them, so that most rules do not apply.
     static let examples = Self.files(under: "Sources/Examples")
@@ -57,7 +55,7 @@ enum SourceTree {
         let pipe = Pipe()
         process.executableURL = URL(filePath: "/usr/bin/env")
         process.arguments = [program] + arguments
-        process.currentDirectoryURL = Self.root
+        process.currentDirectoryURL = Repository.root
         process.standardOutput = pipe
         process.standardError = pipe
         try process.run()
@@ -67,7 +65,7 @@ enum SourceTree {
     }
 
     private static func files(under folder: String) -> [File] {
-        let base = Self.root.appending(path: folder)
+        let base = Repository.root.appending(path: folder)
         let paths = FileManager.default.enumerator(atPath: base.path)?.compactMap { $0 as? String } ?? []
         return paths.filter { $0.hasSuffix(".swift") }.sorted().compactMap { path in
             // Generated files count for no rule of size or words.

@@ -1,4 +1,5 @@
 import Foundation
+import TestPaths
 import Testing
 
 /// The style rules that a program can hold.
@@ -21,7 +22,7 @@ struct TidyTests {
 
     @Test func eachTargetLiesInTheFolderOfItsLayer() throws {
         func entries(of folder: String) throws -> Set<String> {
-            Set(try FileManager.default.contentsOfDirectory(atPath: SourceTree.root.appending(path: folder).path))
+            Set(try FileManager.default.contentsOfDirectory(atPath: Repository.path(folder)))
         }
         #expect(try entries(of: "Sources") == Set(ModuleMap.folders + ["Examples", "Guide.docc", "Packaging"]))
         for (folder, targets) in zip(ModuleMap.folders, ModuleMap.layers) {
@@ -31,10 +32,10 @@ struct TidyTests {
     }
 
     @Test func allFilesOfTheDashboardAreCompiledIn() throws {
-        let web = SourceTree.root.appending(path: "Sources/Components/Dashboard/Web").path
+        let web = Repository.path("Sources/Components/Dashboard/Web")
         let files = try FileManager.default.subpathsOfDirectory(atPath: web).filter { $0.contains(".") }
         let table = try String(
-            contentsOf: SourceTree.root.appending(path: "Sources/C/CDashboard/files.c"),
+            contentsOf: Repository.root.appending(path: "Sources/C/CDashboard/files.c"),
             encoding: .utf8
         )
         let listed = table.matches(of: /\{"([^"]+)".*\n#embed ".*?\/Web\/\1"/).map { String($0.1) }
@@ -164,7 +165,7 @@ struct TidyTests {
     }
 
     private static func manifest() throws -> String {
-        try String(contentsOf: SourceTree.root.appending(path: "Package.swift"), encoding: .utf8)
+        try String(contentsOf: Repository.root.appending(path: "Package.swift"), encoding: .utf8)
     }
 
     /// The direct dependencies of each target. Products of other packages have the names of the manifest's constants.

@@ -65,10 +65,13 @@ class SwiftModule:
         self.is_dependency = self.sources[0].startswith(f"{ROOT}/.build/checkouts/")
         is_for_plugins = self.folder.endswith("-tool.build")
         self.is_optimized_here = self.name in OPTIMIZED_MODULES and "-Onone" in command and not is_for_plugins
+        # This file is not linked. In it, ByteWiseTextTests finds the calls that the optimizer has inlined.
+        self.unoptimized_object = f"{self.folder}/unoptimized.o"
+        self.has_unoptimized_object = self.is_optimized_here and not self.is_dependency
 
     def compile(self):
         self.choose_flags()
-        remove(f"{self.folder}/unoptimized.o")
+        remove(self.unoptimized_object)
         incremental_state = self.file_map[""]["swift-dependencies"].removesuffix("swiftdeps") + "priors"
         may_be_incremental = "-Onone" in self.command and not self.is_dependency and os.path.exists(self.module_file)
         if may_be_incremental and os.path.exists(incremental_state):
@@ -86,7 +89,7 @@ class SwiftModule:
         for path in self.sources:
             remove(self.file_map[path]["object"])
         whole.run()
-        if self.unoptimized_object:
+        if self.has_unoptimized_object:
             self.unoptimized_command().run()
         entry.save()
 
@@ -122,12 +125,7 @@ class SwiftModule:
     def outputs(self):
         outputs = [self.file_map[path]["object"] for path in self.sources]
         outputs += [self.module_file.removesuffix("module") + suffix for suffix in ("module", "doc", "sourceinfo")]
-        return outputs + ([self.unoptimized_object] if self.unoptimized_object else [])
-
-    @property
-    def unoptimized_object(self):
-        """A file that is not linked. In it, ByteWiseTextTests finds the calls that the optimizer has inlined."""
-        return f"{self.folder}/unoptimized.o" if self.is_optimized_here and not self.is_dependency else None
+        return outputs + ([self.unoptimized_object] if self.has_unoptimized_object else [])
 
     def unoptimized_command(self):
         command = Command(self.command)

@@ -1,4 +1,5 @@
 import Foundation
+import TestPaths
 import TestSupport
 import Testing
 
@@ -70,7 +71,7 @@ struct TopTests {
         error: unable to parse requirement: found '!', expected: identifier
         """
 
-    private static let mctl = TestTools.built("mctl")
+    private static let mctl = Repository.program("mctl")
 
     @Test(.needs(TestTools.kubectl))
     func printsWhatIsUsed() async throws {

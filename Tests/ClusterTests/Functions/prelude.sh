@@ -92,3 +92,6 @@ deploy_hello() {
    terminationGracePeriodSeconds: 1, containers: [{name: hello, image: "$IMAGE", ports: [{containerPort: 8080}]}]}}}}
 END
 }
+
+# move_to ADDRESS: replaces the machine's addresses, which also removes its default route.
+move_to() { ip address flush up0 scope global && ip address add $1/24 dev up0; }

@@ -9,7 +9,6 @@ template() {
         image: 'martlet.local/hello:1', command: [sh, -c, '$2'], ports: [{containerPort: 8080}]}], $3}}"
 }
 workload() { object apps/v1/$1 $2 "spec: {selector: {matchLabels: {app: $2}}, $(template $2 "$3" "$5"), $4}"; }
-service() { object v1/Service $1 "spec: {selector: {app: $2}, ports: [{port: 80, targetPort: 8080}]}"; }
 route() { echo "{path: $1, pathType: Prefix, backend: {service: {name: $2, port: {number: 80}}}}"; }
 serve='echo "<b>listening</b>"; echo "cache is warm"; hostname > /www/index.html; exec httpd -f -v -p 8080 -h /www'
 
@@ -22,7 +21,9 @@ workload DaemonSet agent 'exec sleep 9000'
 object batch/v1/Job migrate "spec: {$(template migrate 'echo done' 'restartPolicy: Never')}"
 object batch/v1/CronJob report "spec: {schedule: '0 3 1 1 *',
     jobTemplate: {spec: {$(template report 'echo done' 'restartPolicy: Never')}}}"
-service web web; service catalog catalog; service search serach
+service web 'app: web' 8080
+service catalog 'app: catalog' 8080
+service search 'app: serach' 8080
 object networking.k8s.io/v1/Ingress shop "spec: {rules: [{host: shop.example.com,
     http: {paths: [$(route / web), $(route /catalog catalog)]}}]}"
 object networking.k8s.io/v1/NetworkPolicy quiet 'spec: {podSelector: {matchLabels: {app: agent}}}'

@@ -9,9 +9,6 @@ deployment() {
         spec: {terminationGracePeriodSeconds: 1, containers: [{name: c, image: '$IMAGE', $2}], $3}}}" "$4"
 }
 
-# service NAME SELECTOR TARGET_PORT
-service() { object v1/Service $1 "spec: {selector: {$2}, ports: [{port: 80, targetPort: $3}]}"; }
-
 # ingress NAME SERVICE PORT [CLASS]
 ingress() {
     object networking.k8s.io/v1/Ingress $1 \

@@ -8,6 +8,3 @@ said() {
 
 # fake_martlet VERSION: writes the program `fake`, which can only say that it has this version of Kubernetes.
 fake_martlet() { printf '#!/bin/sh\necho "martlet 9 (Kubernetes %s)"\n' $1 > fake && chmod +x fake; }
-
-# move_machine: gives the machine another address, as a replacement would have.
-move_machine() { ip address flush up0 && ip address add 192.0.2.9/24 dev up0; }

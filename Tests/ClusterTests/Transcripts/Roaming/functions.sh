@@ -3,9 +3,6 @@
 # name_server ADDRESS: gives the machine an /etc/resolv.conf of its own with this server.
 name_server() { echo "nameserver $1" > $D.harness/resolver && mount --bind $D.harness/resolver /etc/resolv.conf; }
 
-# move_to ADDRESS: replaces the machine's addresses, which also removes its default route.
-move_to() { ip address flush up0 scope global && ip address add $1/24 dev up0; }
-
 # node_ips: prints the addresses of the Node.
 node_ips() { field nodes '..addresses[?(@.type=="InternalIP")].address'; }
 
