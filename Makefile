@@ -225,7 +225,7 @@ SEED ?= 1
 SEEDS ?= $(if $(HOURS),100,1000)
 
 SIMULATED = RAFT_SEED=$$seed RAFT_SEEDS=$(SEEDS) SIMULATION_SEED=$$seed SIMULATION_SEEDS=$(SEEDS) \
-    PROGRAMS=.build/debug .build/debug/martletPackageTests.xctest --testing-library swift-testing \
+    MARTLET_TEST_HARNESS=1 .build/debug/martletPackageTests.xctest --testing-library swift-testing \
     --no-parallel --filter 'RaftClusterTests|StoreSimulationTests.StoreSimulationTests'
 
 simulate: test-build ## Run Raft and the store through SEEDS simulated clusters with faults, from SEED on; or anew for HOURS.

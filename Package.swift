@@ -12,6 +12,7 @@ let strict: [SwiftSetting] = [
     .treatAllWarnings(as: .error),
     // Swift 6.3.1 drops stores to the result of an async function (findings/swift-async-result-stores-dropped.sh). This
     // keeps LLVM's dead store elimination within basic blocks. The Makefile gives it to the dependencies, too.
+    // From tools version 6.2 on, a package with such flags can still be a dependency of others.
     .unsafeFlags(["-Xllvm", "-dse-memoryssa-otherbb-cost=1000"]),
     // Object files from before a change to LLVM's options would otherwise be kept.
     .unsafeFlags(["-Xfrontend", "-disable-incremental-llvm-codegen"], .when(configuration: .release)),
@@ -94,7 +95,7 @@ func example(_ name: String, _ dependencies: [Target.Dependency], exclude: [Stri
 func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
     .testTarget(
         name: name,
-        dependencies: dependencies + ["TestPaths"],
+        dependencies: dependencies + ["CPlainRun", "TestPaths"],
         exclude: exclude,
         swiftSettings: strict,
         linkerSettings: [linker]
@@ -522,12 +523,7 @@ let package = Package(
                 arguments,
             ]
         ),
-        .testTarget(
-            name: "TidyTests",
-            dependencies: ["CPlainRun", "TestPaths"],
-            exclude: ["counts.py"],
-            swiftSettings: strict
-        ),
+        tests("TidyTests", [], exclude: ["counts.py"]),
         tests(
             "NodeTests",
             [
@@ -564,13 +560,15 @@ if Context.environment["MARTLET_FUZZ"] != nil {
     )
 }
 
-// Whoever works on one component builds only its tests: MARTLET_TESTS=StoreTests,RaftTests swift build --build-tests
+// Whoever works on one component builds only its tests:
+// MARTLET_TESTS=StoreTests,RaftTests swift test --scratch-path .build-plain
 if let wanted = Context.environment["MARTLET_TESTS"]?.split(separator: ",") {
     package.targets.removeAll { $0.type == .test && !wanted.contains(Substring($0.name)) }
 }
 
 // For its own entry point, SwiftPM searches an index of the tests for XCTest cases. There are none, and the index takes
-// time and cannot be cached. So make's builds have Tests/Main, with which a plain `swift test` would run nothing.
+// time and cannot be cached. Make's builds use Tests/Main instead. Other builds must not, because `swift test` would
+// then run nothing (findings/swiftpm-xctmain-skips-swift-testing.sh).
 if Context.environment["MARTLET_TOOLCHAIN"] != nil {
     package.targets.append(.testTarget(name: "Anchor", path: "Tests/Main/Anchor"))
 }

@@ -49,6 +49,7 @@ def prepare_environment(options):
     programs = os.path.realpath(os.environ.get("PROGRAMS", TESTS.parent / ".build/debug"))
     os.environ["PROGRAMS"] = programs
     os.environ["MARTLET_PROGRAM"] = os.path.realpath(os.environ.get("MARTLET_PROGRAM", f"{programs}/martlet"))
+    os.environ["MARTLET_TEST_HARNESS"] = "1"
     os.environ["ROOT"] = str(TESTS.parent)
     os.environ["PATH"] += ":/usr/sbin:/sbin:/opt/swift/usr/bin"
     # Swift Testing would record a backtrace for each error that any code throws, and the report shows none.

@@ -20,8 +20,8 @@ static bool has(char **arguments, const char *word) {
 
 // glibc gives constructors the arguments of `main`.
 __attribute__((constructor)) static void prepare(int count, char **arguments) {
-    // Tests/run.py sets this variable, and has a report of its own.
-    if (getenv("PROGRAMS") || !has(arguments, "swift-testing") || has(arguments, "list")) return;
+    // Tests/run.py and make set this variable, since they choose the tests themselves.
+    if (getenv("MARTLET_TEST_HARNESS") || !has(arguments, "swift-testing") || has(arguments, "list")) return;
     // Some tests count what their process holds, and thousands at once would run into each other's time limits.
     setenv("SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH", "1", false);
     atexit(name_what_was_left_out);
