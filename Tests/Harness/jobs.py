@@ -12,10 +12,12 @@ from report import Report
 
 # A target that takes longer is split between processes, so that the lanes end together.
 PART_SECONDS = 240
+# A transcript without a recorded duration is new or long, and should start early.
+UNRECORDED_SECONDS = 120
 
 
 class SwiftPart:
-    """Some suites of one target, in a process and, for root, in namespaces of its own.
+    """Some suites or whole targets, in a process and, for root, in namespaces of its own.
 
     The namespaces protect the machine, and tests of the node count what is mounted, linked and running on theirs.
     """
@@ -24,6 +26,10 @@ class SwiftPart:
         self.name = name
         self.prefixes = prefixes
         self.seconds = seconds
+
+    @property
+    def is_whole_target(self):
+        return self.prefixes == [self.name + "."]
 
     @staticmethod
     def command(*arguments):
@@ -53,7 +59,7 @@ class SwiftPart:
     @classmethod
     def join_small(cls, parts):
         """Puts the quick targets into one process, since starting one takes more than a second."""
-        small = [part for part in parts if part.name + "." in part.prefixes and 0 < part.seconds < PART_SECONDS / 8]
+        small = [part for part in parts if part.is_whole_target and 0 < part.seconds < PART_SECONDS / 8]
         if len(small) < 2:
             return parts
         joined = cls("QuickTargets", [part.name + "." for part in small], sum(part.seconds for part in small))
@@ -95,7 +101,7 @@ class ClusterTest:
         self.case = case
         self.rewrites = rewrites
         self.name = transcript.name + (f" {case.variables}" if len(transcript.cases) > 1 and case.variables else "")
-        self.seconds = durations[self.name]
+        self.seconds = durations.get(self.name, UNRECORDED_SECONDS)
 
     def run(self, log):
         report = Report()

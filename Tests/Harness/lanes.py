@@ -6,8 +6,10 @@ import re
 import sys
 import time
 
+from report import Report
+
 DURATIONS = pathlib.Path(__file__).with_name("durations.tsv")
-# The estimate for a suite or a transcript that is not recorded. Quicker ones are not worth a line.
+# The estimate for a suite that is not recorded. Quicker ones are not worth a line.
 USUAL_SECONDS = 0.2
 RECORDED_FROM_SECONDS = 1
 
@@ -54,7 +56,12 @@ def run_all(jobs, lanes, logs, report):
 
     def run(job):
         progress.starts[job] = time.monotonic()
-        return job.run(logs / (re.sub(r"[^\w=.-]+", "_", job.name)[:200] + ".log"))
+        try:
+            return job.run(logs / (re.sub(r"[^\w=.-]+", "_", job.name)[:200] + ".log"))
+        except Exception as error:
+            failure = Report()
+            failure.add(job.name, 0, [f"could not be run: {type(error).__name__}: {error}"])
+            return failure
 
     pool = concurrent.futures.ThreadPoolExecutor(lanes)
     pending = {pool.submit(run, job): job for job in sorted(jobs, key=lambda job: -job.seconds)}
@@ -66,9 +73,6 @@ def run_all(jobs, lanes, logs, report):
         for future in concurrent.futures.wait(pending, 1, concurrent.futures.FIRST_COMPLETED).done:
             job = pending.pop(future)
             progress.ends[job] = time.monotonic()
-            if future.exception():
-                report.failures[job.name].append(f"could not be run: {future.exception()!r}")
-                continue
             report.merge(future.result())
             for test, lines in future.result().failures.items():
                 print(f"{erase}Failed: {test}: {lines[0][:200].splitlines()[0]}", flush=True)
