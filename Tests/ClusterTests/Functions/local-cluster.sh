@@ -19,7 +19,6 @@ members_at() {
         --endpoints https://$(address_of $1):2379 member list | awk -F ', ' '{ print $3, $6 == "true" ? "learner" : "voter" }' | sort
 }
 # Prints what changes when a pod is replaced or a container restarts.
-pod_lives() { kubectl get pods -o jsonpath='{range .items[*]}{.metadata.uid} {..restartCount}{"\n"}{end}'; }
 milliseconds() { echo $((${EPOCHREALTIME/./} / 1000)); }
 
 # import_image NODE NAME MEGABYTES: imports an image of `make_image` on that node alone.

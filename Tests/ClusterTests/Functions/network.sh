@@ -1,15 +1,6 @@
 # shellcheck shell=bash
 # Servers, clients and neighbours for the tests of the network.
 
-# field OBJECT JSONPATH [FLAG...]: prints fields of an object on one line.
-field() { kubectl get $1 -o jsonpath="{$2}{'\n'}" "${@:3}"; }
-
-# event SELECTOR [FLAG...]: waits for an Event with these fields, and prints the messages of all that have them.
-event() {
-    await events 'length > 0' --field-selector "$@" &&
-        kubectl get events -o json --field-selector "$@" | jq -r '[.items[].message] | unique[]'
-}
-
 # make_namespace VARIABLE: makes a network namespace, and sets the variable to a process in it.
 make_namespace() {
     unshare -n sleep infinity > /dev/null 2>&1 &

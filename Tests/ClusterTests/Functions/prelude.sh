@@ -31,6 +31,7 @@ until_true() {
     local deadline=$((SECONDS + PATIENCE)) tries=0
     until "$@" > /dev/null 2>&1; do
         [ $SECONDS -lt $deadline ] || { echo "timed out: $*"; return 1; }
+        # The pause grows from 0.1 to 0.5 seconds.
         sleep 0.$((++tries < 8 ? tries / 2 + 1 : 5))
     done
 }
@@ -41,11 +42,8 @@ await() {
     local resource=${1%%/*} condition=$2 subject=. deadline=$((SECONDS + PATIENCE)) flags=("${@:3}") verdict
     [[ $1 != */* ]] || { subject=first; flags+=(--field-selector "metadata.name=${1#*/}"); }
     local program="include \"await\"; until_holds($subject | ($condition))"
-    # A deletion can fall between the list and the watch, and the API server may be away. Both are then begun anew.
     while [ $SECONDS -lt $deadline ]; do
-        verdict=$(exec < <(list_and_watch $resource "${flags[@]}")
-            jq -n -L "$ROOT/Tests/ClusterTests/Functions" "$program"
-            set -- $?; kill $! 2> /dev/null; exit $1)
+        verdict=$(watch_once "$program" $resource "${flags[@]}")
         [ $? != 3 ] || return 1 # jq has reported a syntax error.
         [ "$verdict" != true ] || return 0
         sleep 0.3
@@ -55,10 +53,35 @@ await() {
     return 1
 }
 
+# watch_once PROGRAM RESOURCE [FLAG...]: runs a jq program on a list and its watch. Call it in a subshell.
+watch_once() {
+    exec < <(list_and_watch "${@:2}")
+    jq -n -L "$ROOT/Tests/ClusterTests/Functions" "$1"
+    local status=$?
+    kill $! 2> /dev/null
+    return $status
+}
+
+# kubectl cannot watch from the list's version, so it misses a deletion between the two. The watch therefore ends soon.
 list_and_watch() {
     exec 2> /dev/null
     kubectl get "$@" -o json --request-timeout 30s &&
         exec kubectl get "$@" -o json --watch --output-watch-events --request-timeout 5s
+}
+
+# field OBJECT JSONPATH [FLAG...]: prints fields of an object on one line.
+field() { kubectl get $1 -o jsonpath="{$2}{'\n'}" "${@:3}"; }
+
+# event SELECTOR [FLAG...]: waits for an Event with these fields, and prints the messages of all that have them.
+event() {
+    await events 'length > 0' --field-selector "$@" &&
+        kubectl get events -o json --field-selector "$@" | jq -r '[.items[].message] | unique[]'
+}
+
+# pod_lives [FLAG...]: prints what changes if a pod is replaced, evicted or restarted.
+pod_lives() {
+    kubectl get pods "$@" \
+        -o custom-columns=UID:.metadata.uid,PHASE:.status.phase,RESTARTS:..restartCount,END:.metadata.deletionTimestamp
 }
 
 # apply [FLAG...]: applies the YAML of its input, which may be in flow style, without a word.

@@ -6,9 +6,3 @@ node_processes() { pgrep -f "up --data-dir $D/"; }
 
 # signal_node SIGNAL: sends a signal to the supervisor, and waits until all of the node's processes have ended.
 signal_node() { kill -$1 $(< $D/state/martlet.pid) && flock --timeout $PATIENCE $D/state/martlet.pid true; }
-
-# hello_pods: prints what changes if a pod of the Deployment `hello` is replaced, evicted or restarted.
-hello_pods() {
-    kubectl get pods -l app=hello \
-        -o custom-columns=UID:.metadata.uid,PHASE:.status.phase,RESTARTS:..restartCount,END:.metadata.deletionTimestamp
-}
