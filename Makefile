@@ -241,8 +241,8 @@ endif
 FUZZ_TARGETS ?= $(shell sed -n 's/^    case \([a-zA-Z0-9]*\)$$/\1/p' Tests/Fuzzing/FuzzTarget.swift)
 FUZZ_SECONDS ?= 60
 
-fuzz: deps ## Look for bytes that a reader mishandles, FUZZ_SECONDS for each of FUZZ_TARGETS; what is found joins the samples.
-	MARTLET_FUZZ=1 $(ALLOCATOR) swift build --sanitize fuzzer --scratch-path .build/fuzz --product martlet-fuzz
+fuzz: prepare ## Look for bytes that a reader mishandles, FUZZ_SECONDS for each of FUZZ_TARGETS; what is found joins the samples.
+	MARTLET_FUZZ=1 $(ALLOCATOR) swift build --force-resolved-versions --sanitize fuzzer --scratch-path .build/fuzz --product martlet-fuzz
 	@for target in $(FUZZ_TARGETS); do \
 	    kept=.build/fuzz/corpus/$$target; samples=Tests/FuzzTests/Corpus/$$target; mkdir -p $$kept; \
 	    echo "$$target"; SWIFT_BACKTRACE=enable=no FUZZ_TARGET=$$target .build/fuzz/debug/martlet-fuzz -max_total_time=$(FUZZ_SECONDS) -max_len=4096 \

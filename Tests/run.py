@@ -4,6 +4,7 @@
 environment:
   JOBS             how many jobs run at a time
   LOGS             a directory that keeps each job's output; otherwise that is kept only after a failure
+  PATIENCE         the seconds after which a transcript gives up a wait, by default 120
   PROGRAMS         the directory of the build, by default .build/debug
   MARTLET_PROGRAM  the martlet that transcripts test, by default the one in PROGRAMS
 """
