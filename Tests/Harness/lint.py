@@ -35,7 +35,7 @@ def extract_transcripts():
 def lint(command, rules, files):
     """Returns true if the linter accepts all files."""
     memory = pathlib.Path(sys.argv[1], f"passed-{command[0]}")
-    passed = memory.read_text().split() if memory.exists() else []
+    passed = memory.read_text(errors="replace").split() if memory.exists() else []
     linter = subprocess.check_output([command[0], "--version"]) + " ".join(command).encode() + rules.read_bytes()
     by_digest = {hashlib.sha256(linter + bytes(file) + file.read_bytes()).hexdigest(): file for file in files}
     changed = by_digest.keys() - set(passed)

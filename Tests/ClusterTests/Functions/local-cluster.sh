@@ -18,7 +18,6 @@ members_at() {
     etcdctl --cacert $pki/ca.crt --cert $pki/client.crt --key $pki/client.key \
         --endpoints https://$(address_of $1):2379 member list | awk -F ', ' '{ print $3, $6 == "true" ? "learner" : "voter" }' | sort
 }
-# Prints what changes when a pod is replaced or a container restarts.
 milliseconds() { echo $((${EPOCHREALTIME/./} / 1000)); }
 
 # import_image NODE NAME MEGABYTES: imports an image of `make_image` on that node alone.

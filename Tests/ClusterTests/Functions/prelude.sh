@@ -22,7 +22,8 @@ quietly() {
     local harness_file=$D.harness/quiet-$BASHPID-${#FUNCNAME[@]}
     "$@" > $harness_file 2>&1 && return
     set -- $?
-    cat $harness_file
+    # A loop or a list would hide a failure without output.
+    if [ -s $harness_file ]; then cat $harness_file; else echo "failed with status $1"; fi
     return $1
 }
 
