@@ -14,6 +14,7 @@ struct NodeRegistration: Sendable {
     /// The annotation by which a worker asks for its Node to be deleted, which it may not do itself.
     static let leavingAnnotation = "martlet.io/leaving"
     static let controlPlaneLabel = "node-role.kubernetes.io/control-plane"
+    private static let attemptsMax = 20
 
     let options: ClusterOptions
     let client: KubernetesClient
@@ -81,7 +82,10 @@ struct NodeRegistration: Sendable {
             do {
                 if wanted != node { try await self.client.update(wanted) }
                 return
-            } catch let error as StatusError where error.status.code == 409 && attempt < 5 {}
+            } catch let error as StatusError where error.isConflict && attempt < Self.attemptsMax {
+                // Several controllers write a Node that has just become ready, one right after the other.
+                try await self.clock.sleep(for: .milliseconds(10) * attempt)
+            }
         }
     }
 
