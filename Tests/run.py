@@ -120,10 +120,10 @@ def main():
     allowed = [line for line in lines if line and not line.startswith("#")]
     report.allow_only(allowed + (["needs root"] if options.unit else []))
     print(*report.lines(), sep="\n")
+    if report.failures:
+        sys.exit("No durations were recorded, since a test that fails ends early." if options.record else 1)
     if options.record:
         lanes.record_durations(report)
-    if report.failures:
-        sys.exit(1)
     if not os.environ.get("LOGS"):
         shutil.rmtree(logs)
 

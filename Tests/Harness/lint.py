@@ -33,10 +33,11 @@ def extract_transcripts():
 
 
 def lint(command, rules, files):
-    """Returns true if the linter accepts all files."""
+    """Returns true if the linter accepts all files. After a change to one of the files in `rules`, it reads all again."""
     memory = pathlib.Path(sys.argv[1], f"passed-{command[0]}")
     passed = memory.read_text(errors="replace").split() if memory.exists() else []
-    linter = subprocess.check_output([command[0], "--version"]) + " ".join(command).encode() + rules.read_bytes()
+    linter = subprocess.check_output([command[0], "--version"]) + " ".join(command).encode()
+    linter += hashlib.sha256(b"".join(file.read_bytes() for file in rules)).digest()
     by_digest = {hashlib.sha256(linter + bytes(file) + file.read_bytes()).hexdigest(): file for file in files}
     changed = by_digest.keys() - set(passed)
     if not changed:
@@ -56,9 +57,11 @@ try:
     scripts = [pathlib.Path(".ci/run"), *find("*.sh", "postinst", "postrm", "prerm"), *extract_transcripts()]
 except FormatError as error:
     sys.exit(str(error))
+# The verdict on a script also depends on the files that it sources, which are those without a #! line.
+sourced = sorted(file for file in find("*.sh") if not file.read_bytes().startswith(b"#!"))
 swift_files = [pathlib.Path("Package.swift"), *find("*.swift")]
 verdicts = [
-    lint(["shellcheck", "--external-sources", "--source-path=SCRIPTDIR"], SHELL_RULES, scripts),
-    lint(["swift-format", "lint", "--strict", "--parallel"], pathlib.Path(".swift-format"), swift_files),
+    lint(["shellcheck", "--external-sources", "--source-path=SCRIPTDIR"], [SHELL_RULES, *sourced], scripts),
+    lint(["swift-format", "lint", "--strict", "--parallel"], [pathlib.Path(".swift-format")], swift_files),
 ]
 sys.exit(not all(verdicts))
