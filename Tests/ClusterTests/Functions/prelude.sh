@@ -6,7 +6,7 @@ IMAGE=martlet.local/hello:1
 PYTHON=$ROOT/.build/tools/python/bin/python
 export PATH=${M%/*}:$ROOT/.build/tools/bin:$PATH KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D.harness/cache ETCDCTL_API=3
 export LC_ALL=C.UTF-8
-# The seconds between two requests of a client that runs in the background while something is disturbed.
+# The seconds between two writes of the client that local-cluster.sh runs while something is disturbed.
 if [ "$MARTLET_LONG_TESTS" ]; then LOAD_PAUSE=0.02; else LOAD_PAUSE=0.2; fi
 
 # use NAME...: loads more functions from the files of this folder.
