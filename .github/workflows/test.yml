@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - uses: actions/cache@v4
+      - uses: actions/cache/restore@v4
         with:
           path: ~/.cache/martlet
           key: compiled-${{ github.sha }}
@@ -25,3 +25,9 @@ jobs:
       - uses: ./.github/actions/make
         with:
           targets: test
+      # The entries of pull requests would push that of main out of the repository's quota.
+      - if: github.event_name == 'push'
+        uses: actions/cache/save@v4
+        with:
+          path: ~/.cache/martlet
+          key: compiled-${{ github.sha }}
