@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import tempfile
 import unittest
+import unittest.mock
 
 COMPILERS = pathlib.Path(__file__).resolve().parents[2] / "Sources/Packaging/Compilers"
 
@@ -64,6 +65,12 @@ class CacheTests(unittest.TestCase):
         os.utime(self.folder / "clang", (0, 0))
         self.c(1)
         self.assertEqual(self.runs, 3)
+
+    def test_flags_from_the_environment_compile_anew(self):
+        self.c(1)
+        with unittest.mock.patch.dict(os.environ, CPATH=str(self.folder)):
+            self.c(1)
+        self.assertEqual(self.runs, 2)
 
     def test_a_damaged_result_is_replaced(self):
         first = self.c(1)

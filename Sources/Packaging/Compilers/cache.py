@@ -16,6 +16,10 @@ DIRECTORY = os.environ["MARTLET_CACHE"] + "/compiled"
 SIZE_MAX = 4 << 30
 ANY_ROOT = "<clone>"
 ESCAPED_ROOT = ROOT.replace(" ", "\\ ")
+# The compilers take further flags and search paths from these variables.
+FLAG_VARIABLES = [
+    "ADDITIONAL_SWIFT_DRIVER_FLAGS", "CCC_OVERRIDE_OPTIONS", "CPATH", "C_INCLUDE_PATH", "CPLUS_INCLUDE_PATH", "SDKROOT",
+]
 
 
 def read(path):
@@ -56,7 +60,8 @@ class CacheEntry:
 
     def __init__(self, command, sources, outputs, rule_file):
         self.start = time.time()
-        self.folder = f"{DIRECTORY}/{digest([*command, *map(fingerprint, [command[0], *sources])])}"
+        variables = [f"{name}={os.environ[name]}" for name in FLAG_VARIABLES if name in os.environ]
+        self.folder = f"{DIRECTORY}/{digest([*variables, *command, *map(fingerprint, [command[0], *sources])])}"
         self.outputs = outputs
         self.rule_file = rule_file
 
