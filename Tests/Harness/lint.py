@@ -32,22 +32,29 @@ def extract_transcripts():
         yield script
 
 
+def digest(files, context=b""):
+    """A digest of the files' names and contents."""
+    return hashlib.sha256(context + b"\0".join(bytes(file) + file.read_bytes() for file in files)).hexdigest()
+
+
 def lint(command, rules, files):
     """Returns true if the linter accepts all files. After a change to one of the files in `rules`, it reads all again."""
     memory = pathlib.Path(sys.argv[1], f"passed-{command[0]}")
     passed = memory.read_text(errors="replace").split() if memory.exists() else []
     linter = subprocess.check_output([command[0], "--version"]) + " ".join(command).encode()
-    linter += hashlib.sha256(b"".join(file.read_bytes() for file in rules)).digest()
-    by_digest = {hashlib.sha256(linter + bytes(file) + file.read_bytes()).hexdigest(): file for file in files}
+    linter += digest(sorted(rules)).encode()
+    by_digest = {digest([file], linter): file for file in files}
     changed = by_digest.keys() - set(passed)
     if not changed:
         return True
     print(f"Checking {len(changed)} files with {command[0]}", flush=True)
-    if subprocess.call(command + sorted(by_digest[digest] for digest in changed)):
+    if subprocess.call(command + sorted(by_digest[each] for each in changed)):
         return False
+    # A file that was edited meanwhile may have passed with other content than its digest stands for.
+    accepted = [each for each in changed if digest([by_digest[each]], linter) == each]
     try:
         memory.parent.mkdir(parents=True, exist_ok=True)
-        memory.write_text("\n".join([*passed, *changed][-REMEMBERED_MAX:]))
+        memory.write_text("\n".join([*passed, *accepted][-REMEMBERED_MAX:]))
     except OSError as error:
         print(f"warning: cannot write to the cache, which MARTLET_CACHE can move: {error}", file=sys.stderr)
     return True
@@ -58,10 +65,10 @@ try:
 except FormatError as error:
     sys.exit(str(error))
 # The verdict on a script also depends on the files that it sources, which are those without a #! line.
-sourced = sorted(file for file in find("*.sh") if not file.read_bytes().startswith(b"#!"))
+sourced = [file for file in find("*.sh") if not file.read_bytes().startswith(b"#!")]
 swift_files = [pathlib.Path("Package.swift"), *find("*.swift")]
 verdicts = [
-    lint(["shellcheck", "--external-sources", "--source-path=SCRIPTDIR"], [SHELL_RULES, *sourced], scripts),
+    lint(["shellcheck", "--external-sources", "--source-path=SCRIPTDIR"], find(".shellcheckrc") + sourced, scripts),
     lint(["swift-format", "lint", "--strict", "--parallel"], [pathlib.Path(".swift-format")], swift_files),
 ]
 sys.exit(not all(verdicts))
