@@ -88,7 +88,11 @@ class Transcript:
 
     @classmethod
     def all(cls):
-        return [cls(path) for path in sorted(FOLDER.glob("*/*.txt"))]
+        paths = sorted(FOLDER.rglob("*.txt"))
+        for path in paths:
+            if path.parent.parent != FOLDER:
+                raise FormatError(f"{path} would never run: move it to {FOLDER}/AREA/{path.name}")
+        return [cls(path) for path in paths]
 
     @property
     def name(self):
