@@ -10,6 +10,8 @@ prepare_machine() {
     if grep -qsE '^nameserver +10\.(9[6-9]|10[0-9]|11[01]|244)\.' /etc/resolv.conf; then
         touch "$D.harness/resolv.conf" && mount --bind "$D.harness/resolv.conf" /etc/resolv.conf || return
     fi
+    # A node without the built-in pod network would take the configuration of the host's cluster, as from make up.
+    [ ! -d /etc/cni ] || mount -t tmpfs -o mode=755 none /etc/cni || return
     mkdir "$D" && hostname machine && ip -batch - << 'END'
 link set lo up
 link add up0 type veth peer name up1
