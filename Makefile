@@ -305,9 +305,10 @@ START = up --detach --sample $(UP_FLAGS)
 AS_ROOT = $(SUDO) $(if $(KUBECONFIG),env KUBECONFIG='$(KUBECONFIG)')
 
 up: deps ## Start a cluster on this machine, with a sample Deployment and Service.
+	@$(release_is_current) || $(MAKE) --no-print-directory build
 	@if $(release_is_current); then $(AS_ROOT) .build/release/martlet $(START); \
 	    echo "To see the cluster in your browser: .build/release/mctl dashboard"; else \
-	    $(MAKE) --no-print-directory build; $(AS_ROOT) .build/debug/martlet $(START); \
+	    $(AS_ROOT) .build/debug/martlet $(START); \
 	    echo "Try: kubectl get pods (or .build/debug/mctl get pods). make reset removes the cluster."; \
 	    echo "To see the cluster in your browser: .build/debug/mctl dashboard"; \
 	    echo "This is the quick, unoptimized build. For real use, run make install, or make package for other machines."; fi

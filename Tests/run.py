@@ -81,7 +81,10 @@ def cluster_tests(names, durations, options, report):
     prefixes = tuple("" if name == ALL_TRANSCRIPTS else name for name in names)
     for prefix in prefixes:
         if not any(test.name.startswith(prefix) for test in tests):
-            sys.exit(f"No target is called {prefix}, and no transcript's name begins like that.")
+            sys.exit(f"No target is called {prefix}, and no transcript's name (AREA/NAME, without .txt) begins like that.")
+    kubectl = TESTS.parent / ".build/tools/bin/kubectl"
+    if names and not (os.path.exists(os.environ["MARTLET_PROGRAM"]) and kubectl.exists()):
+        sys.exit("Transcripts need the programs and the tools: run make build test-deps.")
     if names and os.getuid() != 0:
         sys.exit("Transcripts need root: use sudo, or run make test-unit.")
     if names and " " in os.environ["ROOT"] + os.environ["MARTLET_PROGRAM"]:

@@ -71,4 +71,6 @@ verdicts = [
     lint(["shellcheck", "--external-sources", "--source-path=SCRIPTDIR"], find(".shellcheckrc") + sourced, scripts),
     lint(["swift-format", "lint", "--strict", "--parallel"], [pathlib.Path(".swift-format")], swift_files),
 ]
+if not verdicts[0]:
+    print(f"A file in {EXTRACTED} stands for the transcript in {FOLDER}, which has the same name and line numbers.")
 sys.exit(not all(verdicts))
