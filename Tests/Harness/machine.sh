@@ -6,13 +6,7 @@ prepare_machine() {
     # This also runs when the harness is killed, since the shell's input ends then.
     trap remove_machine EXIT
     trap exit PIPE
-    # A name server in a default range, as in a pod of another cluster, would move that range.
-    if grep -qsE '^nameserver +10\.(9[6-9]|10[0-9]|11[01]|244)\.' /etc/resolv.conf; then
-        touch "$D.harness/resolv.conf" && mount --bind "$D.harness/resolv.conf" /etc/resolv.conf || return
-    fi
-    # A node without the built-in pod network would take the configuration of the host's cluster, as from make up.
-    [ ! -d /etc/cni ] || mount -t tmpfs -o mode=755 none /etc/cni || return
-    mkdir "$D" && hostname machine && ip -batch - << 'END'
+    make_private_etc && mkdir "$D" && hostname machine && ip -batch - << 'END'
 link set lo up
 link add up0 type veth peer name up1
 link set up1 up
@@ -20,6 +14,18 @@ address add 192.0.2.1/24 dev up0
 link set up0 up
 route add default via 192.0.2.2
 END
+}
+
+# Tests may change /etc, and must not see what a cluster of the host keeps there, as that of make up does.
+make_private_etc() {
+    local upper=$D.harness/etc work=$D.harness/etc-work
+    # These files are copied, since in a container they are mounts, which an overlay does not show.
+    mkdir "$upper" "$work" && cp /etc/hosts "$upper" || return
+    # A name server in a default range, as in a pod of another cluster, would move that range.
+    grep -svE '^nameserver +10\.(9[6-9]|10[0-9]|11[01]|244)\.' /etc/resolv.conf > "$upper/resolv.conf"
+    # Each of these devices is a whiteout: it also hides what the host creates later.
+    mknod "$upper/cni" c 0 0 && mknod "$upper/martlet" c 0 0 && mknod "$upper/crictl.yaml" c 0 0 &&
+        mount -t overlay -o "lowerdir=/etc,upperdir=$upper,workdir=$work" none /etc
 }
 
 # Cgroups and files do not go with the namespaces.

@@ -1,14 +1,13 @@
 # shellcheck shell=bash
 # Functions for the transcripts about `martlet status` and `martlet check`.
 
-# make_gateway: makes 192.0.2.2 a machine of its own with a name server. The file resolv.conf becomes /etc/resolv.conf.
+# make_gateway: makes 192.0.2.2 a machine of its own with a name server, which /etc/resolv.conf then names.
 make_gateway() {
     unshare --net python3 $HERE/name-server.py &
     until_true grep ':0035 ' /proc/$!/net/udp &&
         ip link set up1 netns $! &&
         nsenter -t $! -n sh -ec 'ip address add 192.0.2.2/24 dev up1; ip link set up1 up; ip link set lo up' &&
-        echo 'nameserver 192.0.2.2' > resolv.conf &&
-        mount --bind resolv.conf /etc/resolv.conf
+        echo 'nameserver 192.0.2.2' > /etc/resolv.conf
 }
 
 # await_no_leftovers: waits until the namespaces and the volumes of all checks are gone.

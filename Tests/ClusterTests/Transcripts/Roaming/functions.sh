@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 
-# name_server ADDRESS: gives the machine an /etc/resolv.conf of its own with this server.
-name_server() { echo "nameserver $1" > $D.harness/resolver && mount --bind $D.harness/resolver /etc/resolv.conf; }
+# name_server ADDRESS: makes this the machine's only name server.
+name_server() { echo "nameserver $1" > /etc/resolv.conf; }
 
 # node_ips: prints the addresses of the Node.
 node_ips() { field nodes '..addresses[?(@.type=="InternalIP")].address'; }
