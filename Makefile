@@ -55,6 +55,8 @@ PRODUCTS := martlet mctl containerd-shim-martlet-v1
 RELEASE_STAMP := .build/release-stamp
 release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] && \
     [ -z "$$(find Makefile Package.swift Sources Generated -newer $(RELEASE_STAMP) -type f -not -name '*.md' -not -name '*.pyc' -print -quit)" ]
+# The optimized program if it is current, and else the quick one.
+CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)/martlet
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
@@ -183,9 +185,6 @@ test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtu
 	$(call install,qemu-system-x86 qemu-utils debootstrap openssh-client e2fsprogs)
 	$(SUDO) env ACCELERATOR=$(ACCELERATOR) Tests/Machines/run.sh $(or $(DEB),.build/package/martlet_*.deb)
 
-# The program for the next two targets: the optimized one if it is current, and else the quick one.
-CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)/martlet
-
 test-upgrade: test-deps build ## Take a busy cluster of four nodes from the martlet FORMER to this one, and back.
 	@[ -x "$(FORMER)" ] || { echo "name the martlet of an earlier build with FORMER=FILE" >&2; exit 2; }
 	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" Tests/Release/upgrade.sh '$(FORMER)' $(CURRENT_PROGRAM)
@@ -306,12 +305,11 @@ AS_ROOT = $(SUDO) $(if $(KUBECONFIG),env KUBECONFIG='$(KUBECONFIG)')
 
 up: deps ## Start a cluster on this machine, with a sample Deployment and Service.
 	@$(release_is_current) || $(MAKE) --no-print-directory build
-	@if $(release_is_current); then $(AS_ROOT) .build/release/martlet $(START); \
-	    echo "To see the cluster in your browser: .build/release/mctl dashboard"; else \
-	    $(AS_ROOT) .build/debug/martlet $(START); \
-	    echo "Try: kubectl get pods (or .build/debug/mctl get pods). make reset removes the cluster."; \
-	    echo "To see the cluster in your browser: .build/debug/mctl dashboard"; \
-	    echo "This is the quick, unoptimized build. For real use, run make install, or make package for other machines."; fi
+	@martlet=$(CURRENT_PROGRAM); mctl=$${martlet%/*}/mctl; $(AS_ROOT) $$martlet $(START); \
+	    echo "Try: kubectl get pods (or $$mctl get pods). make reset removes the cluster."; \
+	    echo "To see the cluster in your browser: $$mctl dashboard"; \
+	    [[ $$martlet = */release/* ]] || \
+	    echo "This is the quick, unoptimized build. For real use, run make install, or make package for other machines."
 
 # Those of UP_FLAGS that say which cluster is meant.
 LOCATION = $(shell grep -oE -- '--(data-dir|state-dir|kubeconfig)[ =]+[^ ]+' <<< '$(UP_FLAGS)' || true)
