@@ -72,5 +72,5 @@ verdicts = [
     lint(["swift-format", "lint", "--strict", "--parallel"], [pathlib.Path(".swift-format")], swift_files),
 ]
 if not verdicts[0]:
-    print(f"A file in {EXTRACTED} stands for the transcript in {FOLDER}, which has the same name and line numbers.")
+    print(f"If a file in {EXTRACTED} is named above, see the same lines of the transcript in {FOLDER}.")
 sys.exit(not all(verdicts))

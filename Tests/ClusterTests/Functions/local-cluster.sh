@@ -31,18 +31,20 @@ api() {
 }
 
 # One client that writes and reads back, and one that watches, until `end_load`; both come again when they fail.
-# $LOAD_PAUSE and $REQUEST_TIMEOUT are the writer's seconds between two writes and for one request.
+# $REQUEST_TIMEOUT is the writer's limit for one request, in seconds.
 begin_load() {
+    local pause=0.02
+    [ -z "${GENTLE_LOAD:-}" ] || pause=0.2
     rm -f $D/load.*; touch $D/load.{acknowledged,failed,watched,stale}
     local version=$(api '' | jq -r .metadata.resourceVersion) run=$RANDOM
     for ((number = 0; number < 100000; number++)); do
         [ ! -e $D/load.end ] || break
         local name=load-$run-$number
         local status=$(api '' -m ${REQUEST_TIMEOUT:-2} -o /dev/null -w '%{http_code}' -d '{"metadata": {"name": "'$name'"}}')
-        [ $status = 201 ] || { echo $status >> $D/load.failed; sleep ${LOAD_PAUSE:-0.02}; continue; }
+        [ $status = 201 ] || { echo $status >> $D/load.failed; sleep $pause; continue; }
         echo $name $(milliseconds) >> $D/load.acknowledged
         [ $(api /$name -m ${REQUEST_TIMEOUT:-2} -o /dev/null -w '%{http_code}') != 404 ] || echo $name >> $D/load.stale
-        sleep ${LOAD_PAUSE:-0.02}
+        sleep $pause
     done &
     writer=$!
     until [ -e $D/load.done ]; do

@@ -6,8 +6,8 @@ IMAGE=martlet.local/hello:1
 PYTHON=$ROOT/.build/tools/python/bin/python
 export PATH=${M%/*}:$ROOT/.build/tools/bin:$PATH KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D.harness/cache ETCDCTL_API=3
 export LC_ALL=C.UTF-8
-# The seconds between two writes of the client that local-cluster.sh runs while something is disturbed.
-if [ "$MARTLET_LONG_TESTS" ]; then LOAD_PAUSE=0.02; else LOAD_PAUSE=0.2; fi
+# The clients that run while something is disturbed pause for longer in make test, which has no cores to spare.
+[ "$MARTLET_LONG_TESTS" ] || GENTLE_LOAD=1
 
 # use NAME...: loads more functions from the files of this folder.
 use() {

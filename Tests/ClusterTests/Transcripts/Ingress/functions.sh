@@ -69,7 +69,9 @@ chat() { outside /usr/bin/python3 $HERE/echo.py $address "$@"; }
 
 # repeat FILE COMMAND: repeats a command in the background until the file `end` exists, and waits for its first output.
 repeat() {
-    until [ -e end ]; do "${@:2}" || echo failed; sleep 0.05; done > $1 2>&1 &
+    local pause=0.02
+    [ -z "$GENTLE_LOAD" ] || pause=0.05
+    until [ -e end ]; do "${@:2}" || echo failed; sleep $pause; done > $1 2>&1 &
     until_true test -s $1
 }
 
