@@ -190,6 +190,7 @@ let package = Package(
         library(.engines, "DNSMessages", ["Core"]),
         // Layer 3: drivers
         library(.drivers, "Linux", ["CLinux", "Core"]),
+        library(.drivers, "Blocking", ["Core", "Linux"]),
         library(.drivers, "Signals"),
         library(.drivers, "Logs", ["Core", "Linux", logging]),
         library(.drivers, "Systemd", ["CSystemd", "Core", "Linux"]),
@@ -257,7 +258,7 @@ let package = Package(
             "Kubelet",
             [
                 "Core", "Documents", "RPCMessages", "KubernetesAPI", "APIRules", "Linux", "Identity", "Transport",
-                "RPC", "KubernetesClient", nio, nioPosix, "Logs", "Systemd", logging, "DelegatedAccess",
+                "RPC", "KubernetesClient", nio, nioPosix, "Logs", "Systemd", logging, "DelegatedAccess", "Blocking",
             ]
         ),
         library(
@@ -265,7 +266,7 @@ let package = Package(
             "Runtime",
             [
                 "CLinux", "CTOML", "Core", "Documents", "RPCMessages", "Streams", "Linux", "Transport", "RPC",
-                "Archives", nio, nioPosix, crypto, "Logs", "Systemd", logging, "CDeviceFilter",
+                "Archives", nio, nioPosix, crypto, "Logs", "Systemd", logging, "CDeviceFilter", "Blocking",
             ]
         ),
         library(.components, "Shim", ["Core", "RPCMessages", "Linux"]),
@@ -328,7 +329,7 @@ let package = Package(
                 "Core", "Documents", "RPCMessages", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
                 "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, "Logs",
-                logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard", "DelegatedAccess",
+                logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard", "DelegatedAccess", "Blocking",
             ]
         ),
         library(
@@ -354,6 +355,7 @@ let package = Package(
             [
                 "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "Linux", "Signals", "Identity",
                 "Transport", "Archives", "KubernetesClient", "Ingress", "Dashboard", nio, arguments, logging,
+                "Blocking",
             ]
         ),
         // Layer 7: programs
@@ -411,6 +413,7 @@ let package = Package(
         tests("MVCCTests", ["Core", "MVCC", "TestSupport"], exclude: ["Transcripts"]),
         tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"], exclude: ["Transcripts"]),
         tests("LinuxTests", ["CLinux", "Linux"]),
+        tests("BlockingTests", ["Linux", "Blocking"]),
         tests("LogsTests", ["Core", "Logs", logging]),
         tests("IdentityTests", ["Core", "Identity"]),
         tests(

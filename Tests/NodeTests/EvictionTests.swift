@@ -119,6 +119,11 @@ import Wire
                 kubelet.pods.update(late)
                 let refused = try await kubelet.wait(for: late) { $0.phase == "Failed" }
                 #expect(refused.message == "Pod was rejected: The node had condition: [MemoryPressure]. ")
+
+                // A pod that is stuck in its eviction is not chosen again.
+                (state.leaving, state.evicted) = (nil, [modest.metadata.uid])
+                await manager.look(&state)
+                #expect(state.leaving == nil)
                 for pod in [greedy, modest, late] { try await kubelet.delete(pod) }
             }
         }

@@ -18,7 +18,10 @@ enum ModuleMap {
         ],
         ["Core", "Documents", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
-        ["Linux", "Signals", "Logs", "Systemd", "Credentials", "Identity", "Transport", "RPC", "Archives", "Storage"],
+        [
+            "Linux", "Blocking", "Signals", "Logs", "Systemd", "Credentials", "Identity", "Transport", "RPC",
+            "Archives", "Storage",
+        ],
         ["Store", "KubernetesClient", "ControllerRuntime", "ControllerTesting", "DelegatedAccess"],
         [
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",

@@ -176,7 +176,7 @@ final class KubeletSession: Sendable {
         return try KubeletServing(context: self.context, provider: provider, pods: self.pods, client: client)
     }
 
-    /// Starts image garbage collection, eviction and graceful node shutdown.
+    /// Starts image garbage collection, eviction, the report of stuck pods and graceful node shutdown.
     private func guardNode(in group: inout ThrowingTaskGroup<Void, any Error>) {
         let images = ImageCollector(context: self.context, pods: self.pods, pulls: self.tools.pulls)
         group.addPart("image collection") { await images.run() }
@@ -188,6 +188,7 @@ final class KubeletSession: Sendable {
             recorder: self.cluster?.recorder
         )
         group.addPart("eviction") { await eviction.run() }
+        group.addPart("stuck pods") { await StuckPodReporter(context: self.context).run() }
         if let delay = self.shutdownDelay {
             let source = LogindSource(delay: delay, logger: self.context.logger)
             group.addPart("shutdown manager") {

@@ -1,3 +1,5 @@
+// Blocking calls are made throughout this target.
+@_exported public import Blocking
 // Makes every file of this target compare and search strings by their bytes. See Core's README.
 @_exported public import Core
 // The messages of its RPC protocols are used throughout this target.

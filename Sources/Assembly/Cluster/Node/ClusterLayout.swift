@@ -57,6 +57,8 @@ package struct ClusterLayout: Hashable, Sendable {
     var lastBackup: SavedLines { SavedLines(path: "\(self.dataDirectory)/last-backup") }
     /// The beginning of the paths of the `ComponentRecord`s.
     var health: String { "\(self.stateDirectory)/health" }
+    /// The `StuckPodRecord`.
+    var stuckPods: SavedLines { SavedLines(path: "\(self.stateDirectory)/stuck-pods") }
     /// The `PublicationRecord` of a cluster of local nodes.
     var publishedPorts: String { "\(self.stateDirectory)/published-ports.json" }
     /// The name and the addresses of the host of local nodes, for their API servers' certificates.

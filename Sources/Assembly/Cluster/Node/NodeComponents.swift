@@ -283,6 +283,7 @@ struct NodeComponents: Sendable {
             let server = ImageServer(try ImageStore(directory: self.layout.images), logger: self.logger.of("runtime"))
             configuration.imageServer = { try await server.answer($0, from: $1, to: $2) }
         }
+        configuration.stuckPodsObserver = { try StuckPodRecord(self.layout).write($0) }
         configuration.ingressLogPath = self.layout.accessLog
         configuration.ingressMetrics = { try await IngressAddOn.haproxy(self.options).metrics(of: $0) }
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()

@@ -8,8 +8,10 @@ struct CSIDriverClient: Sendable {
     private let rpc: GRPCClient
     private let alias: CSIRootAlias?
 
-    /// Timeout of every CSI call.
+    /// Timeout of most CSI calls.
     private static let timeout = Duration.seconds(120)
+    /// The stats of all pods wait for this call, which hangs if the volume does.
+    private static let usageTimeout = Duration.seconds(3)
 
     init(socket: String, alias: CSIRootAlias? = nil, logger: Logger) throws {
         self.alias = alias
@@ -78,7 +80,7 @@ struct CSIDriverClient: Sendable {
     /// A volume's usage, in bytes and inodes.
     func usage(_ request: CSI.NodeGetVolumeStatsRequest) async throws(CRIError) -> [CSI.VolumeUsage] {
         let request = self.aliased(request, \.stagingTargetPath, \.volumePath)
-        return try await self.call(CSI.NodeService.nodeGetVolumeStats, request).usage
+        return try await self.call(CSI.NodeService.nodeGetVolumeStats, request, timeout: Self.usageTimeout).usage
     }
 
     /// Completes the expansion of a volume on the node (`NodeExpandVolume`).

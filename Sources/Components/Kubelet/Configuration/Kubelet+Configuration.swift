@@ -1,3 +1,4 @@
+package import Blocking
 package import KubernetesAPI
 package import Transport
 
@@ -70,6 +71,8 @@ extension Kubelet {
         package var ingressLogPath: String?
         /// Returns the metrics of the node's ingress proxy, for `/metrics/ingress`, and the process that counts them.
         package var ingressMetrics: (@Sendable (_ origin: String?) async throws -> (MetricsWriter, String))?
+        /// Gets the pods that are stuck, at the start and after each change. It may block.
+        package var stuckPodsObserver: (@Sendable ([BlockingWork.Stall]) throws -> Void)?
         /// The maximum number of pods, which the node reports to the scheduler.
         package var maxPods = 110
         /// The size above which a container's log is rotated.

@@ -17,7 +17,7 @@ struct EvictionManager: Sendable {
     let recorder: EventRecorder?
 
     private static let interval = Duration.seconds(10)
-    /// Timeout for an evicted pod to terminate before the next eviction.
+    /// The time beyond its grace period that an evicted pod gets to terminate before the next eviction.
     private static let evictionTime = Duration.seconds(30)
 
     /// The state carried from one eviction check to the next.
@@ -25,6 +25,8 @@ struct EvictionManager: Sendable {
         var machine: EvictionMachine
         /// The pod that was evicted last, and the time until which the next eviction waits for it.
         var leaving: (uid: String, until: Instant)?
+        /// The UIDs of the evicted pods that have not terminated. One that is stuck must not be chosen again and again.
+        var evicted: Set<String> = []
         /// The mount point of the image file system, once the runtime has reported it.
         var imageFS: String?
     }
@@ -56,11 +58,17 @@ struct EvictionManager: Sendable {
         let now = self.context.clock.steady()
         let shortage = state.machine.observe(usage, now: now)
         self.pressure.pressures = state.machine.pressures
-        let isAnyBeyondLimits = await self.evictBeyondLimits()
+        state.evicted = state.evicted.filter { !self.isOver(uid: $0) }
+        let beyondLimits = await self.evictBeyondLimits(except: state.evicted)
+        state.evicted.formUnion(beyondLimits)
         if let one = state.leaving, now < one.until, !self.isOver(uid: one.uid) { return }
         state.leaving = nil
-        guard !isAnyBeyondLimits, let shortage, let uid = await self.relieve(shortage) else { return }
-        state.leaving = (uid, now + Self.evictionTime)
+        guard beyondLimits.isEmpty, let shortage, let victim = await self.relieve(shortage, except: state.evicted)
+        else {
+            return
+        }
+        state.evicted.insert(victim.uid)
+        state.leaving = (victim.uid, now + victim.grace + Self.evictionTime)
     }
 
     private func nodeUsage(imageFS: String?) async -> NodeUsage {
@@ -80,8 +88,11 @@ struct EvictionManager: Sendable {
     // MARK: Shortage
 
     /// Reclaims the resource that is short.
-    /// - Returns: the UID of the evicted pod; nil if no eviction was needed or possible.
-    private func relieve(_ shortage: EvictionMachine.Shortage) async -> String? {
+    /// - Returns: the evicted pod and its grace period; nil if no eviction was needed or possible.
+    private func relieve(
+        _ shortage: EvictionMachine.Shortage,
+        except evicted: Set<String>
+    ) async -> (uid: String, grace: Duration)? {
         let resource = shortage.resource
         self.announce("Attempting to reclaim \(resource)")
         if shortage.threshold.signal.pressure == .disk {
@@ -91,7 +102,7 @@ struct EvictionManager: Sendable {
             let reading = await self.nodeUsage(imageFS: self.images.mountPoint()).readings[threshold.signal]
             guard let reading, threshold.isMet(by: reading) else { return nil }
         }
-        let all = self.pods.pods
+        let all = self.pods.pods.filter { !evicted.contains($0.metadata.uid) }
         let usage = await PodUsageReader(context: self.context).read(
             all,
             withFiles: shortage.threshold.signal.pressure == .disk
@@ -112,8 +123,9 @@ struct EvictionManager: Sendable {
             )
         )
         self.context.counters.evictions.add(to: [shortage.threshold.signal.rawValue])
-        self.evict(victim, message, grace: shortage.threshold.isHard ? Self.immediateGrace : soft)
-        return uid
+        let grace = shortage.threshold.isHard ? Self.immediateGrace : soft
+        self.evict(victim, message, grace: grace)
+        return (uid, grace)
     }
 
     /// The grace period of an immediate eviction. It is one second, because zero would mean the pod's own.
@@ -135,21 +147,21 @@ struct EvictionManager: Sendable {
     // MARK: Limits
 
     /// Evicts the pods that exceed their own local storage limits.
-    /// - Returns: whether any pod was evicted.
-    private func evictBeyondLimits() async -> Bool {
+    /// - Returns: their UIDs.
+    private func evictBeyondLimits(except evicted: Set<String>) async -> [String] {
         let limited = self.pods.pods.filter { pod in
             StorageLimits.areSet(in: pod.spec) && !EvictionRanking.isCritical(pod)
-                && !self.isOver(uid: pod.metadata.uid)
+                && !self.isOver(uid: pod.metadata.uid) && !evicted.contains(pod.metadata.uid)
         }
-        guard !limited.isEmpty else { return false }
+        guard !limited.isEmpty else { return [] }
         let usage = await PodUsageReader(context: self.context).read(limited, withFiles: true)
-        var isAny = false
+        var uids: [String] = []
         for pod in limited {
             let used = usage[pod.metadata.uid] ?? PodUsage()
             guard let message = StorageLimits.excess(of: pod, used) else { continue }
             self.evict(pod, message, grace: Self.immediateGrace)
-            isAny = true
+            uids.append(pod.metadata.uid)
         }
-        return isAny
+        return uids
     }
 }

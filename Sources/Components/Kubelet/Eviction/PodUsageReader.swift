@@ -5,6 +5,9 @@ internal import Linux
 struct PodUsageReader: Sendable {
     let context: KubeletContext
 
+    /// The time for which eviction waits for a pod whose files do not answer.
+    private static let patience = Duration.seconds(5)
+
     /// The runtime's usage stats for all pods, by UID. `withFiles` adds their files on the node's disk, which requires
     /// a directory walk.
     func read(_ pods: [CoreV1.Pod], withFiles: Bool) async -> [String: PodUsage] {
@@ -24,7 +27,14 @@ struct PodUsageReader: Sendable {
             result[uid, default: PodUsage()].processes += Int64(clamping: stats.linux.process.processCount.value)
         }
         guard withFiles else { return result }
-        for pod in pods { await self.addFiles(of: pod, to: &result[pod.metadata.uid, default: PodUsage()]) }
+        let measured = await pods.mapAtOnce { [result] pod -> PodUsage in
+            var usage = result[pod.metadata.uid] ?? PodUsage()
+            await BlockingWork.attempt("measure local storage", for: BlockingWork.Pod(pod), patience: Self.patience) {
+                await self.addFiles(of: pod, to: &usage)
+            }
+            return usage
+        }
+        for (pod, usage) in zip(pods, measured) { result[pod.metadata.uid] = usage }
         return result
     }
 

@@ -114,7 +114,7 @@ extension KubeletMetrics {
 
         /// Returns the usage of each PVC. A PVC that several pods use is reported once.
         private func usages() async -> [(labels: String, usage: FileSystemUsage)] {
-            var usages: [String: FileSystemUsage] = [:]
+            var claims: [String: (place: String, pod: CoreV1.Pod)] = [:]
             for pod in self.pods.pods {
                 let places = self.pods.volumePlaces(uid: pod.metadata.uid)
                 for volume in pod.spec.volumes {
@@ -122,10 +122,12 @@ extension KubeletMetrics {
                     let labels = MetricsWriter.labels([
                         "namespace": pod.metadata.namespace, "persistentvolumeclaim": claim,
                     ])
-                    if usages[labels] == nil { usages[labels] = await self.provider.usage(ofVolumeAt: place, pod) }
+                    if claims[labels] == nil { claims[labels] = (place, pod) }
                 }
             }
-            return usages.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+            let sorted = claims.sorted { $0.key < $1.key }
+            let usages = await sorted.mapAtOnce { await self.provider.usage(ofVolumeAt: $0.value.place, $0.value.pod) }
+            return zip(sorted, usages).compactMap { claim, usage in usage.map { (claim.key, $0) } }
         }
     }
 }

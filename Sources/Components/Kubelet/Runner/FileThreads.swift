@@ -1,15 +1,9 @@
-internal import NIOPosix
-
-/// Runs blocking work (files, mounts) on a dedicated thread pool. The pool is not limited to the number of CPUs,
-/// because a thread that waits for a disk or another machine must not hold up the others.
+/// The kubelet's `BlockingWork`. The node's part of it has a pool of its own, so that it never waits for a runtime in
+/// the same process to unpack images.
 enum FileThreads {
-    private static let threads: NIOThreadPool = {
-        let threads = NIOThreadPool(numberOfThreads: 8)
-        threads.start()
-        return threads
-    }()
+    private static let pool = BlockingWork.Pool("kubelet", threadsMax: 8)
 
     static func run<T: Sendable>(_ body: @escaping @Sendable () throws -> T) async throws -> T {
-        try await self.threads.runIfActive(body)
+        try await BlockingWork.run(Self.pool, body)
     }
 }

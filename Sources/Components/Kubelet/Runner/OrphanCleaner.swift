@@ -10,6 +10,8 @@ struct OrphanCleaner: Sendable {
     let pods: PodManager
 
     private static let interval = Duration.seconds(60)
+    /// The time for which a round waits for a volume that does not answer.
+    private static let patience = Duration.seconds(10)
 
     /// Cleans up until cancelled. Must be started only after the node's desired pods are known.
     func run() async {
@@ -59,22 +61,31 @@ struct OrphanCleaner: Sendable {
         await self.tools.cgroups?.removeAll { alive.contains($0) || self.pods.knows(uid: $0) }
         let root = "\(self.tools.context.configuration.rootDirectory)/pods"
         let names = (try? await FileThreads.run { try Files.names(in: root) }) ?? []
-        for uid in names where !running.contains(uid) && !self.pods.knows(uid: uid) {
+        let orphans = names.filter { !running.contains($0) && !self.pods.knows(uid: $0) }
+        _ = await orphans.mapAtOnce { uid in
             let pod = CoreV1.Pod { $0.metadata.uid = uid }
-            let paths = PodPaths(self.tools.context.configuration, pod.metadata)
-            let mounter = VolumeMounter(pod: pod, paths: paths, system: self.tools.context.system)
-            do {
-                try await FileThreads.run { try mounter.unmountParts() }
-                try await self.tools.csi?.unmountAll(ofPod: paths.root)
-                try await FileThreads.run { try mounter.unmount() }
-                self.tools.context.logger.succeeded(to: "clean up orphaned pod", uid)
-            } catch {
-                self.tools.context.logger.failed(to: "clean up orphaned pod", uid, cause: error, patience: .zero)
+            await BlockingWork.attempt("clean up", for: BlockingWork.Pod(pod), patience: Self.patience) {
+                await self.removeDirectory(of: pod)
             }
         }
         await self.cleanLogs { !running.contains($0) && !self.pods.knows(uid: $0) }
         await self.cleanLinks()
         await self.releaseClaims { !running.contains($0) && !self.pods.knows(uid: $0) }
+    }
+
+    /// Unmounts the volumes of an orphan, and removes its directory.
+    private func removeDirectory(of pod: CoreV1.Pod) async {
+        let uid = pod.metadata.uid
+        let paths = PodPaths(self.tools.context.configuration, pod.metadata)
+        let mounter = VolumeMounter(pod: pod, paths: paths, system: self.tools.context.system)
+        do {
+            try await FileThreads.run { try mounter.unmountParts() }
+            try await self.tools.csi?.unmountAll(ofPod: paths.root)
+            try await FileThreads.run { try mounter.unmount() }
+            self.tools.context.logger.succeeded(to: "clean up orphaned pod", uid)
+        } catch {
+            self.tools.context.logger.failed(to: "clean up orphaned pod", uid, cause: error, patience: .zero)
+        }
     }
 
     /// Releases the ResourceClaims of orphans, and of terminated pods, whose drivers may have been unavailable earlier.

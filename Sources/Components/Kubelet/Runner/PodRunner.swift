@@ -27,6 +27,8 @@ final class PodRunner: Sendable {
     private let shown: Mutex<CoreV1.Pod>
     /// True if the Pod object is gone, so that it cannot be written and the node may no longer ask for it.
     private let isGone = Mutex(false)
+    /// True once the pod is to be stopped, so that nothing has to be set up for it any more.
+    private let isEnding = Mutex(false)
     private let report: @Sendable (Change) -> Void
     /// The last known health of each container's devices, which stays in the status after they are given back.
     private let deviceHealth = Mutex<[String: [CoreV1.ResourceStatus]]>([:])
@@ -92,6 +94,7 @@ final class PodRunner: Sendable {
                     return machine.handle(input, now: self.context.clock.steady(), wall: self.context.clock.now())
                 }
                 failures.note(input, actions)
+                if !machine.phase.isRunning { self.isEnding.withLock { $0 = true } }
                 let snapshot = PodSnapshot(machine)
                 self.shown.withLock { $0 = snapshot.shown }
                 self.context.counters.lifecycle.countExits(from: before, to: snapshot.status)
@@ -134,14 +137,23 @@ final class PodRunner: Sendable {
             // Probes have high priority, because a delay in the kubelet says nothing about the container.
             let priority: TaskPriority? = if case .probe = action { .high } else { nil }
             group.addTask(priority: priority) {
-                let operation = PodOperation(tools: self.tools, shared: self.shared, snapshot: snapshot)
                 let start = self.context.clock.steady()
-                guard let input = await operation.perform(action) else { return }
+                guard let input = await self.answer(to: action, snapshot) else { return }
                 if let type = action.metricOperation {
                     self.context.counters.podOperations.record(self.context.clock.steady() - start, for: [type])
                 }
                 self.send(input)
             }
+        }
+    }
+
+    /// Does an action on the pod's own threads. A pod that ends does not wait for a step of its set-up that is stuck.
+    private func answer(to action: PodAction, _ snapshot: PodSnapshot) async -> PodInput? {
+        let operation = PodOperation(tools: self.tools, shared: self.shared, snapshot: snapshot)
+        let (activity, isSetUp) = action.blockingActivity
+        let isNeeded: @Sendable () -> Bool = { !isSetUp || !self.isEnding.withLock { $0 } }
+        return await BlockingWork.perform(activity, for: BlockingWork.Pod(snapshot.pod), while: isNeeded) {
+            await operation.perform(action)
         }
     }
 
@@ -216,6 +228,19 @@ final class PodRunner: Sendable {
                 try? await self.context.clock.sleep(for: delay)
                 delay = min(delay * 2, .seconds(10))
             }
+        }
+    }
+}
+
+extension PodAction {
+    /// The name of the action's `BlockingWork`, and whether only a pod that is to run needs it.
+    fileprivate var blockingActivity: (name: StaticString, isSetUp: Bool) {
+        switch self {
+        case .mountVolumes: ("mount volumes", true)
+        case .runSandbox: ("create the sandbox", true)
+        case .startContainer: ("start a container", true)
+        case .unmountVolumes: ("unmount volumes", false)
+        default: ("access its files", false)
         }
     }
 }

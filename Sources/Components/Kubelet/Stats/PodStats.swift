@@ -33,7 +33,8 @@ struct PodStats {
         for stats in self.containers {
             var fields = self.common(stats)
             if !isShort {
-                let logs = await Self.measure(self.paths.logs + "/" + stats.attributes.metadata.name)
+                let directory = self.paths.logs + "/" + stats.attributes.metadata.name
+                let logs = await self.provider.usage(ofDirectory: directory, self.pod) ?? DirectoryUsage()
                 let layer = stats.writableLayer
                 fields["io"] = self.fields.io(psi: StatsFields.psi(stats.io.psi))
                 fields["rootfs"] = .object(
@@ -54,7 +55,7 @@ struct PodStats {
         result["io"] = self.fields.io(psi: StatsFields.psi(usage.io.psi))
         let named = [usage.network.defaultInterface].filter { !$0.name.isEmpty } + usage.network.interfaces
         result["network"] = self.fields.network(named.map(NetworkCounters.init))
-        result["volume"] = .array(await self.volumes(system, &used))
+        result["volume"] = .array(await self.volumes(&used))
         result["ephemeral-storage"] = .object(self.fields.files(used, on: system))
         result["process_stats"] = ["process_count": StatsFields.number(usage.process.processCount.value)]
         return .object(result)
@@ -82,20 +83,21 @@ struct PodStats {
         )
     }
 
-    /// Returns the stats of the pod's volumes, except hostPath ones. Disk-backed emptyDir usage is added to `used`.
-    private func volumes(_ system: FileSystemUsage?, _ used: inout DirectoryUsage) async -> [JSONValue] {
+    /// Returns the stats of the pod's volumes, except hostPath ones and those that do not answer. Disk-backed emptyDir
+    /// usage is added to `used`.
+    private func volumes(_ used: inout DirectoryUsage) async -> [JSONValue] {
         var volumes: [JSONValue] = []
         for volume in self.pod.spec.volumes {
             let source = volume.volumeSource
             guard source.hostPath == nil, let place = self.places[volume.name] else { continue }
-            let own = await self.provider.usage(ofVolumeAt: place, self.pod) ?? system
+            guard let own = await self.provider.usage(ofVolumeAt: place, self.pod) else { continue }
             var fields: JSONObject
             if let claim = self.pod.claimName(of: volume) {
                 // A PVC is reported as a whole file system, because walking it would take too long.
-                fields = own.map(self.fields.files) ?? [:]
+                fields = self.fields.files(own)
                 fields["pvcRef"] = ["name": .string(claim), "namespace": .string(self.pod.metadata.namespace)]
             } else {
-                let files = await Self.measure(place)
+                guard let files = await self.provider.usage(ofDirectory: place, self.pod) else { continue }
                 if source.emptyDir?.medium.isEmpty ?? false { used.add(files) }
                 fields = self.fields.files(files, on: own)
             }
@@ -103,10 +105,6 @@ struct PodStats {
             volumes.append(.object(fields))
         }
         return volumes
-    }
-
-    private static func measure(_ path: String) async -> DirectoryUsage {
-        (try? await FileThreads.run { DirectoryUsage.of(path) }) ?? DirectoryUsage()
     }
 }
 

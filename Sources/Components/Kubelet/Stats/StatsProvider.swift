@@ -9,12 +9,28 @@ struct StatsProvider: Sendable {
     let rates = UsageRates()
     let processes = ContainerProcesses()
 
+    /// The time for which stats and metrics wait for a pod whose files do not answer.
+    private static let patience = Duration.seconds(2)
+
     /// The file system usage of a pod's volume: as its driver says, if it does, or else as the kernel does.
+    /// - Returns: nil if the volume does not answer.
     func usage(ofVolumeAt place: String, _ pod: CoreV1.Pod) async -> FileSystemUsage? {
         let directory = PodPaths(self.context.configuration, pod.metadata).root
-        if let usage = await self.csi?.usage(at: place, ofPod: directory) { return usage }
         let system = self.context.system
-        // A file system whose server is gone may not answer.
-        return try? await FileThreads.run { try system.usage(ofFileSystemAt: place) }
+        return await self.measuring(pod) {
+            if let usage = await self.csi?.usage(at: place, ofPod: directory) { return usage }
+            return try? await FileThreads.run { try system.usage(ofFileSystemAt: place) }
+        }
+    }
+
+    /// The usage of one of a pod's directories; nil if it does not answer.
+    func usage(ofDirectory path: String, _ pod: CoreV1.Pod) async -> DirectoryUsage? {
+        await self.measuring(pod) { try? await FileThreads.run { DirectoryUsage.of(path) } }
+    }
+
+    private func measuring<Value>(_ pod: CoreV1.Pod, _ body: () async -> Value?) async -> Value? {
+        await BlockingWork.attempt("measure volumes", for: BlockingWork.Pod(pod), patience: Self.patience) {
+            await body()
+        }
     }
 }

@@ -30,10 +30,9 @@ struct StatsSummary {
         let started = Dictionary(((try? await cri.listContainers()) ?? []).map { ($0.id, $0.createdAt) }) { _, last in
             last
         }.mapValues { Instant(nanosecondsSinceEpoch: $0) }
-        var pods: [JSONValue] = []
-        for pod in self.pods.pods {
-            guard let sandbox = byPod[pod.metadata.uid] else { continue }
-            let stats = PodStats(
+        let parts = self.pods.pods.compactMap { pod -> PodStats? in
+            guard let sandbox = byPod[pod.metadata.uid] else { return nil }
+            return PodStats(
                 context: self.context,
                 provider: self.provider,
                 fields: fields,
@@ -43,8 +42,8 @@ struct StatsSummary {
                 createdAt: started,
                 places: self.pods.volumePlaces(uid: pod.metadata.uid)
             )
-            pods.append(await stats.make(isShort: self.isShort))
         }
+        let pods = await parts.mapAtOnce { await $0.make(isShort: self.isShort) }
         let ids = containers.values.joined().map(\.attributes.id)
         self.provider.rates.keep(only: Set(ids + byPod.keys + [NodeStats.name]))
         return ["node": node, "pods": .array(pods)]

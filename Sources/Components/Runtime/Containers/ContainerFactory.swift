@@ -13,6 +13,9 @@ struct ContainerFactory: Sendable {
     let namespaces: SandboxNamespaces
     private let filters = SeccompCache()
 
+    /// The time for which a host path may fail to answer, as it does while a disk spins up or a share is mounted.
+    private static let hostPathPatience = Duration.seconds(30)
+
     /// Creates a container without starting it. A repeated call with the same metadata returns the existing container.
     func createContainer(_ request: CRI.CreateContainerRequest) async throws -> String {
         let config = request.config
@@ -21,11 +24,26 @@ struct ContainerFactory: Sendable {
         else { throw RuntimeError(.notFound, "sandbox \(request.podSandboxId) not found") }
         guard sandbox.isReady else { throw RuntimeError(.failedPrecondition, "sandbox \(sandboxID) is not ready") }
         guard !config.metadata.name.isEmpty else { throw RuntimeError(.invalidArgument, "container has no name") }
-        let name = config.metadata
+        let (name, pod) = (config.metadata, BlockingWork.Pod(sandbox))
+        try await self.checkHostPaths(of: config, for: pod)
         // Identical requests are serialized, so that the second sees the result of the first.
         return try await self.operations.runToEnd("container \(sandboxID)/\(name.name)/\(name.attempt)") {
             if let present = try await self.presentContainer(name, in: sandboxID) { return present }
-            return try await self.makeContainer(config, in: sandbox)
+            return try await BlockingWork.perform("create a container", for: pod) {
+                try await self.makeContainer(config, in: sandbox)
+            }
+        }
+    }
+
+    /// Fails if the file system of a mount does not answer. A creation that has begun cannot be given up, and would
+    /// keep the pod from being removed.
+    private func checkHostPaths(of config: CRI.ContainerConfig, for pod: BlockingWork.Pod) async throws {
+        let system = self.context.system
+        for path in config.mounts.map(\.hostPath) where !path.isEmpty {
+            try await BlockingWork.attempt("open the host path", path, for: pod, patience: Self.hostPathPatience) {
+                // Unlike a lookup, this is never answered from a cache. Any error is an answer, too.
+                try await BlockingWork.run { _ = try? system.usage(ofFileSystemAt: path) }
+            }
         }
     }
 
@@ -105,7 +123,7 @@ struct ContainerFactory: Sendable {
         (config.mounts, root) = try await BlockingWork.run {
             try self.mounts(of: record, in: sandbox, image: image, layers: layers)
         }
-        let specification = try SpecificationBuilder(
+        let builder = SpecificationBuilder(
             host: self.context.host,
             containerID: id,
             config: config,
@@ -115,7 +133,8 @@ struct ContainerFactory: Sendable {
             user: record.user,
             cgroup: record.cgroup,
             processNamespace: try await self.processNamespace(record, sandbox)
-        ).build()
+        )
+        let specification = try await BlockingWork.run { try builder.build() }
         let ociRuntime = try await BlockingWork.run { [config] in
             self.tasks.handlers.program(for: config, in: sandbox, layers: layers)
         }

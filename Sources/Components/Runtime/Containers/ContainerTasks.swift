@@ -102,17 +102,23 @@ struct ContainerTasks: Sendable {
         let bundle = self.context.paths.bundle(id)
         guard Files.exists(bundle) else { return }
         try? await self.deleteTask(record)
-        try? await BlockingWork.run {
-            ContainerIO(context: self.context).releaseLog(id)
-            // The container's state is still there if the shim was gone or failed to delete it.
-            if Files.exists(self.context.paths.ociState(of: id)) { self.deleteWithoutShim(id) }
-            // A shim that was killed leaves its sockets.
-            try? Files.remove(self.context.paths.attachSocket(id))
-            for directory in self.context.host.cgroups.directories(record.cgroup) {
-                try? self.context.system.removeCgroup(directory)
-            }
-            try self.removeBundle(id)
+        await BlockingWork.perform("remove a container", for: BlockingWork.Pod(record)) {
+            _ = try? await BlockingWork.run { try self.removeRemains(of: record) }
         }
+    }
+
+    /// Removes what is left of a container whose task was deleted. Blocks.
+    private func removeRemains(of record: ContainerRecord) throws {
+        let id = record.id
+        ContainerIO(context: self.context).releaseLog(id)
+        // The container's state is still there if the shim was gone or failed to delete it.
+        if Files.exists(self.context.paths.ociState(of: id)) { self.deleteWithoutShim(id) }
+        // A shim that was killed leaves its sockets.
+        try? Files.remove(self.context.paths.attachSocket(id))
+        for directory in self.context.host.cgroups.directories(record.cgroup) {
+            try? self.context.system.removeCgroup(directory)
+        }
+        try self.removeBundle(id)
     }
 
     /// Unmounts everything in a container's bundle, and removes the bundle. Blocks.

@@ -29,6 +29,7 @@ struct SpecificationBuilder {
     private var security: CRI.LinuxContainerSecurityContext { self.config.linux.securityContext }
     private var isPrivileged: Bool { self.security.privileged }
 
+    /// Blocks, because it looks at the sources of mounts and at devices.
     func build() throws -> OCISpecification {
         let mounts = try MountBuilder(
             config: self.config,

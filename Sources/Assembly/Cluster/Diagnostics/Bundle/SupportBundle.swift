@@ -1,4 +1,5 @@
 internal import Archives
+internal import Blocking
 internal import Core
 internal import Documents
 internal import KubernetesAPI

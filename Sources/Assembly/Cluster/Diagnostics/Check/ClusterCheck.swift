@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Blocking
 internal import Core
 internal import Linux
 package import Logging

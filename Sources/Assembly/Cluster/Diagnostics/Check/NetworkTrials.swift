@@ -1,3 +1,4 @@
+internal import Blocking
 internal import Core
 internal import Linux
 internal import Proxy

@@ -15,7 +15,7 @@ extension NodeStatus {
     /// All that needs attention, with causes before their effects.
     var findings: [Finding] {
         self.host.findings + self.clockFindings + self.certificateFindings + self.componentFindings
-            + self.storeFindings + self.nodeFindings + self.recordFindings
+            + self.storeFindings + self.nodeFindings + self.podFindings + self.recordFindings
     }
 
     private var componentFindings: [Finding] {
@@ -102,6 +102,19 @@ extension NodeStatus {
             let step = node.name == self.name ? "see `martlet logs kubelet`" : remedy
             return [Finding("the node \(node.name) is not ready", cause: node.message.nonEmpty, remedy: step)]
         }
+    }
+
+    private var podFindings: [Finding] {
+        guard let pods = self.stuckPods, let first = pods.max(by: { $0.seconds < $1.seconds }) else { return [] }
+        let names = pods.map(\.name).joined(separator: ", ")
+        return [
+            Finding(
+                pods.count == 1 ? "the pod \(names) is stuck" : "\(pods.count) pods are stuck: \(names)",
+                cause: "a share or disk does not answer: \(first.name) has waited \(TextColumns.age(first.seconds)) "
+                    + "to \(first.activity)",
+                remedy: "bring its server or disk back; `findmnt` lists the mounts, and other pods are not affected"
+            )
+        ]
     }
 
     private var clockFindings: [Finding] {

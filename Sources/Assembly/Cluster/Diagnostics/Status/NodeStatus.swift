@@ -72,6 +72,16 @@ struct NodeStatus: Codable, Sendable {
         var containers: [String: String]
     }
 
+    /// A pod of this node whose files do not answer.
+    struct StuckPod: Codable, Sendable {
+        /// The pod's namespace and name.
+        var name: String
+        /// The step that waits, such as "mount volumes".
+        var activity: String
+        /// The time since its last progress.
+        var seconds: Int64
+    }
+
     var name: String
     var role: String
     var address: String
@@ -109,5 +119,7 @@ struct NodeStatus: Codable, Sendable {
     var host = HostFacts()
     /// The pods on this node. They are listed only while the API does not serve.
     var pods: [Pod]?
+    /// Nil if the node is stopped.
+    var stuckPods: [StuckPod]?
     var attention: [Finding] = []
 }

@@ -1,4 +1,5 @@
 internal import APIServer
+internal import Blocking
 internal import Controllers
 internal import Core
 internal import Documents
@@ -44,6 +45,7 @@ package struct StatusSurvey: Sendable {
         if let process = status.process {
             status.startedAt = (try? FileStatus(self.node.layout.pidFile)).map { Int64($0.modifiedSeconds) }
             status.components = self.components(of: process)
+            status.stuckPods = StuckPodRecord(self.node.layout).read()
             await self.addAnswers(to: &status)
         } else {
             status.pods = self.pods(try? await self.node.inventory())
@@ -86,6 +88,7 @@ package struct StatusSurvey: Sendable {
         let all = reports.compactMap(\.status)
         var status = all.first { $0.process != nil && $0.apiFailure == nil } ?? all.first ?? self.blankStatus
         if status.pods != nil { status.pods = all.flatMap { $0.pods ?? [] } }
+        if status.stuckPods != nil { status.stuckPods = all.flatMap { $0.stuckPods ?? [] } }
         status.lastCrash = all.compactMap(\.lastCrash).max { $0.time < $1.time }
         let host = await HostFacts.settled(self.options, isRunning: !all.isEmpty)
         (status.host.firewalls, status.host.httpProxy) = (host.firewalls, host.httpProxy)

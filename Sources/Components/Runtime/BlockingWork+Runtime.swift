@@ -1,0 +1,24 @@
+extension BlockingWork.Pool {
+    /// The pool for CNI plugins, which are third-party programs and may hang for a minute.
+    static let plugins = Self("plugins", threadsMax: 16)
+    /// The pool that unpacks layers during their download. Each waits for its download, which uses other threads.
+    static let arrivals = Self("arrivals", threadsMax: 8)
+}
+
+extension BlockingWork.Pod {
+    /// The pod of a sandbox.
+    init(_ sandbox: SandboxRecord) {
+        let metadata = sandbox.config.metadata
+        self.init(uid: metadata.uid, namespace: metadata.namespace, name: metadata.name)
+    }
+
+    /// The pod of a container, as the kubelet's labels name it.
+    init(_ container: ContainerRecord) {
+        let labels = container.config.labels
+        self.init(
+            uid: labels["io.kubernetes.pod.uid"] ?? container.sandboxID,
+            namespace: labels["io.kubernetes.pod.namespace"] ?? "",
+            name: labels["io.kubernetes.pod.name"] ?? ""
+        )
+    }
+}
