@@ -25,11 +25,8 @@ struct SlashPathTests {
     }
 
     @Test func pathsOutsideAreTold() {
-        #expect(SlashPath.lies("a/b", in: "a"))
-        #expect(!SlashPath.lies("ab", in: "a"))
-        #expect(!SlashPath.lies("../a", in: "."))
-        #expect(SlashPath.lies("a", in: "."))
-        #expect(SlashPath.lies("/a", in: "/"))
+        for path in ["..", "../a", "a/../../b"] { #expect(SlashPath.leadsOut(SlashPath.clean(path))) }
+        for path in [".", "..a", "a/../b"] { #expect(!SlashPath.leadsOut(SlashPath.clean(path))) }
         #expect(SlashPath.withoutShortcuts("../../a") == "a")
         #expect(SlashPath.withoutShortcuts("..") == "")
     }

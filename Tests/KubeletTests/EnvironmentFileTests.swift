@@ -24,9 +24,9 @@ struct EnvironmentFileTests {
         }
     }
 
-    @Test func onlyRegularFilesWithinTheVolumeAreRead() throws {
-        try Scratch.with { root in
-            func values(_ path: String, key: String = "A", isOptional: Bool = false) throws -> [String] {
+    @Test func onlyRegularFilesWithinTheVolumeAreRead() async throws {
+        try await Scratch.awaiting { root in
+            func values(_ path: String, key: String = "A", isOptional: Bool = false) async throws -> [String] {
                 let selector = CoreV1.FileKeySelector {
                     ($0.volumeName, $0.path, $0.key, $0.optional) = ("v", path, key, isOptional)
                 }
@@ -34,7 +34,7 @@ struct EnvironmentFileTests {
                 let builder = EnvironmentBuilder(
                     fields: PodFields(pod: makePod(), node: SimulatedPod.node, podIPs: []),
                     references: ReferencedObjects(),
-                    files: try EnvironmentFile.read([selector], volumes: ["v": root + "/v"])
+                    files: try await EnvironmentFile.read([selector], volumes: ["v": root + "/v"])
                 )
                 return try builder.build(CoreV1.Container { $0.env = [variable] }).map(\.value)
             }
@@ -46,11 +46,11 @@ struct EnvironmentFileTests {
             try Scratch.link(root + "/v/relative", to: "../secret")
             try Scratch.link(root + "/v/absolute", to: root)
             #expect(mkfifo(root + "/v/pipe", 0o600) == 0)
-            #expect(try values("inner") == ["pod"])
-            #expect(try values("env", key: "B", isOptional: true) == [])
-            #expect(throws: StartFailure.self) { try values("env", key: "B") }
+            #expect(try await values("inner") == ["pod"])
+            #expect(try await values("env", key: "B", isOptional: true) == [])
+            await #expect(throws: StartFailure.self) { try await values("env", key: "B") }
             for path in ["relative", "absolute/secret", "../secret", "pipe", "large"] {
-                #expect(throws: StartFailure.self, "\(path)") { try values(path, isOptional: true) }
+                await #expect(throws: StartFailure.self, "\(path)") { try await values(path, isOptional: true) }
             }
         }
     }

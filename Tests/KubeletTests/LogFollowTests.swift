@@ -40,7 +40,7 @@ struct LogFollowTests {
         let reader = LogReader(options: options, clock: watch.clock) { watch.isRunning.withLock { $0 } }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
-                try await reader.read(log) { bytes in
+                try await reader.read(ContainerLogFile(.init(log, depth: 1))) { bytes in
                     watch.seen.withLock { $0 += String(decoding: bytes, as: UTF8.self) }
                 }
             }
@@ -75,7 +75,7 @@ struct LogFollowTests {
         options.tailLines = 2
         let reader = LogReader(options: options, clock: Watch().clock) { true }
         var seen = ""
-        try await reader.read(log) { bytes in
+        try await reader.read(ContainerLogFile(.init(log, depth: 1))) { bytes in
             if seen.isEmpty { try Self.append("four", to: log) }
             seen += String(decoding: bytes, as: UTF8.self)
         }

@@ -67,27 +67,28 @@ struct LogTests {
     }
 
     @Test(arguments: [0, 1, 2, 5, 6, 99])
-    func tailBeginsAtALine(lines: Int) throws {
-        try Scratch.with { root in
+    func tailBeginsAtALine(lines: Int) async throws {
+        try await Scratch.awaiting { root in
             try Files.write(Array("a\nb\nc\nd\ne\n".utf8), to: root + "/log")
-            let file = try ContainerLogFile(path: root + "/log")
-            file.seekToTail(lines: lines)
+            var file = try await ContainerLogFile(.init(root + "/log", depth: 1))
+            try await file.seekToTail(lines: lines)
             let expected = ["a", "b", "c", "d", "e"].suffix(lines).map { $0 + "\n" }.joined()
-            #expect(String(decoding: try file.read(), as: UTF8.self) == expected)
+            let bytes = try await file.read()
+            #expect(String(decoding: bytes, as: UTF8.self) == expected)
         }
     }
 
-    @Test func rotationKeepsTheNewest() throws {
-        try Scratch.with { root in
+    @Test func rotationKeepsTheNewest() async throws {
+        try await Scratch.awaiting { root in
             let log = root + "/0.log"
             var now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
             for number in 0..<7 {
                 try Files.write([UInt8(number)], to: log)
-                let file = try ContainerLogFile(path: log)
-                #expect(!file.isReplaced)
+                let file = try await ContainerLogFile(.init(log, depth: 1))
+                #expect(await file.successor() == nil)
                 _ = try ContainerLogRotation.setAside(log, filesMax: 3, now: now)
                 try Files.write([], to: log)
-                #expect(file.isReplaced)
+                #expect(await file.successor() != nil)
                 now = now + .seconds(1)
             }
             let names = try Files.names(in: root)

@@ -8,17 +8,17 @@ import Wire
 /// The last words of a container, as its status tells them.
 struct TerminationMessageTests {
     /// - Parameters:
-    ///   - file: what the container wrote into its file for them.
+    ///   - file: what the container wrote into its file for them; nil if a FIFO is in its place.
     ///   - log: its log, in entries.
     private func message(
-        file: String = "",
+        file: String? = "",
         log: [String] = [],
         message: String = "",
         code: Int32 = 3
-    ) throws -> String {
+    ) async throws -> String {
         var result = ""
-        try Scratch.with { root in
-            try Files.write(Array(file.utf8), to: root + "/file")
+        try await Scratch.awaiting { root in
+            try file.map { try Files.write(Array($0.utf8), to: root + "/file") } ?? Files.makeFIFO(root + "/file")
             let entries = log.map { "2026-11-21T09:00:00.000000001Z stdout \($0)\n" }
             try Files.write(Array(entries.joined().utf8), to: root + "/log")
             let status = CRI.ContainerStatus {
@@ -37,27 +37,31 @@ struct TerminationMessageTests {
                     KubernetesLabel.terminationMessagePolicy: "FallbackToLogsOnError",
                 ]
             }
-            result = CRIObserver.container(status, sandboxID: "s").message
+            result = await CRIObserver.container(status, sandboxID: "s").message
         }
         return result
     }
 
-    @Test func aLogIsTakenAsItsReadersSeeIt() throws {
-        #expect(try self.message(log: ["P end"]) == "end")
-        #expect(try self.message(log: ["P o", "F ne", "F ", "F two"]) == "one\n\ntwo\n")
-        #expect(try self.message(log: ["F well"], code: 0).isEmpty)
-        #expect(try self.message(file: "words", log: ["F log"]) == "words")
+    @Test func aLogIsTakenAsItsReadersSeeIt() async throws {
+        #expect(try await self.message(log: ["P end"]) == "end")
+        #expect(try await self.message(log: ["P o", "F ne", "F ", "F two"]) == "one\n\ntwo\n")
+        #expect(try await self.message(log: ["F well"], code: 0).isEmpty)
+        #expect(try await self.message(file: "words", log: ["F log"]) == "words")
     }
 
-    @Test func onlyTheEndCounts() throws {
+    @Test func onlyTheEndCounts() async throws {
         let lines = (0..<100).map { "F line \($0)" }
-        #expect(try self.message(log: lines).hasPrefix("line 20\n"))
+        #expect(try await self.message(log: lines).hasPrefix("line 20\n"))
         let long = String(repeating: "x", count: 3000)
-        #expect(try self.message(log: ["F \(long)y"]) == String(repeating: "x", count: 2046) + "y\n")
-        #expect(try self.message(file: long + long + "y") == String((long + long + "y").suffix(4096)))
+        #expect(try await self.message(log: ["F \(long)y"]) == String(repeating: "x", count: 2046) + "y\n")
+        #expect(try await self.message(file: long + long + "y") == String((long + long + "y").suffix(4096)))
     }
 
-    @Test func theRuntimesWordsComeFirst() throws {
-        #expect(try self.message(file: "words", message: "reason") == "reason: words")
+    @Test func onlyARegularFileHoldsAMessage() async throws {
+        #expect(try await self.message(file: nil, log: ["F log"]) == "log\n")
+    }
+
+    @Test func theRuntimesWordsComeFirst() async throws {
+        #expect(try await self.message(file: "words", message: "reason") == "reason: words")
     }
 }

@@ -236,7 +236,8 @@ struct KubeletFixture {
     func log(_ pod: CoreV1.Pod, restart: Int32 = 0) async throws -> String {
         let path = PodPaths(self.configuration, pod.metadata).logs + "/c/\(restart).log"
         let output = Mutex<[UInt8]>([])
-        try await LogReader(options: LogOptions(), clock: SystemWallClock()) { false }.read(path) { bytes in
+        let file = try await ContainerLogFile(ContainerLogFile.Place(path))
+        try await LogReader(options: LogOptions(), clock: SystemWallClock()) { false }.read(file) { bytes in
             output.withLock { $0 += bytes }
         }
         return String(decoding: output.withLock { $0 }, as: UTF8.self)

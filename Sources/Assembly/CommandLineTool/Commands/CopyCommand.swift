@@ -106,8 +106,7 @@ struct CopyCommand: SessionCommand {
             source: source,
             terminal: session.terminal
         )
-        // The receiver closes its end, so that the pipe's writer does not wait for a reader that is gone.
-        async let received: Void = BlockingThread.run { try reading.spend(receiver.receive) }
+        async let received: Void = receiver.receive(from: reading)
         var failure: (any Error)?
         do {
             try await self.execute(source, to: sink, session)

@@ -43,10 +43,6 @@ enum SlashPath {
         return String(path.hasPrefix("/") ? path.dropFirst() : path)
     }
 
-    /// True if a path is the directory or is inside it. Both must be clean.
-    static func lies(_ path: String, in directory: String) -> Bool {
-        if path == directory { return true }
-        if directory == "." { return !path.hasPrefix("/") && path != ".." && !path.hasPrefix("../") }
-        return path.hasPrefix(directory.hasSuffix("/") ? directory : directory + "/")
-    }
+    /// True if a clean relative path leads out of the directory in which it begins.
+    static func leadsOut(_ path: String) -> Bool { path == ".." || path.hasPrefix("../") }
 }

@@ -1,9 +1,11 @@
 internal import Archives
+internal import Blocking
 internal import Linux
 
-/// Unpacks the tar that a pod sends. Blocks; to be run on a thread of its own.
+/// Unpacks the tar that a pod sends. The pod chooses the names in it, so they are opened only below the destination.
 struct TreeReceiver: Sendable {
     private static let chunkBytes = 256 << 10
+    private static let fileMode: UInt32 = 0o666
 
     /// The prefix of every entry name: the path in the pod, as tar writes it.
     var prefix: String
@@ -12,29 +14,43 @@ struct TreeReceiver: Sendable {
     var source: FileSpec
     var terminal: any OutputStreams
 
-    func receive(from pipe: Descriptor) throws {
+    /// Unpacks all that arrives, and closes the pipe, so that its writer does not wait for a reader that is gone.
+    func receive(from pipe: PipeEnd) async throws {
+        try await TenantDirectory.with(self.destination) { directory in
+            try pipe.spend { try self.unpack($0, into: directory) }
+        }
+    }
+
+    private func unpack(_ pipe: Descriptor, into directory: TenantDirectory) throws {
         let reader = try TarReader(pipe)
         let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: Self.chunkBytes, alignment: 16)
         defer { buffer.deallocate() }
-        let root = SlashPath.clean(self.destination)
         var isHintGiven = false
         while let entry = try reader.next() {
             // Any other entry is outside the requested path.
             guard entry.path.hasPrefix(self.prefix) else { throw CommandError("tar contents corrupted") }
-            let below = String(entry.path.dropFirst(self.prefix.count))
+            let below = SlashPath.clean("./\(entry.path.dropFirst(self.prefix.count))")
             let path = SlashPath.join(self.destination, below)
-            guard SlashPath.lies(path, in: root) else {
+            guard !SlashPath.leadsOut(below) else {
                 self.warn("file \"\(path)\" is outside target destination, skipping")
                 continue
             }
-            try Files.makeDirectories(SlashPath.directory(path))
+            // The destination itself is the user's choice, and may be a link or a device.
+            let isDestination = below == "."
+            try Files.makeDirectories(isDestination ? SlashPath.directory(path) : self.destination)
             switch entry.kind {
-            case .directory: try Files.makeDirectories(path)
+            case .directory where isDestination: try Files.makeDirectories(path)
+            case .directory: try directory.makeDirectories(below)
             case .symbolicLink(let target):
                 let hint = isHintGiven ? "" : " \(self.hint)"
                 isHintGiven = true
                 self.warn("skipping symlink: \"\(path)\" -> \"\(target)\"\(hint)")
-            default: try self.write(path, from: reader, buffer)
+            case _ where isDestination:
+                let file = try Descriptor(path: path, [.writeOnly, .create, .truncate], mode: Self.fileMode)
+                try Self.copy(from: reader, through: buffer) { try file.writeAll($0) }
+            default:
+                let file = try directory.create(below, flags: .truncate, mode: Self.fileMode)
+                try Self.copy(from: reader, through: buffer) { try file.write($0) }
             }
         }
     }
@@ -46,16 +62,15 @@ struct TreeReceiver: Sendable {
 
     private func warn(_ text: String) { self.terminal.writeError("warning: \(text)\n") }
 
-    private func write(
-        _ path: String,
+    private static func copy(
         from reader: TarReader,
-        _ buffer: UnsafeMutableRawBufferPointer
+        through buffer: UnsafeMutableRawBufferPointer,
+        to write: (UnsafeRawBufferPointer) throws -> Void
     ) throws {
-        let file = try Descriptor(path: path, [.writeOnly, .create, .truncate], mode: 0o666)
         while true {
             let count = try reader.read(into: buffer)
             if count == 0 { return }
-            try file.writeAll(UnsafeRawBufferPointer(rebasing: buffer[..<count]))
+            try write(UnsafeRawBufferPointer(rebasing: buffer[..<count]))
         }
     }
 }

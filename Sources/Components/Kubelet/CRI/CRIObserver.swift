@@ -60,7 +60,7 @@ struct CRIObserver: Sendable {
     /// Asks for one container; nil when the runtime no longer has it.
     func container(_ id: String, sandboxID: String) async throws(CRIError) -> ObservedContainer? {
         do throws(CRIError) {
-            return Self.container(try await self.cri.containerStatus(id), sandboxID: sandboxID)
+            return await Self.container(try await self.cri.containerStatus(id), sandboxID: sandboxID)
         } catch {
             guard error.isNotFound else { throw error }
             return nil
@@ -68,7 +68,7 @@ struct CRIObserver: Sendable {
     }
 
     /// Reads a container's status.
-    static func container(_ status: CRI.ContainerStatus, sandboxID: String) -> ObservedContainer {
+    static func container(_ status: CRI.ContainerStatus, sandboxID: String) async -> ObservedContainer {
         let state: ObservedContainer.State
         switch status.state {
         case .containerCreated: state = .created
@@ -105,7 +105,7 @@ struct CRIObserver: Sendable {
                 }
             }
         }
-        if state == .exited, let message = TerminationMessage.read(status) {
+        if state == .exited, let message = await TerminationMessage.read(status) {
             container.message += container.message.isEmpty ? message : ": " + message
         }
         return container

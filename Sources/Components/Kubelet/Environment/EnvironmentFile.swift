@@ -1,6 +1,5 @@
 internal import Core
 internal import KubernetesAPI
-internal import Linux
 
 /// A file of lines like `NAME='value'` in a pod's volume, from which `fileKeyRef` takes variables (KEP-3721).
 ///
@@ -49,9 +48,9 @@ struct EnvironmentFile: Sendable {
         return nil
     }
 
-    /// Reads the files that a container's variables refer to. Blocking.
+    /// Reads the files that a container's variables refer to.
     /// - Parameter volumes: the host paths of the pod's volumes, by name.
-    static func read(_ selectors: [CoreV1.FileKeySelector], volumes: [String: String]) throws(StartFailure)
+    static func read(_ selectors: [CoreV1.FileKeySelector], volumes: [String: String]) async throws(StartFailure)
         -> [Place: EnvironmentFile]
     {
         var files: [Place: EnvironmentFile] = [:]
@@ -59,18 +58,12 @@ struct EnvironmentFile: Sendable {
         for selector in selectors where files[Place(selector)] == nil {
             guard let volume = volumes[selector.volumeName] else { continue }
             do {
-                // The pod controls the volume: links resolve within it, and a pipe or a device is never opened.
-                let root = try Descriptor(path: volume, .directory)
-                let file = try Descriptor(inRoot: root, path: selector.path, .pathOnly)
-                guard try FileStatus(of: file).kind == .file else {
-                    throw OperationError("\(selector.path) is not a regular file")
+                let (file, size) = try await TenantDirectory.with(volume) { [room] directory in
+                    let bytes = try directory.read(selector.path, upTo: room)
+                    return (EnvironmentFile(bytes, path: "\(volume)/\(selector.path)"), bytes.count)
                 }
-                let content = try withExtendedLifetime(file) {
-                    try Descriptor(path: "/proc/self/fd/\(file.number)", [.readOnly, .nonblocking])
-                }
-                let bytes = try Files.read(content, selector.path, upTo: room)
-                room -= bytes.count
-                files[Place(selector)] = EnvironmentFile(bytes, path: "\(volume)/\(selector.path)")
+                room -= size
+                files[Place(selector)] = file
             } catch {
                 throw Self.failure("\(error)")
             }

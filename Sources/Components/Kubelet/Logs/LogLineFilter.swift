@@ -6,6 +6,9 @@ internal import KubernetesAPI
 ///     2026-11-21T09:00:00.123456789Z stdout F hello
 ///     time                           stream tag content       (P: the line goes on in the next entry)
 struct LogLineFilter {
+    /// The limit on an entry. Runtimes split lines at 16 KiB by default, so only a damaged file has longer ones.
+    private static let entryBytesMax = 16 << 20
+
     private let options: LogOptions
     private var rest: [UInt8] = []
     private var isAtLineStart = true
@@ -22,10 +25,12 @@ struct LogLineFilter {
 
     /// Consumes bytes of the log file, and returns the output for the client.
     mutating func feed(_ bytes: some Sequence<UInt8>) -> [UInt8] {
+        if self.rest.count > Self.entryBytesMax { self.rest = [] }
+        let searched = self.rest.endIndex
         self.rest.append(contentsOf: bytes)
         var result: [UInt8] = []
         var start = self.rest.startIndex
-        while let end = self.rest[start...].firstIndex(of: UInt8(ascii: "\n")) {
+        while let end = self.rest[max(start, searched)...].firstIndex(of: UInt8(ascii: "\n")) {
             self.append(self.rest[start..<end], to: &result)
             start = end + 1
         }

@@ -1,5 +1,4 @@
 internal import Core
-internal import Linux
 
 /// Reads a container's log. With `follow`, it keeps reading across rotations until the container has ended.
 struct LogReader {
@@ -11,20 +10,16 @@ struct LogReader {
     /// The poll interval for a followed log.
     private static let followInterval = Duration.milliseconds(100)
 
-    func read(_ path: String, _ write: ([UInt8]) async throws -> Void) async throws {
+    func read(_ log: ContainerLogFile, _ write: ([UInt8]) async throws -> Void) async throws {
         var filter = LogLineFilter(self.options)
-        var file = try await FileThreads.run { try ContainerLogFile(path: path) }
-        if let lines = self.options.tailLines {
-            let first = file
-            try await FileThreads.run { first.seekToTail(lines: lines) }
-        }
+        var file = log
+        if let lines = self.options.tailLines { try await file.seekToTail(lines: lines) }
         // Without `follow`, lines that are written during the request must not lengthen the tail.
         var linesLeft = self.options.follow ? nil : self.options.tailLines
         while !Task.isCancelled, !filter.isFull, linesLeft != 0 {
             // This is checked before the read, so that the container's last output is not missed.
             let mayGrow = self.options.follow && self.isRunning()
-            let current = file
-            var bytes = try await FileThreads.run { try current.read() }
+            var bytes = try await file.read()
             if let left = linesLeft {
                 let ends = bytes.indices.filter { bytes[$0] == UInt8(ascii: "\n") }.prefix(left)
                 if ends.count == left, let last = ends.last { bytes.removeSubrange((last + 1)...) }
@@ -35,9 +30,9 @@ struct LogReader {
                 if !output.isEmpty { try await write(output) }
                 continue
             }
-            if self.options.follow, file.isReplaced {
+            if self.options.follow, let next = await file.successor() {
                 // The old file has been read to its end, so the new one is read from its start.
-                file = try await FileThreads.run { try ContainerLogFile(path: path) }
+                file = next
                 continue
             }
             guard mayGrow else { return }

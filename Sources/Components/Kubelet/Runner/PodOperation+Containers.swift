@@ -129,7 +129,7 @@ extension PodOperation {
         let selectors = container.env.compactMap { $0.valueFrom?.fileKeyRef }
         if !selectors.isEmpty {
             let volumes = self.shared.volumePlaces.withLock { $0 }
-            builder.files = try await FileThreads.run { try EnvironmentFile.read(selectors, volumes: volumes) }
+            builder.files = try await EnvironmentFile.read(selectors, volumes: volumes)
         }
         return try GuardedWork(pod: self.pod).run { try builder.build(container) }
     }

@@ -24,8 +24,14 @@ struct ContainerLogEndpoint {
         }
         let logs = PodPaths(self.context.configuration, pod.metadata).logs
         let path = "\(logs)/\(ContainerConfigBuilder.logPath(container, restartCount: restart))"
-        guard Files.exists(path) else {
-            let text = "failed to open log file \"\(path)\": no such file or directory"
+        let file: ContainerLogFile
+        do {
+            file = try await BlockingWork.perform("read a log", for: BlockingWork.Pod(pod)) {
+                try await ContainerLogFile(ContainerLogFile.Place(path))
+            }
+        } catch {
+            let cause = (error as? SyscallError)?.isNotFound == true ? "no such file or directory" : "\(error)"
+            let text = "failed to open log file \"\(path)\": \(cause)"
             return try await KubeletHandler.reply(response, status: 500, text: text + "\n")
         }
         try await response.sendHead(status: 200, headers: ["content-type": "text/plain; charset=utf-8"])
@@ -35,7 +41,9 @@ struct ContainerLogEndpoint {
             guard let now = pods.pod(uid: uid) else { return false }
             return ContainerLogChoice.isRunning(container, restart: restart, in: now)
         }
-        try await reader.read(path) { try await response.write(ByteBuffer(bytes: $0)) }
+        try await BlockingWork.perform("read a log", for: BlockingWork.Pod(pod)) {
+            try await reader.read(file) { try await response.write(ByteBuffer(bytes: $0)) }
+        }
         try await response.finish()
     }
 }

@@ -38,7 +38,8 @@ struct IngressEndpoint {
         try await response.sendHead(status: 200, headers: ["content-type": "text/plain; charset=utf-8"])
         for file in [path + ".1", path] where Files.exists(file) {
             let reader = LogReader(options: options, clock: self.context.clock) { file == path }
-            try await reader.read(file) { try await response.write(ByteBuffer(bytes: $0)) }
+            let log = try await ContainerLogFile(ContainerLogFile.Place(file, depth: 1))
+            try await reader.read(log) { try await response.write(ByteBuffer(bytes: $0)) }
         }
         try await response.finish()
     }

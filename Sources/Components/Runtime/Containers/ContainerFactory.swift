@@ -72,7 +72,7 @@ struct ContainerFactory: Sendable {
         let imageConfiguration = try self.images.configuration(image)
         let layers = self.images.layerDirectories(image)
         let id = RandomID.make()
-        let user = try UserResolver(layers: layers).resolve(
+        let user = try await UserResolver(layers: layers).resolve(
             config.linux.securityContext,
             imageUser: imageConfiguration.config?.user ?? ""
         )
@@ -116,7 +116,7 @@ struct ContainerFactory: Sendable {
         layers: [String]
     ) async throws {
         let id = record.id
-        async let _ = self.prepareCgroupMove()
+        async let _ = CgroupMove.prepare(in: self.context.host.cgroups)
         let bundle = self.context.paths.bundle(id)
         var config = record.config
         let root: ContainerdTypes.Mount
@@ -157,20 +157,6 @@ struct ContainerFactory: Sendable {
         try self.records.containers.update(id) {
             $0.state = .created
             $0.message = refusal
-        }
-    }
-
-    /// With cgroup v1, the first move of a process after a pause waits for an RCU grace period. Moving this process to
-    /// where it is lets that time pass while the bundle is made, and not when the OCI runtime moves the container.
-    private func prepareCgroupMove() async {
-        guard let mount = self.context.host.cgroups.controllers["pids"] else { return }
-        try? await BlockingWork.run {
-            let lines = (Files.line("/proc/self/cgroup") ?? "").split(separator: "\n")
-            let fields = lines.map { $0.split(separator: ":", maxSplits: 2) }.first { $0.count == 3 && $0[1] == "pids" }
-            guard let path = fields.map({ "\(mount)\($0[2])/cgroup.procs" }) else { return }
-            // In a cgroup namespace, the path may lead to another cgroup.
-            let members = (Files.line(path) ?? "").split(separator: "\n").compactMap { Int32($0) }
-            if members.contains(CurrentProcess.id) { try Files.write(Array("0".utf8), to: path) }
         }
     }
 

@@ -163,9 +163,14 @@ struct ContainerManager: Sendable {
     }
 
     /// Recreates the log file after the kubelet has renamed it. The shim notices the new file by itself.
-    func reopenLog(_ id: String) throws {
+    func reopenLog(_ id: String) async throws {
         let record = try self.records.runningContainer(id)
-        guard !record.logPath.isEmpty else { return }
-        _ = try Descriptor(path: record.logPath, [.writeOnly, .create, .append], mode: 0o640)
+        guard !record.logPath.isEmpty, let sandbox = self.records.sandboxes[record.sandboxID] else { return }
+        let name = record.config.logPath
+        try await BlockingWork.perform("reopen a log", for: BlockingWork.Pod(sandbox)) {
+            try await TenantDirectory.with(sandbox.config.logDirectory) {
+                _ = try $0.create(name, flags: .append, mode: 0o640)
+            }
+        }
     }
 }

@@ -164,7 +164,7 @@ struct CRIService: Sendable {
             return CRI.UpdateContainerResourcesResponse()
         }
         router.register(Methods.reopenContainerLog) { request, _ in
-            try engine.containers.reopenLog(request.containerId)
+            try await engine.containers.reopenLog(request.containerId)
             return CRI.ReopenContainerLogResponse()
         }
         router.register(Methods.execSync) { request, _ in

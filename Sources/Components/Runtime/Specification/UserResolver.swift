@@ -1,9 +1,13 @@
-internal import Linux
-
 /// Resolves a container's user and groups from the CRI request, the image config, and the image's `passwd` and `group`.
 struct UserResolver {
-    /// The image's layers as directories, lowest first.
-    let layers: [String]
+    private let passwd: AccountFile
+    private let group: AccountFile
+
+    /// - Parameter layers: the image's layers as directories, lowest first.
+    init(layers: [String]) async throws {
+        self.passwd = try await AccountFile.read("etc/passwd", in: layers)
+        self.group = try await AccountFile.read("etc/group", in: layers)
+    }
 
     private struct Account {
         var name: String
@@ -44,7 +48,7 @@ struct UserResolver {
     }
 
     private func account(_ wanted: String) throws -> Account {
-        let entries = self.lines("etc/passwd").compactMap { fields -> Account? in
+        let entries = self.passwd.lines.compactMap { fields -> Account? in
             guard fields.count >= 4, let user = UInt32(fields[2]), let group = UInt32(fields[3]) else { return nil }
             return Account(name: fields[0], user: user, group: group, isListed: true)
         }
@@ -60,7 +64,7 @@ struct UserResolver {
 
     private func groupNumber(_ wanted: String) throws -> UInt32 {
         if let number = UInt32(wanted) { return number }
-        let found = self.lines("etc/group").first { $0.count >= 3 && $0[0] == wanted }
+        let found = self.group.lines.first { $0.count >= 3 && $0[0] == wanted }
         guard let number = found.flatMap({ UInt32($0[2]) }) else {
             throw RuntimeError(.invalidArgument, "group \(wanted) is not in the image's group file")
         }
@@ -69,24 +73,9 @@ struct UserResolver {
 
     private func groups(ofMember name: String) -> [UInt32] {
         guard !name.isEmpty else { return [] }
-        return self.lines("etc/group").compactMap { fields in
+        return self.group.lines.compactMap { fields in
             guard fields.count >= 4, fields[3].split(separator: ",").contains(where: { $0 == name }) else { return nil }
             return UInt32(fields[2])
         }
-    }
-
-    /// The fields of the lines of a file as the uppermost layer has it.
-    private func lines(_ path: String) -> [[String]] {
-        for layer in self.layers.reversed() {
-            guard let root = try? Descriptor(path: layer, [.directory]) else { continue }
-            guard let file = try? Descriptor(inRoot: root, path: path, [.readOnly, .nonblocking]) else { continue }
-            // A whiteout is a device, which has no path to read: then there is no file at all.
-            guard let target = file.path, Files.kind(of: target) == .file else { return [] }
-            let bytes = (try? Files.read(target, upTo: 4 << 20)) ?? []
-            return String(decoding: bytes, as: UTF8.self).split(separator: "\n").map {
-                $0.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
-            }
-        }
-        return []
     }
 }
