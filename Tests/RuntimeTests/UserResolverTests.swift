@@ -15,11 +15,11 @@ struct UserResolverTests {
 
     @Test func theOwnGroupIsAmongTheOthers() async throws {
         #expect(try await self.groups { _ in } == [0])
-        #expect(try await self.groups { $0.supplementalGroups = [2000, 77, 2000] } == [0, 2000, 77])
+        #expect(try await self.groups { $0.supplementalGroups = [2000, 77, 2000] } == [0, 77, 2000])
         let own = try await self.groups {
             $0.runAsGroup = CRI.Int64Value { $0.value = 77 }
             $0.supplementalGroups = [2000, 77]
         }
-        #expect(own == [2000, 77])
+        #expect(own == [77, 2000])
     }
 }

@@ -41,9 +41,7 @@ struct UserResolver {
         var additional = context.supplementalGroups.map { UInt32(truncatingIfNeeded: $0) }
         if context.supplementalGroupsPolicy != .strict { additional += self.groups(ofMember: account.name) }
         // The primary group is also a supplementary one, or a process could drop it and escape rules that deny it.
-        if !additional.contains(group) { additional.insert(group, at: 0) }
-        var seen: Set<UInt32> = []
-        let unique = additional.filter { seen.insert($0).inserted }
+        let unique = Set(additional + [group]).sorted()
         return ProcessUser(user: account.user, group: group, additionalGroups: unique, hasAccount: account.isListed)
     }
 
