@@ -97,6 +97,29 @@ import Wire
         }
     }
 
+    /// `/etc/localtime` is such a link.
+    @Test func aLinkToAFileIsMounted() async throws {
+        try await RuntimeFixture.run { runtime in
+            _ = try await runtime.importBusybox()
+            var pod = runtime.sandboxConfig("pod")
+            pod.linux.securityContext.namespaceOptions = Self.options(.container)
+            let sandbox = try await runtime.runSandbox(pod)
+            try Files.write(Array("Berlin\n".utf8), to: runtime.scratch + "/zone")
+            try Files.replaceLink(runtime.scratch + "/link", with: "zone")
+            var config = runtime.containerConfig("c", "cat /zone")
+            config.linux.securityContext.namespaceOptions = Self.options(.container)
+            config.mounts = [
+                CRI.Mount {
+                    ($0.containerPath, $0.hostPath) = ("/zone", runtime.scratch + "/link")
+                    ($0.uidMappings, $0.gidMappings) = (Self.ids, Self.ids)
+                }
+            ]
+            try await runtime.startContainer(try await runtime.createContainer(sandbox, pod, config))
+            #expect(try await runtime.log("pod", "c", lines: 1) == ["stdout F Berlin"])
+            try await runtime.removeSandbox(sandbox)
+        }
+    }
+
     @Test func whatCannotBeIsRefused() async throws {
         try await RuntimeFixture.run { runtime in
             let cases: [(String, (inout CRI.NamespaceOption) -> Void)] = [

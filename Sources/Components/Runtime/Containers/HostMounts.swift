@@ -35,7 +35,8 @@ struct HostMounts {
     /// Returns an ID-mapped mount of `source` if the pod has a user namespace, and otherwise `source` itself. Blocks.
     mutating func seen(_ source: String) throws -> String {
         guard let users = self.users else { return source }
-        let target = try self.place(isDirectory: Files.kind(of: source) != .file)
+        // The mount follows links, and a regular file can be the mount point for anything but a directory.
+        let target = try self.place(isDirectory: Files.exists(source + "/."))
         try self.system.bind(source, to: target, mappedBy: users)
         return target
     }
