@@ -72,6 +72,25 @@ import Wire
         }
     }
 
+    @Test func theOutputOfAContainerWithoutALogReachesAttachedClients() async throws {
+        try await RuntimeFixture.run { runtime in
+            try await runtime.importBusybox()
+            let pod = runtime.sandboxConfig("pod")
+            let sandbox = try await runtime.runSandbox(pod)
+            var config = runtime.containerConfig("c", "while echo hello; do sleep 0.1; done")
+            config.logPath = ""
+            let id = try await runtime.createContainer(sandbox, pod, config)
+            try await runtime.startContainer(id)
+            let socket = try UnixSocket.connect(to: "\(runtime.configuration.state)/s/\(id.prefix(16)).a")
+            let frame = try await BlockingWork.run {
+                try socket.setNonblocking(false)
+                return try socket.read(upTo: 10)
+            }
+            #expect(String(decoding: frame.suffix(5), as: UTF8.self) == "hello")
+            try await runtime.removeSandbox(sandbox)
+        }
+    }
+
     @Test func endsAreToldApart() async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()

@@ -14,9 +14,10 @@ struct ContainerIO: Sendable {
             streams.input = self.context.paths.inputPipe(record.id)
             try Files.makeFIFO(streams.input)
         }
-        guard !record.logPath.isEmpty else { return streams }
+        // Clients attach to the process that writes the log, so a container without a log needs that, too.
+        let log = record.logPath.isEmpty ? "/dev/null" : record.logPath
         guard self.context.configuration.usesForeignShim else {
-            streams.output = "cri://\(record.logPath)?attach=\(self.context.paths.attachSocket(record.id))"
+            streams.output = "cri://\(log)?attach=\(self.context.paths.attachSocket(record.id))"
             if !streams.terminal { streams.error = streams.output }
             return streams
         }
@@ -24,7 +25,7 @@ struct ContainerIO: Sendable {
         streams.output = pipes.output
         if !streams.terminal { streams.error = pipes.error }
         for path in [streams.output, streams.error] where !path.isEmpty { try Files.makeFIFO(path) }
-        try self.startLog(record, streams)
+        try self.startLog(log, of: record, streams)
         return streams
     }
 
@@ -33,8 +34,8 @@ struct ContainerIO: Sendable {
         return (bundle + "/stdout", bundle + "/stderr")
     }
 
-    private func startLog(_ record: ContainerRecord, _ streams: AddedProcess.Streams) throws {
-        var arguments = ["-id", record.id, "-stdout", streams.output, "-log-path", record.logPath]
+    private func startLog(_ path: String, of record: ContainerRecord, _ streams: AddedProcess.Streams) throws {
+        var arguments = ["-id", record.id, "-stdout", streams.output, "-log-path", path]
         arguments += ["-attach", self.context.paths.attachSocket(record.id)]
         if !streams.error.isEmpty { arguments += ["-stderr", streams.error] }
         let child = Child(path: try self.context.configuration.findShim(), arguments: arguments + ["log"])
