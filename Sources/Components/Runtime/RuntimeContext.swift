@@ -26,12 +26,15 @@ final class RuntimeContext: Sendable {
         self.system = system
         self.clock = clock
         self.logger = logger
+        // Containers get the raised limit, and not the 1,024 of the shell from which the node may have been started.
+        DescriptorLimit.raise()
         self.host = SpecificationBuilder.Host(
             cgroups: cgroups,
             capabilities: CapabilityNames.held(),
             hasHugePageLimits: cgroups.has(controller: "hugetlb"),
             hasAppArmor: AppArmorDefault.isSupported,
-            oomScoreMin: OOMScore.lowest()
+            oomScoreMin: OOMScore.lowest(),
+            openFilesMax: UInt64(DescriptorLimit.current)
         )
     }
 

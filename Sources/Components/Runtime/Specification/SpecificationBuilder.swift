@@ -13,6 +13,8 @@ struct SpecificationBuilder {
         var hasAppArmor = false
         /// The lowest out-of-memory score that may be given; nil for any.
         var oomScoreMin: Int?
+        /// The number of files that a process of a container may open; nil to inherit the limit.
+        var openFilesMax: UInt64?
     }
 
     let host: Host
@@ -76,6 +78,7 @@ struct SpecificationBuilder {
             env: self.environment(process),
             cwd: directory.isEmpty ? "/" : directory,
             capabilities: capabilities,
+            rlimits: self.host.openFilesMax.map { [.init(type: "RLIMIT_NOFILE", hard: $0, soft: $0)] },
             noNewPrivileges: self.security.noNewPrivs,
             oomScoreAdj: max(Int(self.config.linux.resources.oomScoreAdj), self.host.oomScoreMin ?? -1000),
             apparmorProfile: try AppArmorProfile.make(self.security, isSupported: self.host.hasAppArmor)
@@ -128,7 +131,7 @@ struct SpecificationBuilder {
         resources.devices =
             self.isPrivileged
             ? [.init(allow: true, access: "rwm")]
-            : [.init(allow: false, access: "rwm")] + self.deviceRules
+            : [.init(allow: false, access: "rwm"), Self.tunnelRule] + self.deviceRules
         let propagations = Set(self.config.mounts.map(\.propagation))
         let identities = self.sandbox.identities
         return OCISpecification.Linux(
@@ -158,6 +161,16 @@ struct SpecificationBuilder {
         if self.host.cgroups.isUnified, !self.isPrivileged { result.append(.init(type: "cgroup")) }
         return result
     }
+
+    /// The right to use a `/dev/net/tun` that the container makes itself. runc grants it by default, and crun does not.
+    /// Making a link with it still takes `NET_ADMIN`.
+    private static let tunnelRule = OCISpecification.DeviceRule(
+        allow: true,
+        type: "c",
+        major: 10,
+        minor: 200,
+        access: "rwm"
+    )
 
     private struct DeviceEntry {
         var node: OCISpecification.Device
