@@ -22,6 +22,9 @@ final class LogPump {
     private let hub: AttachHub?
     private let number: UInt8
     private var token: EventLoop.Token?
+    private var isFirstOutput = true
+    /// True while only the OCI runtime can write to the stream. Its errors are reported to the caller, and not logged.
+    var isDiscarding = false
     /// Called when the stream is over.
     var didEnd: () -> Void = {}
 
@@ -62,6 +65,21 @@ final class LogPump {
         self.didEnd()
     }
 
+    private func take(_ bytes: UnsafeRawBufferPointer) {
+        defer { self.isFirstOutput = false }
+        guard self.isFirstOutput, let line = OCIRuntime.execFailure(in: Array(bytes)) else { return self.pass(bytes) }
+        line.withUnsafeBytes { self.pass($0) }
+    }
+
+    private func pass(_ bytes: UnsafeRawBufferPointer) {
+        var output: [UInt8] = []
+        self.encoder.append(bytes, time: LogTime(nanosecondsSinceEpoch: CurrentProcess.wallClock), to: &output)
+        self.log.write(output)
+        guard let hub = self.hub else { return }
+        hub.send(stream: self.number, bytes)
+        if hub.isBehind, let token = self.token { self.loop.change(token, to: []) }
+    }
+
     @discardableResult
     private func readOnce() -> Bool {
         withUnsafeTemporaryAllocation(byteCount: 16 << 10, alignment: 16) { buffer -> Bool in
@@ -71,14 +89,7 @@ final class LogPump {
                     self.close()
                     return false
                 }
-                var output: [UInt8] = []
-                let time = LogTime(nanosecondsSinceEpoch: CurrentProcess.wallClock)
-                self.encoder.append(UnsafeRawBufferPointer(rebasing: buffer[..<count]), time: time, to: &output)
-                self.log.write(output)
-                if let hub = self.hub {
-                    hub.send(stream: self.number, UnsafeRawBufferPointer(rebasing: buffer[..<count]))
-                    if hub.isBehind, let token = self.token { self.loop.change(token, to: []) }
-                }
+                if !self.isDiscarding { self.take(UnsafeRawBufferPointer(rebasing: buffer[..<count])) }
                 return true
             } catch {
                 // A terminal reports EIO when its other side is closed.

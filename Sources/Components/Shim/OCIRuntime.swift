@@ -77,6 +77,16 @@ struct OCIRuntime: Equatable {
         return LogMessage.last(in: bytes).map(Self.inRuncsWords)
     }
 
+    /// Returns runc's line for a program that the kernel cannot execute, if the output is crun's record of that.
+    static func execFailure(in output: [UInt8]) -> [UInt8]? {
+        guard output.starts(with: #"{"msg":"exec container process "#.utf8), output.last == UInt8(ascii: "\n"),
+            output.count(where: { $0 == UInt8(ascii: "\n") }) == 1, let message = LogMessage.last(in: output)
+        else { return nil }
+        let parts = message.utf8.split(separator: UInt8(ascii: "`")).map { String(decoding: $0, as: UTF8.self) }
+        guard parts.count == 3 else { return nil }
+        return Array("exec \(parts[1])\(parts[2].lowercased())\n".utf8)
+    }
+
     /// Rewords crun's errors for a bad command. Clients look for runc's words, to try another shell for example.
     static func inRuncsWords(_ message: String) -> String {
         if ["open executable: Permission denied", "open executable: Operation not permitted"].contains(message) {

@@ -40,9 +40,18 @@ final class ProcessStreams {
         (self.input, self.output, self.error)
     }
 
+    /// Keeps the output out of the log until `started`. A container's own process writes nothing while it is created.
+    func discardOutput() {
+        for pump in self.pumps { pump.isDiscarding = true }
+    }
+
     /// Closes the shim's copies of the started process's descriptors, so that only the process keeps its streams open.
     /// With a terminal, receives the master side and begins to copy.
     func started() throws(SyscallError) {
+        for pump in self.pumps where pump.isDiscarding {
+            pump.drain()
+            pump.isDiscarding = false
+        }
         self.input = nil
         self.output = nil
         self.error = nil

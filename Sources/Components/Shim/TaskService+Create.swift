@@ -68,6 +68,7 @@ extension TaskService {
             container.root.unmountAll()
             throw TaskError(.failedPrecondition, error.description)
         }
+        process.streams?.discardOutput()
         var arguments = ["create", "--bundle", container.bundle, "--pid-file", pidPath]
         if let console = process.streams?.console { arguments += ["--console-socket", console.name] }
         var child = container.runtime.call(arguments + [container.id], bundle: container.bundle)

@@ -82,11 +82,10 @@ struct ContainerSessions: Sendable {
         defer { for path in all { try? Files.remove(path) } }
         for path in all { try Files.makeFIFO(path) }
         var pumps: [OutputPump] = []
-        if let sink = streams.output {
-            pumps.append(try OutputPump(path: paths.output, clock: self.context.clock, sink: sink))
-        }
-        if let sink = streams.error {
-            pumps.append(try OutputPump(path: paths.error, clock: self.context.clock, sink: sink))
+        let words = ExecFailureWords(command: request.cmd.first ?? "")
+        for (path, sink) in [(paths.output, streams.output), (paths.error, streams.error)] {
+            guard let sink else { continue }
+            pumps.append(try OutputPump(path: path, clock: self.context.clock) { try await sink(words.reword($0)) })
         }
         do {
             try await process.create(description, paths)
