@@ -29,11 +29,12 @@ version = 2
 [plugins."io.containerd.grpc.v1.cri"]
 sandbox_image = "$image"
 restrict_oom_score_adj = true
-cni = {bin_dir = "/usr/lib/cni", conf_dir = "$D"}
+cni = {bin_dir = "/usr/lib/cni", conf_dir = "$D/cni"}
 TOML
+    mkdir $D/cni
     jq -n '{cniVersion: "1.0.0", name: "bench", type: "bridge", isDefaultGateway: true,
-        ipam: {type: "host-local", subnet: "10.244.0.0/24"}}' > $D/bench.conf
-    containerd --config $D/containerd.toml > $D/containerd.log 2>&1 &
+        ipam: {type: "host-local", subnet: "10.244.0.0/24"}}' > $D/cni/bench.conf
+    start_containerd
     etcd --data-dir $D/etcd > $D/etcd.log 2>&1 &
     $peers/kube-apiserver --etcd-servers http://localhost:2379 --tls-cert-file $D/certificate \
         --tls-private-key-file $D/key --client-ca-file $D/certificate --service-account-key-file $D/key \
@@ -42,8 +43,23 @@ TOML
         --kubelet-preferred-address-types InternalIP "$@" > $D/apiserver.log 2>&1 &
     until_true ctr -n k8s.io images import $D/image/image.tar
     until_true $M mctl get namespace default
+    start_kubelet
+}
+
+start_containerd() { containerd --config $D/containerd.toml >> $D/containerd.log 2>&1 & }
+
+# $kubelet_flags may hold further flags.
+start_kubelet() {
     $peers/kubelet --kubeconfig $KUBECONFIG --hostname-override node --root-dir $D/root --cgroup-root /$cgroup \
-        --client-ca-file $D/certificate --anonymous-auth=false --fail-swap-on=false > $D/kubelet.log 2>&1 &
+        --client-ca-file $D/certificate --anonymous-auth=false --fail-swap-on=false ${kubelet_flags:-} \
+        >> $D/kubelet.log 2>&1 &
+}
+
+start_controllers() {
+    # The controller manager gives up if the API server is not healthy within ten seconds.
+    until_true $M mctl get --raw /healthz
+    $peers/kube-controller-manager --kubeconfig $KUBECONFIG --leader-elect=false --root-ca-file $D/certificate "$@" \
+        > $D/controllers.log 2>&1 &
 }
 
 stop_kubernetes() {

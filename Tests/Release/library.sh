@@ -73,8 +73,7 @@ if [ $SIDE = martlet ]; then
     until_true "${import[@]}"
 else
     start_kubernetes --enable-admission-plugins OwnerReferencesPermissionEnforcement
-    $peers/kube-controller-manager --kubeconfig $KUBECONFIG --leader-elect=false --root-ca-file $D/certificate \
-        > $D/controllers.log 2>&1 &
+    start_controllers
     $peers/kube-scheduler --kubeconfig $KUBECONFIG --leader-elect=false > $D/scheduler.log 2>&1 &
     # This stands in for kube-proxy, which would change the machine's kernel settings.
     nft "table ip api { chain api { type nat hook prerouting priority -100; ip daddr 10.0.0.1 tcp dport 443 dnat to $address:6443; }; }"
