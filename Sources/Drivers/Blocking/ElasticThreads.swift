@@ -54,6 +54,9 @@ final class ElasticThreads: Sendable {
 
     private func serve() {
         CurrentProcess.setName("blocking")
+        // Dispatch gives its threads a nice value by their priority. This one would inherit that, and so would the
+        // shims that it starts, and their containers. On Linux the call concerns only the calling thread.
+        _ = setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, 0)
         let wakeUp = DispatchSemaphore(value: 0)
         repeat {
             while let work = self.takeWork(orAwait: wakeUp) { work() }
