@@ -79,8 +79,10 @@ struct OCIRuntime: Equatable {
 
     /// Returns runc's line for a program that the kernel cannot execute, if the output is crun's record of that.
     static func execFailure(in output: [UInt8]) -> [UInt8]? {
-        guard output.starts(with: #"{"msg":"exec container process "#.utf8), output.last == UInt8(ascii: "\n"),
-            output.count(where: { $0 == UInt8(ascii: "\n") }) == 1, let message = LogMessage.last(in: output)
+        // On a terminal, crun writes it in red.
+        let starts = ["", "\u{1b}[1;31m"].map { $0 + #"{"msg":"exec container process "# }
+        guard starts.contains(where: { output.starts(with: $0.utf8) }),
+            output.firstIndex(of: UInt8(ascii: "\n")) == output.count - 1, let message = LogMessage.last(in: output)
         else { return nil }
         let parts = message.utf8.split(separator: UInt8(ascii: "`")).map { String(decoding: $0, as: UTF8.self) }
         guard parts.count == 3 else { return nil }
