@@ -17,7 +17,8 @@ struct SandboxConfigBuilder {
         config.metadata.namespace = metadata.namespace
         config.metadata.uid = metadata.uid
         config.metadata.attempt = attempt
-        config.hostname = spec.hostNetwork ? self.configuration.nodeName : self.kernelHostname
+        // In the host's network, the runtime uses the host's name, which need not be the Node's.
+        if !spec.hostNetwork { config.hostname = self.kernelHostname }
         config.logDirectory = PodPaths(self.configuration, metadata).logs
         config.dnsConfig = self.resolver.cri
         if !spec.hostNetwork { config.portMappings = Self.ports(spec) }
