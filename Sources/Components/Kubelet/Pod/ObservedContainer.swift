@@ -27,6 +27,8 @@ struct ObservedContainer: Hashable, Sendable {
     var logPath = ""
     /// The user of its first process; nil if the runtime does not report it.
     var user: CoreV1.ContainerUser?
+    /// The paths in the container below which all mounts are read-only.
+    var recursiveReadOnlyPaths: [String] = []
 
     init(
         id: String,

@@ -122,6 +122,7 @@ struct PodStatusBuilder {
         var status = CoreV1.ContainerStatus()
         status.name = container.name
         status.image = container.image
+        status.volumeMounts = container.volumeMounts.map { self.status(of: $0, in: container) }
         let track = self.tracks[container.name] ?? ContainerTrack(name: container.name, role: .main)
         // An ephemeral container has no probes, so `started` is left unset and it is never ready.
         if track.role != .ephemeral { status.started = false }
@@ -154,6 +155,19 @@ struct PodStatusBuilder {
         case .running, .created, .unknown:
             status.state.waiting = self.waiting(track)
         }
+        return status
+    }
+
+    /// Returns a mount's status, which says whether the runtime could make it read-only recursively (KEP-3857).
+    private func status(of mount: CoreV1.VolumeMount, in container: CoreV1.Container) -> CoreV1.VolumeMountStatus {
+        var status = CoreV1.VolumeMountStatus()
+        status.name = mount.name
+        status.mountPath = mount.mountPath
+        guard mount.readOnly else { return status }
+        let achieved = self.observation.latest(container.name)?.recursiveReadOnlyPaths ?? []
+        let isRecursive = mount.recursiveReadOnly == .enabled || achieved.contains(mount.mountPath)
+        status.readOnly = true
+        status.recursiveReadOnly = isRecursive ? .enabled : .disabled
         return status
     }
 
