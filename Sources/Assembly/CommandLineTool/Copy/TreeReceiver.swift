@@ -17,7 +17,11 @@ struct TreeReceiver: Sendable {
     /// Unpacks all that arrives, and closes the pipe, so that its writer does not wait for a reader that is gone.
     func receive(from pipe: PipeEnd) async throws {
         try await TenantDirectory.with(self.destination) { directory in
-            try pipe.spend { try self.unpack($0, into: directory) }
+            try pipe.spend { source in
+                try self.unpack(source, into: directory)
+                // GNU tar pads its archive beyond the end mark, which must not meet a closed pipe.
+                try PipeEnd.drain(source)
+            }
         }
     }
 
