@@ -55,6 +55,15 @@ struct OwnedDirectoryTests {
         #expect(self.names() == [])
     }
 
+    @Test func nothingIsDeletedThroughAPodsVolume() throws {
+        defer { try? FileManager.default.removeItem(atPath: self.root) }
+        let share = "data/kubelet/pods/u/volumes/kubernetes.io~nfs/share"
+        try self.write("\(share)/rows")
+        let removal = TreeRemoval(mountPoints: ["\(self.root)/\(share)"])
+        #expect(throws: BootstrapError.self) { try removal.remove("\(self.root)/data/kubelet") }
+        #expect(self.names(share) == ["rows"])
+    }
+
     @Test func volumesWithDataStayUntilTheyAreMeantToo() throws {
         defer { try? FileManager.default.removeItem(atPath: self.root) }
         let options = try self.options()

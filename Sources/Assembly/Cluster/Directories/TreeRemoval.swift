@@ -1,7 +1,7 @@
 internal import Linux
 
-/// Removes files and directories, even across file systems. A mount point is emptied and stays mounted. Symbolic links
-/// are removed, not followed.
+/// Removes files and directories, even across file systems. A mount point is emptied and stays mounted, unless it is a
+/// pod's volume. Symbolic links are removed, not followed.
 struct TreeRemoval: Sendable {
     /// The directory that every new ext4 file system has in its root.
     static let lostAndFound = "lost+found"
@@ -14,11 +14,21 @@ struct TreeRemoval: Sendable {
     /// Removes a path with all that lies below it.
     func remove(_ path: String) throws {
         guard !self.kept.contains(path) else { return }
+        guard !self.isVolume(path) else {
+            throw BootstrapError(.notReady, "the volume at \(path) is still mounted: unmount it, and try again")
+        }
         guard self.holdsMount(path) || self.holdsKept(path) else { return try Files.removeTree(path) }
         guard Files.kind(of: path) == .directory else { return }
         for name in try Files.names(in: path) where !self.mountPoints.contains(path) || name != Self.lostAndFound {
             try self.remove("\(path)/\(name)")
         }
+    }
+
+    /// True for a mount of the kubelet or of a driver, whose data are not the cluster's. A mount helper that has waited
+    /// for its server can make one after the pods were unmounted.
+    private func isVolume(_ path: String) -> Bool {
+        self.mountPoints.contains(path)
+            && ["/kubelet/pods/", "/kubelet/plugins/"].contains { path.firstRange(of: $0) != nil }
     }
 
     /// True if something at or below the path is kept.
