@@ -18,6 +18,19 @@ struct ClockWatcherTests {
         #expect(!watcher.wasSet(since: watcher.lead))
     }
 
+    @Test func aTokenThatCannotBeRenewedIsUsedUntilItExpires() async throws {
+        let clock = SettableClock()
+        let (watcher, tokens) = (ClockWatcher(clock: clock), PodTokens())
+        let projection = CoreV1.ServiceAccountTokenProjection()
+        _ = try await tokens.token(projection, watcher) { ("old", .zero, MetaV1.Time(clock.now() + .seconds(600))) }
+        let kept = try await tokens.token(projection, watcher) { throw OperationError("away") }
+        #expect(kept.text == "old" && kept.refreshAt > clock.steady())
+        clock.set(forward: .seconds(601))
+        await #expect(throws: OperationError("token expired and refresh failed: away")) {
+            try await tokens.token(projection, watcher) { throw OperationError("away") }
+        }
+    }
+
     /// A token is refused before its time as well as after it.
     @Test(arguments: [-86_400, 86_400]) func tokensOfAnotherTimeAreAskedForAnew(seconds: Int) async throws {
         let clock = SettableClock()

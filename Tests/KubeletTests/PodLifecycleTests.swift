@@ -54,6 +54,7 @@ struct PodLifecycleTests {
                 }
             }
         ]
+        wanted.spec.containers[0].volumeMounts = [CoreV1.VolumeMount { $0.name = "v" }]
         var pod = SimulatedPod(wanted)
         pod.log = []
         wanted.metadata.annotations = ["note": "one"]
@@ -61,20 +62,22 @@ struct PodLifecycleTests {
         #expect(pod.steps.isEmpty)
         wanted.metadata.labels = ["mood": "wild"]
         pod.feed(.desired(wanted))
-        #expect(pod.steps == ["mount"])
+        #expect(pod.steps == ["mount v"])
         pod.feed(.desired(wanted))
-        #expect(pod.steps == ["mount"])
+        #expect(pod.steps == ["mount v"])
     }
 
     @Test func whatChangesWhileVolumesAreMadeReachesThem() {
         let moment = Instant(nanosecondsSinceEpoch: 0)
-        var machine = PodMachine(pod: makePod("a"), node: SimulatedPod.node, now: moment)
-        _ = machine.handle(.desired(makePod("a")), now: moment, wall: moment)
-        _ = machine.handle(.observed(.success(PodObservation())), now: moment, wall: moment)
-        #expect(machine.volumes.isMounting)
-        #expect(!machine.handle(.referencesChanged, now: moment, wall: moment).contains(.mountVolumes))
-        let actions = machine.handle(.volumesMounted(.success(nil)), now: moment, wall: moment)
-        #expect(actions.contains(.mountVolumes))
+        var machine = PodMachine(pod: makePod("a").mounting("v"), node: SimulatedPod.node, now: moment)
+        let mount = machine.desired.volumes.map(PodAction.mountVolume)
+        func mounts(after input: PodInput) -> [PodAction] {
+            machine.handle(input, now: moment, wall: moment).filter(mount.contains)
+        }
+        #expect(mounts(after: .desired(machine.pod)) + mounts(after: .observed(.success(PodObservation()))) == [])
+        #expect(mounts(after: .volumesPrepared(.success([]))).count == 1)
+        #expect(mounts(after: .referencesChanged) == [])
+        #expect(mounts(after: .volumeMounted(name: "v", .success(nil))).count == 1)
     }
 
     @Test func initContainersRunOneAfterTheOther() {

@@ -15,8 +15,9 @@ struct PodTranscriptTests {
 
 /// Plays user and node to a `SimulatedPod`.
 ///
-/// `spec`, `init NAME` and `container NAME` patch the manifest, which the kubelet sees from `start-kubelet` on. Output
-/// is, with the time: what the kubelet does, its events but those of every start, and (`=`) each change of the status.
+/// `spec`, `init NAME`, `container NAME` and `volume NAME KIND` patch the manifest, which the kubelet sees from
+/// `start-kubelet` on. Output is, with the time: what the kubelet does, its events but those of every start, and (`=`)
+/// each change of the status.
 private struct PodDriver {
     private static let routineEvents: Set = ["Pulling", "Pulled", "Created", "Started"]
 
@@ -31,6 +32,7 @@ private struct PodDriver {
         case "spec": self.manifest.spec = try command.patching(self.manifest.spec)
         case "init": try Self.patch(&self.manifest.spec.initContainers, by: command)
         case "container": try Self.patch(&self.manifest.spec.containers, by: command)
+        case "volume": self.addVolume(try command.word(0), kind: try command.word(1), for: command.options["for"])
         case "delete": self.manifest = self.manifest.deleted(grace: try command.option("grace", as: Int64.self) ?? 30)
         case "start-kubelet": self.startKubelet()
         case "condition":
@@ -58,7 +60,9 @@ private struct PodDriver {
             self.pod.startFailures[try command.word(0)] = try error.map {
                 StartFailure(try #require(StartFailure.Stage(rawValue: $0)), "it failed")
             }
-        case "fail-mounts": self.pod.volumeFailures = command.words
+        case "mounts": self.pod.brokenVolumes[try command.word(0)] = error
+        case "unmounts": self.pod.unmountFailure = error
+        case "hang-mounts": self.pod.hungVolumes = Set(command.words)
         case "fail-sandboxes": self.pod.sandboxFailures = command.words
         case "ignore-sigterm": self.pod.stubborn = Set(command.words)
         case "hold-pulls": self.pod.heldPulls = []
@@ -77,6 +81,25 @@ private struct PodDriver {
             self.pod.feed(.runtimeChanged(nil))
         default: throw Transcript.Failure("unknown command")
         }
+    }
+
+    /// - Parameter user: `nobody`, the name of a new ephemeral container, or nil for the first container.
+    private mutating func addVolume(_ name: String, kind: String, for user: String?) {
+        let source = CoreV1.VolumeSource {
+            if kind == "configMap" { $0.configMap = CoreV1.ConfigMapVolumeSource() }
+            if kind == "token" { $0.projected = CoreV1.ProjectedVolumeSource() }
+            if kind == "nfs" { $0.nfs = CoreV1.NFSVolumeSource() }
+        }
+        self.manifest = self.manifest.mounting(name, source)
+        guard let user else { return }
+        let mount = self.manifest.spec.containers[0].volumeMounts.removeLast()
+        guard user != "nobody" else { return }
+        self.manifest.spec.ephemeralContainers.append(
+            CoreV1.EphemeralContainer {
+                ($0.ephemeralContainerCommon.name, $0.ephemeralContainerCommon.image) = (user, "busybox")
+                $0.ephemeralContainerCommon.volumeMounts = [mount]
+            }
+        )
     }
 
     /// A new kubelet knows the pod with its last status, and what the runtime holds.

@@ -152,11 +152,12 @@ struct PodTroubleTests {
         var desired = makePod("a")
         desired.metadata.uid = "u2"
         let text = "MountVolume.SetUp failed for volume \"v\" : configmap \"c\" not found"
-        var pod = SimulatedPod.withVolumeFailures(desired, [text, text])
-        #expect(pod.steps.isEmpty)
+        var pod = SimulatedPod.withBrokenVolume(desired.mounting("v"), "v", text)
+        #expect(pod.steps == ["mount"])
         #expect(pod.container("a")?.state.waiting?.reason == "ContainerCreating")
         #expect(pod.events.map(\.message) == [text])
         #expect(pod.condition("PodReadyToStartContainers")?.status == "False")
+        pod.brokenVolumes = [:]
         pod.advance(by: .seconds(5))
         #expect(pod.status.phase == "Running")
     }
@@ -189,8 +190,8 @@ extension SimulatedPod {
         Self.held(pod) { $0.startFailures[name] = failure }
     }
 
-    static func withVolumeFailures(_ pod: CoreV1.Pod, _ failures: [String]) -> SimulatedPod {
-        Self.held(pod) { $0.volumeFailures = failures }
+    static func withBrokenVolume(_ pod: CoreV1.Pod, _ volume: String, _ error: String) -> SimulatedPod {
+        Self.held(pod) { $0.brokenVolumes[volume] = error }
     }
 
     static func withSandboxFailures(_ pod: CoreV1.Pod, _ failures: [String]) -> SimulatedPod {

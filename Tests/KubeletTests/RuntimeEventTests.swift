@@ -44,7 +44,7 @@ struct RuntimeEventTests {
             }
         }
         #expect(looks(after: [.desired(machine.pod)]) == 1)
-        #expect(looks(after: [.observed(.success(PodObservation())), .volumesMounted(.success(nil))]) == 0)
+        #expect(looks(after: [.observed(.success(PodObservation())), .volumesPrepared(.success([]))]) == 0)
         #expect(machine.sandboxes.isStarting)
         #expect(looks(after: Self.events("s0", .created, .started)) == 0)
         let sandbox = ObservedSandbox(id: "s0", attempt: 0, isReady: true, createdAt: Self.now)

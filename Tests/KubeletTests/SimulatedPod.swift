@@ -36,7 +36,13 @@ struct SimulatedPod {
     /// What the node says to other resources, one answer after the other; none leaves the question open.
     var answers: [PodResize.Admission] = []
     var resizeFailures: [String] = []
-    var volumeFailures: [String] = []
+    /// Volumes that cannot be mounted or refreshed, and why.
+    var brokenVolumes: [String: String] = [:]
+    /// Volumes whose mounts last until they are aborted.
+    var hungVolumes: Set<String> = []
+    var unmountFailure: String?
+    /// The volumes that the node has mounted.
+    private var mounted: Set<String> = []
     var probeOutcomes: [String: ProbeOutcome] = [:]
     /// Pre-stop hooks do not end.
     var slowHooks = false
@@ -146,13 +152,17 @@ struct SimulatedPod {
         case .observe:
             self.looks += 1
             return [.observed(.success(self.runtime))]
-        case .mountVolumes:
-            if !self.volumeFailures.isEmpty {
-                let text = self.volumeFailures.removeFirst()
-                return [.volumesMounted(.failure(OperationError(text, isAttachmentLimit: text == "node is full")))]
+        case .prepareVolumes: return self.note("mount", [.volumesPrepared(.success(self.mounted.sorted()))])
+        case .mountVolume(let volume): return self.mount(volume)
+        case .abortMounts:
+            let failures = self.hungVolumes.sorted().map {
+                PodInput.volumeMounted(name: $0, .failure(OperationError("aborted")))
             }
-            return self.note("mount", [.volumesMounted(.success(nil))])
-        case .unmountVolumes: return self.note("unmount", [.volumesUnmounted(.success(()))])
+            return self.note("abort-mounts", failures)
+        case .unmountVolumes:
+            let result: Result<Void, OperationError> =
+                self.unmountFailure.map { .failure(OperationError($0)) } ?? .success(())
+            return self.note("unmount", [.volumesUnmounted(result)])
         case .runSandbox(let attempt): return self.runSandbox(attempt)
         case .stopSandbox(let id):
             self.runtime.markStopped(sandbox: id)
@@ -199,6 +209,18 @@ struct SimulatedPod {
         self.log.append(line)
         self.timeline.append((self.now, .step(line)))
         return inputs
+    }
+
+    /// A projected volume has a token, which is due after eight minutes.
+    private mutating func mount(_ volume: PodVolume) -> [PodInput] {
+        if self.hungVolumes.contains(volume.name) { return [] }
+        if let text = self.brokenVolumes[volume.name] {
+            let error = OperationError(text, isAttachmentLimit: text == "node is full")
+            return [.volumeMounted(name: volume.name, .failure(error))]
+        }
+        self.mounted.insert(volume.name)
+        let refreshAt = volume.spec.volumeSource.projected == nil ? nil : self.now + .seconds(480)
+        return self.note("mount \(volume.name)", [.volumeMounted(name: volume.name, .success(refreshAt))])
     }
 
     private mutating func resize(_ request: ResizeRequest) -> [PodInput] {
@@ -319,6 +341,15 @@ func makePod(
 }
 
 extension CoreV1.Pod {
+    /// The pod with one more volume, which its first container mounts. By default it is that of a ConfigMap.
+    func mounting(_ name: String, _ source: CoreV1.VolumeSource? = nil) -> CoreV1.Pod {
+        var pod = self
+        let source = source ?? CoreV1.VolumeSource { $0.configMap = CoreV1.ConfigMapVolumeSource() }
+        pod.spec.volumes.append(CoreV1.Volume { ($0.name, $0.volumeSource) = (name, source) })
+        pod.spec.containers[0].volumeMounts.append(CoreV1.VolumeMount { ($0.name, $0.mountPath) = (name, "/\(name)") })
+        return pod
+    }
+
     /// The pod as the API server shows it once its deletion is asked for.
     func deleted(grace: Int64) -> CoreV1.Pod {
         var pod = self

@@ -141,11 +141,11 @@ struct VolumeTests {
             configuration.rootDirectory = root
             let paths = PodPaths(configuration, pod.metadata)
             let mounter = VolumeMounter(pod: pod, paths: paths, system: RecordingSystemCalls())
-            let places = try mounter.mount(Self.builder([:]))
+            let places = try mounter.mountAll(Self.builder([:]))
             #expect(places["h"] == root + "/host")
             #expect(places["e"] == root + "/pods/u1/volumes/kubernetes.io~empty-dir/e")
             try Files.write([1], to: (places["e"] ?? "") + "/kept")
-            #expect(try mounter.mount(Self.builder([:])) == places)
+            #expect(try mounter.mountAll(Self.builder([:])) == places)
             #expect(Files.exists((places["e"] ?? "") + "/kept"))
             try mounter.unmount()
             #expect(!Files.exists(paths.root))
@@ -179,46 +179,68 @@ struct VolumeTests {
             let calls = RecordingSystemCalls()
             let mounter = VolumeMounter(pod: pod, paths: PodPaths(configuration, pod.metadata), system: calls)
             if medium == "Floppy" {
-                let text = "MountVolume.SetUp failed for volume \"e\" : unknown storage medium \"Floppy\""
-                #expect(throws: OperationError(text)) { try mounter.mount(Self.builder([:])) }
+                let text = "unknown storage medium \"Floppy\""
+                #expect(throws: OperationError(text)) { try mounter.mountAll(Self.builder([:])) }
             } else {
-                let place = try mounter.mount(Self.builder([:]))["e"] ?? ""
+                let place = try mounter.mountAll(Self.builder([:]))["e"] ?? ""
                 #expect(calls.calls == ["mount hugetlbfs \(place)"])
             }
         }
     }
 
-    @Test func localVolumesBelongToTheGroupOfThePod() throws {
+    @Test func anEmptyDirKeepsTheModeThatThePodHasSet() throws {
         try Scratch.with { root in
-            var pod = makePod("c")
+            var pod = makePod("c").mounting("e", CoreV1.VolumeSource { $0.emptyDir = CoreV1.EmptyDirVolumeSource() })
             pod.spec.securityContext = CoreV1.PodSecurityContext { $0.fsGroup = Int64(getegid()) }
-            pod.spec.volumes = [
-                CoreV1.Volume {
-                    $0.name = "l"
-                    $0.volumeSource.persistentVolumeClaim = CoreV1.PersistentVolumeClaimVolumeSource {
-                        $0.claimName = "claim"
-                    }
-                }
-            ]
-            try Files.makeDirectories(root + "/disk")
-            try Files.write([1], to: root + "/disk/file", mode: 0o600)
-            var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
-            configuration.rootDirectory = root
-            let paths = PodPaths(configuration, pod.metadata)
-            var mounter = VolumeMounter(pod: pod, paths: paths, system: RecordingSystemCalls())
-            mounter.persistent["l"] = CoreV1.PersistentVolume {
-                $0.spec.persistentVolumeSource.local = CoreV1.LocalVolumeSource { $0.path = root + "/disk" }
-            }
-            func mode() -> mode_t {
-                var status = stat()
-                return stat(root + "/disk/file", &status) == 0 ? status.st_mode & 0o777 : 0
-            }
-            _ = try mounter.mount(Self.builder([:]))
-            #expect(mode() == 0o600, "a pod that runs already has it")
-            mounter.isFirst = true
-            _ = try mounter.mount(Self.builder([:]))
-            #expect(mode() == 0o660)
+            let mounter = Self.mounter(of: pod, in: root)
+            let path = try mounter.mount(pod.spec.volumes[0]).path
+            #expect(try FileStatus(path).permissions == 0o2777)
+            try Files.setMode(path, 0o700)
+            _ = try mounter.mount(pod.spec.volumes[0])
+            #expect(try FileStatus(path).permissions == 0o700)
         }
+    }
+
+    @Test func aPodsVolumesShareOneLimit() throws {
+        try Scratch.with { root in
+            let pod = makePod("c").mounting("v", Self.source { _ in })
+            let (mounter, builder) = (Self.mounter(of: pod, in: root), Self.builder(["cm": Self.configMap]))
+            let room = try (128 << 20) - mounter.mount(pod.spec.volumes[0], builder).payloadBytes
+            _ = try mounter.mount(pod.spec.volumes[0], builder, takenBytes: room)
+            #expect(throws: OperationError.self) {
+                try mounter.mount(pod.spec.volumes[0], builder, takenBytes: room + 1)
+            }
+        }
+    }
+
+    @Test func onlyVolumesThatAreStillMountedAreFoundAgain() throws {
+        try Scratch.with { root in
+            let paths = Self.mounter(of: makePod("c"), in: root).paths
+            let volumes = [
+                "plain": MountedVolume(path: "/srv", group: 7),
+                "kept": MountedVolume(path: "/proc/x", isMountPoint: true),
+                "lost": MountedVolume(path: root + "/lost", isMountPoint: true),
+            ]
+            for (name, volume) in volumes { try volume.record(as: name, in: paths) }
+            try Files.write(Array("{".utf8), to: paths.volumeRecords + "/damaged")
+            let system = RecordingSystemCalls()
+            system.setMountTable(MountTable(parsing: Array("1 1 0:1 / /proc/x rw - nfs a:/b rw".utf8)))
+            #expect(try MountedVolume.recorded(in: paths, system) == volumes.filter { $0.key != "lost" })
+        }
+    }
+
+    @Test func mountOptionsAreThoseOfKubernetes() {
+        var volume = CoreV1.PersistentVolume { $0.spec.mountOptions = ["rw", "hard", "", "hard"] }
+        #expect(HostVolume(volume, isReadOnly: false).options == ["hard", "rw"])
+        #expect(HostVolume(volume, isReadOnly: true).options == ["hard", "ro"])
+        volume.metadata.annotations["volume.beta.kubernetes.io/mount-options"] = "soft,nolock"
+        #expect(HostVolume(volume, isReadOnly: false).options == ["nolock", "soft"])
+    }
+
+    private static func mounter(of pod: CoreV1.Pod, in root: String) -> VolumeMounter {
+        var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
+        configuration.rootDirectory = root
+        return VolumeMounter(pod: pod, paths: PodPaths(configuration, pod.metadata), system: RecordingSystemCalls())
     }
 
     @Test func mountsAreNestedInTheClosestOne() {
@@ -246,7 +268,7 @@ struct VolumeTests {
             configuration.rootDirectory = root
             let paths = PodPaths(configuration, pod.metadata)
             let mounter = VolumeMounter(pod: pod, paths: paths, system: RecordingSystemCalls())
-            let places = try mounter.mount(Self.builder(["cm": Self.configMap]))
+            let places = try mounter.mountAll(Self.builder(["cm": Self.configMap]))
             let files = ContainerFiles(
                 pod: pod,
                 container: pod.spec.containers[0],
@@ -257,7 +279,7 @@ struct VolumeTests {
                 logger: Logger(label: "test")
             )
             _ = try files.mounts(attempt: 0, environment: [])
-            _ = try mounter.mount(Self.builder(["cm": CoreV1.ConfigMap { $0.data = ["a": "new"] }]))
+            _ = try mounter.mountAll(Self.builder(["cm": CoreV1.ConfigMap { $0.data = ["a": "new"] }]))
             let outer = try #require(places["outer"])
             #expect(try Files.names(in: outer).filter { !$0.hasPrefix("..") } == ["a", "message", "more"])
             #expect(Files.kind(of: outer + "/more/deep") == .directory && Files.kind(of: outer + "/message") == .file)
@@ -330,5 +352,17 @@ struct VolumeTests {
             #expect(try FileStatus(root + "/d/a").permissions == 0o640)
             #expect(try FileStatus(root + "/..data/d").permissions & 0o2000 != 0)
         }
+    }
+}
+
+extension VolumeMounter {
+    /// Mounts the pod's volumes, and returns their paths by name.
+    fileprivate func mountAll(_ payloads: PayloadBuilder) throws -> [String: String] {
+        var places: [String: String] = [:]
+        for volume in self.pod.spec.volumes {
+            let mounted = try volume.volumeSource.isMadeOfObjects ? self.mount(volume, payloads) : self.mount(volume)
+            places[volume.name] = mounted.path
+        }
+        return places
     }
 }

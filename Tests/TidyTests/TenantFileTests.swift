@@ -34,11 +34,12 @@ struct TenantFileTests {
             "Martlet's own files",
             [
                 "ClaimRecord", "DeviceManager", "UserNamespaces", "SharedPodLogs", "PullRecords", "CPUManager",
-                "CSIRecord", "CSIMounter", "SandboxNamespaces", "RuntimeService", "HostLocalStore", "OutputPump",
+                "CSIRecord", "CSIMounter", "MountedVolume", "SandboxNamespaces", "RuntimeService", "HostLocalStore", "OutputPump",
                 "PipeChannels", "ContainerIO", "ContainerTasks", "ContainerSessions", "SeccompCache",
                 "RuntimeInventory", "RecordTable", "VerboseInfo", "Shims", "JSONFile", "Images",
             ]
         ),
+        ("the disks of volumes, which are only probed", ["MountPrograms"]),
         ("volumes that containers cannot write", ["AtomicDirectory"]),
         ("paths that the pod's author was allowed to name", ["VolumeMounter"]),
         (

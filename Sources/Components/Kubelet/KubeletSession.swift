@@ -50,9 +50,11 @@ final class KubeletSession: Sendable {
                 clock: clock,
                 logger: logger
             )
+            let references = ReferenceWatcher(client: client, clock: clock, logger: logger)
             let api = APICluster(
                 client: client,
                 recorder: recorder,
+                references: references,
                 services: try informers.informer(CoreV1.Service.self),
                 node: try informers.informer(CoreV1.Node.self, fieldSelector: "metadata.name=\(node.name)"),
                 pods: try informers.informer(CoreV1.Pod.self, fieldSelector: "spec.nodeName=\(node.name)")
@@ -62,7 +64,7 @@ final class KubeletSession: Sendable {
                 api: api,
                 informers: informers,
                 recorder: recorder,
-                references: ReferenceWatcher(client: client, clock: clock, logger: logger),
+                references: references,
                 credentials: credentials
             )
         }

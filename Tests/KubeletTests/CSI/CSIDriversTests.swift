@@ -14,9 +14,7 @@ struct CSIDriversTests {
     }
 
     @Test(arguments: ["node is full", "other"]) func onlyTheAttachmentLimitEndsAPod(failure: String) {
-        var pod = SimulatedPod(unseen: makePod("c"))
-        pod.volumeFailures = Array(repeating: failure, count: 20)
-        pod.feed(.desired(makePod("c")))
+        var pod = SimulatedPod.withBrokenVolume(makePod("c").mounting("v"), "v", failure)
         pod.advance(by: .seconds(100))
         #expect(pod.status.phase == .pending)
         pod.advance(by: .seconds(30))

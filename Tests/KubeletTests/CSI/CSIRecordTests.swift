@@ -29,7 +29,7 @@ struct CSIRecordTests {
             let names = CSIRecord.inUse(below: root)
             #expect(names == ["kubernetes.io/csi/disks.example.com^v0", "kubernetes.io/csi/disks.example.com^v1"])
             let records = CSIRecord.all(ofPod: root + "/pods/b").map(\.record)
-            #expect(records.filter { $0.isShared(below: root) }.map(\.handle) == ["v1"])
+            #expect(records.filter { !$0.otherUsers(below: root).isEmpty }.map(\.handle) == ["v1"])
             var builder = NodeStatusBuilder(
                 configuration: Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: ""),
                 machine: MachineFacts(),

@@ -114,12 +114,12 @@ struct CSIVolumeTests {
             let latin = Array("\(scratch)/caf".utf8CString.dropLast()) + [CChar(truncatingIfNeeded: 0xE9), 0]
             close(creat(latin, 0o600))
             var status = stat()
-            try VolumeOwnership(group: 2000, isReadOnly: false, onlyOnMismatch: true).apply(to: scratch)
+            try VolumeOwnership(group: 2000, policy: .onRootMismatch).apply(to: scratch)
             #expect(lstat(latin, &status) == 0 && status.st_gid == 2000)
             unlink(latin)
             try Files.makeDirectories(scratch + String(repeating: "/d", count: 600))
             #expect(throws: SyscallError.self) {
-                try VolumeOwnership(group: 3000, isReadOnly: false, onlyOnMismatch: true).apply(to: scratch)
+                try VolumeOwnership(group: 3000, policy: .onRootMismatch).apply(to: scratch)
             }
             #expect(lstat(scratch, &status) == 0 && status.st_gid == 2000)
         }
@@ -134,7 +134,7 @@ struct CSIVolumeTests {
             try Files.write([], to: "\(scratch)/volume/deep/file", mode: 0o600)
             try Files.setMode("\(scratch)/volume/deep/file", 0o600)
             try Scratch.link("\(scratch)/volume/link", to: outside)
-            let ownership = VolumeOwnership(group: 2000, isReadOnly: false, onlyOnMismatch: true)
+            let ownership = VolumeOwnership(group: 2000, policy: .onRootMismatch)
             try ownership.apply(to: "\(scratch)/volume")
             func mode(_ path: String) -> (group: gid_t, mode: mode_t) {
                 var status = stat()

@@ -168,7 +168,7 @@ struct EvictionChoiceTests {
         )
         let actions = machine.handle(.observed(.success(PodObservation())), now: now, wall: now)
         #expect(machine.status.phase == "Failed")
-        #expect(!actions.contains(.mountVolumes))
+        #expect(!actions.contains(.prepareVolumes))
         #expect(!actions.contains(.runSandbox(attempt: 0)))
     }
 

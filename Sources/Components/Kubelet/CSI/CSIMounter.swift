@@ -28,6 +28,7 @@ struct CSIMounter: Sendable {
         var path: String
         /// True if the driver wants periodic publish calls to refresh the volume (`requiresRepublish`).
         var isRepublished: Bool
+        var ownership = VolumeOwnership.Outcome.done
     }
 
     /// Mounts a volume for a pod.
@@ -38,7 +39,7 @@ struct CSIMounter: Sendable {
         let unfinished = "\(paths.directory(volume, pod: pod.metadata.uid))/ownership-pending"
         let system = self.system
         let isMounted = try await FileThreads.run {
-            try system.mountTable().entries.contains { $0.target == target } && !Files.exists(unfinished)
+            try system.mountTable().entry(at: target) != nil && !Files.exists(unfinished)
         }
         let description = try await self.cluster.csiDriver(volume.driver)
         let place = Place(path: target, isRepublished: description?.spec.requiresRepublish ?? false)
@@ -65,8 +66,9 @@ struct CSIMounter: Sendable {
                 if volume.isBlock { try shared.makeDirectory(Files.parent(target), mode: 0o750) }
                 if !staging.isEmpty { try shared.makeDirectory(staging, mode: 0o750) }
             }
-            let group = self.group(of: volume, for: pod, description)
-            let changesOwnership = group != nil && !isMounted && !volume.isBlock && !driver.can(.volumeMountGroup)
+            let group = pod.spec.securityContext?.fsGroup
+            let takesGroup = Self.takesGroup(volume, description) && !driver.can(.volumeMountGroup)
+            let changesOwnership = group != nil && !isMounted && takesGroup
             if changesOwnership { try await FileThreads.run { try Files.write([], to: unfinished) } }
             if !staging.isEmpty, !isMounted {
                 try await self.stage(volume, at: staging, on: driver, context: context, group: group)
@@ -75,19 +77,24 @@ struct CSIMounter: Sendable {
             (request.stagingTargetPath, request.targetPath, request.publishContext) = (staging, target, context)
             request.volumeCapability = volume.capability(of: driver, group: group)
             try await driver.client.publish(request)
-            if let group, changesOwnership {
-                let ownership = VolumeOwnership(
-                    group: UInt32(clamping: group),
-                    isReadOnly: volume.isReadOnly,
-                    onlyOnMismatch: pod.spec.securityContext?.fsGroupChangePolicy == .onRootMismatch
-                )
-                try await FileThreads.run {
-                    try ownership.apply(to: target)
-                    try Files.remove(unfinished)
-                }
+            guard changesOwnership else { return place }
+            let ownership = try await FileThreads.run { () throws -> VolumeOwnership.Outcome in
+                let outcome = try self.giveToGroup(record, of: pod)
+                try Files.remove(unfinished)
+                return outcome
             }
-            return place
+            return Place(path: target, isRepublished: place.isRepublished, ownership: ownership)
         }
+    }
+
+    /// Applies the pod's `fsGroup`. Blocking.
+    private func giveToGroup(_ record: CSIRecord, of pod: CoreV1.Pod) throws -> VolumeOwnership.Outcome {
+        // Charts expect of a small cluster's default class that modes stay. PostgreSQL does not start otherwise.
+        let isOwn = record.driver == LocalCSIDriver.name
+        guard let ownership = VolumeOwnership(of: pod, fallback: isOwn ? .once : .always) else { return .done }
+        let others = isOwn ? record.otherUsers(below: self.root) : []
+        let table = others.isEmpty ? nil : try self.system.mountTable()
+        return try ownership.apply(to: record.target, isInUse: others.contains { table?.entry(at: $0.target) != nil })
     }
 
     /// Returns the tokens that a driver wants, as JSON; nil if it wants none.
@@ -198,17 +205,15 @@ struct CSIMounter: Sendable {
         return secret.data.mapValues { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// The group that the volume's files are to belong to; nil when they are left as they are.
-    private func group(
-        of volume: CSIVolume,
-        for pod: CoreV1.Pod,
-        _ description: StorageV1.CSIDriver?
-    ) -> Int64? {
-        guard let group = pod.spec.securityContext?.fsGroup, !volume.isReadOnly else { return nil }
+    /// True if the volume's files are given to a pod's `fsGroup` (`fsGroupPolicy`).
+    private static func takesGroup(_ volume: CSIVolume, _ description: StorageV1.CSIDriver?) -> Bool {
+        guard !volume.isReadOnly, !volume.isBlock else { return false }
         switch description?.spec.fsGroupPolicy {
-        case .noneValue: return nil
-        case .file: return group
-        default: return !volume.fsType.isEmpty && volume.accessModes.contains(.readWriteOnce) ? group : nil
+        case .noneValue: return false
+        case .file: return true
+        default:
+            return !volume.fsType.isEmpty
+                && volume.accessModes.contains { [.readWriteOnce, .readWriteOncePod].contains($0) }
         }
     }
 
@@ -224,7 +229,7 @@ struct CSIMounter: Sendable {
                 try await driver.client.unpublish(volume: record.handle, at: record.target)
                 try await self.clear(record.target)
                 let root = self.root
-                let isShared = try await FileThreads.run { record.isShared(below: root) }
+                let isShared = try await FileThreads.run { !record.otherUsers(below: root).isEmpty }
                 if !isShared, !record.staging.isEmpty {
                     try await driver.client.unstage(volume: record.handle, at: record.staging)
                     try await self.clear(record.staging)

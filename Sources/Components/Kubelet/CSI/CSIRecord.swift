@@ -63,9 +63,9 @@ struct CSIRecord: Hashable, Sendable {
         ((try? Files.names(in: "\(root)/pods")) ?? []).flatMap { Self.all(ofPod: "\(root)/pods/\($0)").map(\.record) }
     }
 
-    /// True if another pod uses the volume. Blocking.
-    func isShared(below root: String) -> Bool {
-        Self.all(below: root).contains {
+    /// The records of the other pods that use the volume. Blocking.
+    func otherUsers(below root: String) -> [CSIRecord] {
+        Self.all(below: root).filter {
             $0.driver == self.driver && $0.handle == self.handle && $0.target != self.target
         }
     }

@@ -38,7 +38,7 @@ struct CSIVolume: Hashable, Sendable {
         self.isReadOnly = source.readOnly || isReadOnly
         self.isBlock = volume.spec.volumeMode == .block
         self.attributes = source.volumeAttributes
-        self.mountOptions = volume.spec.mountOptions
+        self.mountOptions = volume.mountOptions
         self.accessModes = volume.spec.accessModes
         self.stageSecret = secret(source.nodeStageSecretRef)
         self.publishSecret = secret(source.nodePublishSecretRef)

@@ -7,6 +7,7 @@ internal import Synchronization
 final class APICluster: PodCluster {
     private let client: KubernetesClient
     private let recorder: EventRecorder
+    private let references: ReferenceWatcher
     private let serviceInformer: Informer<CoreV1.Service>
     /// The informer that watches only this kubelet's Node.
     let nodeInformer: Informer<CoreV1.Node>
@@ -18,23 +19,31 @@ final class APICluster: PodCluster {
     init(
         client: KubernetesClient,
         recorder: EventRecorder,
+        references: ReferenceWatcher,
         services: Informer<CoreV1.Service>,
         node: Informer<CoreV1.Node>,
         pods: Informer<CoreV1.Pod>
     ) {
         self.client = client
         self.recorder = recorder
+        self.references = references
         self.serviceInformer = services
         self.podInformer = pods
         self.nodeInformer = node
     }
 
     func configMap(_ name: String, namespace: String) async throws -> CoreV1.ConfigMap? {
-        try await Self.ifFound { try await self.client.get(namespace: namespace, name: name) }
+        try await self.references.object(.init(isSecret: false, namespace: namespace, name: name)) {
+            () async throws -> CoreV1.ConfigMap? in
+            try await Self.ifFound { try await self.client.get(namespace: namespace, name: name) }
+        }
     }
 
     func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret? {
-        try await Self.ifFound { try await self.client.get(namespace: namespace, name: name) }
+        try await self.references.object(.init(isSecret: true, namespace: namespace, name: name)) {
+            () async throws -> CoreV1.Secret? in
+            try await Self.ifFound { try await self.client.get(namespace: namespace, name: name) }
+        }
     }
 
     func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle] {
@@ -72,19 +81,28 @@ final class APICluster: PodCluster {
 
     func volume(ofClaim name: String, for pod: CoreV1.Pod) async throws -> CoreV1.PersistentVolume {
         let namespace = pod.metadata.namespace
-        guard let claim = try await self.claim(name, namespace: namespace) else {
-            throw OperationError("persistentvolumeclaim \"\(name)\" not found")
+        func failure(_ text: String) -> OperationError {
+            OperationError("error processing PVC \(namespace)/\(name): \(text)")
         }
-        try pod.checkOwnership(of: claim)
+        let claim: CoreV1.PersistentVolumeClaim
+        do {
+            claim = try await self.client.get(namespace: namespace, name: name)
+        } catch {
+            throw failure("failed to fetch PVC from API server: \(error)")
+        }
         let volume = claim.spec.volumeName
-        guard claim.status.phase == .bound, !volume.isEmpty else {
-            throw OperationError("PersistentVolumeClaim is not bound: \"\(namespace)/\(name)\"")
+        guard claim.status.phase == .bound, !volume.isEmpty else { throw failure("PVC is not bound") }
+        try pod.checkOwnership(of: claim)
+        let persistent: CoreV1.PersistentVolume
+        do {
+            persistent = try await self.client.get(name: volume)
+        } catch {
+            throw failure("failed to fetch PV \(volume) from API server: \(error)")
         }
-        let persistent: CoreV1.PersistentVolume? = try await Self.ifFound { try await self.client.get(name: volume) }
-        guard let persistent else { throw OperationError("persistentvolume \"\(volume)\" not found") }
         guard persistent.spec.claimRef?.uid == claim.metadata.uid else {
-            throw OperationError(
-                "the volume \"\(volume)\" is not bound to the claim \"\(namespace)/\(name)\", but to another"
+            throw failure(
+                "found PV object \(volume) but its pv.Spec.ClaimRef.UID \(persistent.spec.claimRef?.uid ?? "") "
+                    + "does not point to claim.UID \(claim.metadata.uid)"
             )
         }
         return persistent

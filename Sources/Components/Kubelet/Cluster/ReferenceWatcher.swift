@@ -5,7 +5,7 @@ internal import Logging
 internal import Synchronization
 
 /// Watches the ConfigMaps and Secrets that this node's pods refer to. Each is watched by name, because a kubelet may
-/// not read any others.
+/// not read any others. What the watches have seen stands in for an API server that is away.
 ///
 /// State: `Mutex`; watches run as children of `run`.
 final class ReferenceWatcher: Sendable {
@@ -14,13 +14,19 @@ final class ReferenceWatcher: Sendable {
         var isSecret: Bool
         var namespace: String
         var name: String
+
+        var selector: String { "metadata.name=\(self.name)" }
     }
 
     private struct State {
         /// The objects that each pod refers to, by pod UID.
         var wanted: [String: Set<Reference>] = [:]
         var watched: Set<Reference> = []
+        var caches: [Reference: SharedInformers] = [:]
     }
+
+    /// The time for which the API server is waited for, if a watch could answer in its place.
+    private static let patience = Duration.seconds(2)
 
     private let client: KubernetesClient
     private let clock: any WallClock
@@ -49,6 +55,34 @@ final class ReferenceWatcher: Sendable {
     /// Drops the references of a pod that is gone.
     func release(uid: String) {
         self.state.withLock { $0.wanted[uid] = nil }
+    }
+
+    /// Returns an object; nil if it does not exist. The API server is asked first, because a watch may lag.
+    /// - Parameter ask: gets the object from the API server.
+    func object<T: KubernetesObject>(_ reference: Reference, ask: @escaping @Sendable () async throws -> T?)
+        async throws -> T?
+    {
+        guard let informers = self.state.withLock({ $0.caches[reference] }), informers.hasSynced else {
+            return try await ask()
+        }
+        let cache = try informers.informer(T.self, namespace: reference.namespace, fieldSelector: reference.selector)
+        let key = ObjectKey(namespace: reference.namespace, name: reference.name)
+        return await withTaskGroup(of: T?.self) { group in
+            group.addTask {
+                do {
+                    return try await ask()
+                } catch {
+                    // The watch logs that the API server is away.
+                    return cache.get(key)
+                }
+            }
+            group.addTask {
+                try? await self.clock.sleep(for: Self.patience)
+                return cache.get(key)
+            }
+            defer { group.cancelAll() }
+            return await group.next() ?? nil
+        }
     }
 
     /// Watches until cancelled. Calls `didChange` with the UIDs of the pods that refer to a changed object.
@@ -92,12 +126,13 @@ final class ReferenceWatcher: Sendable {
         let scope = InformerScope(
             resource,
             namespace: reference.namespace,
-            fieldSelector: "metadata.name=\(reference.name)"
+            fieldSelector: reference.selector
         )
         informers.onChange(scope) { _ in
             // The initial list also counts as a change, because the object may have appeared after the pod read it.
             didChange(self.users(of: reference))
         }
+        self.state.withLock { $0.caches[reference] = informers }
         await withTaskGroup(of: Void.self) { group in
             group.addTask { try? await informers.run() }
             group.addTask {
@@ -108,6 +143,11 @@ final class ReferenceWatcher: Sendable {
             await group.next()
             group.cancelAll()
         }
-        _ = self.state.withLock { $0.watched.remove(reference) }
+        self.state.withLock { state in
+            state.watched.remove(reference)
+            state.caches[reference] = nil
+        }
+        // A new pod may have asked for the object while the watch was ending.
+        self.wakeup.signal()
     }
 }

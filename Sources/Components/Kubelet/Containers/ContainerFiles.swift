@@ -166,20 +166,15 @@ struct ContainerFiles {
         }
     }
 
-    /// True if the volume is always read-only: volumes made from API objects change only through them, and a claim may
-    /// be mounted read-only.
+    /// True if the volume is always read-only: volumes made from API objects change only through them, and others may
+    /// be declared read-only.
     private func isAlwaysReadOnly(_ volume: String) -> Bool {
         guard let source = self.source(of: volume) else { return false }
-        return source.persistentVolumeClaim?.readOnly == true || source.image != nil || source.isMadeOfObjects
+        let declared = [source.persistentVolumeClaim?.readOnly, source.nfs?.readOnly, source.csi?.readOnly]
+        return declared.contains(true) || source.image != nil || source.isMadeOfObjects
     }
 
     private func source(of volume: String) -> CoreV1.VolumeSource? {
         self.pod.spec.volumes.first { $0.name == volume }?.volumeSource
-    }
-}
-
-extension CoreV1.VolumeSource {
-    fileprivate var isMadeOfObjects: Bool {
-        self.configMap != nil || self.secret != nil || self.downwardAPI != nil || self.projected != nil
     }
 }

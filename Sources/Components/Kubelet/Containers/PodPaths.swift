@@ -30,8 +30,14 @@ struct PodPaths: Hashable, Sendable {
     var volumes: String { self.root + "/volumes" }
     var hostsFile: String { self.root + "/etc-hosts" }
 
-    /// The directory of one volume; `plugin` as in `empty-dir`.
-    func volume(_ name: String, plugin: String) -> String { "\(self.volumes)/kubernetes.io~\(plugin)/\(name)" }
+    /// The directory of the records of `MountedVolume`.
+    var volumeRecords: String { self.root + "/volume-records" }
+
+    /// The directory of one kind of volumes; `plugin` as in `empty-dir`.
+    func volumes(of plugin: String) -> String { "\(self.volumes)/kubernetes.io~\(plugin)" }
+
+    /// The directory of one volume.
+    func volume(_ name: String, plugin: String) -> String { "\(self.volumes(of: plugin))/\(name)" }
 
     /// The directory of the containers' `subPath` bind mounts.
     var subPaths: String { self.root + "/volume-subpaths" }

@@ -29,10 +29,10 @@ struct ReferencedObjects: Hashable, Sendable {
         return names
     }
 
-    /// The objects referenced by a pod's volumes.
-    static func volumes(of spec: CoreV1.PodSpec) -> Names {
+    /// The objects referenced by volumes.
+    static func volumes(_ volumes: [CoreV1.Volume]) -> Names {
         var names = Names()
-        for source in spec.volumes.map(\.volumeSource) {
+        for source in volumes.map(\.volumeSource) {
             if let configMap = source.configMap { names.configMaps.insert(configMap.localObjectReference.name) }
             if let secret = source.secret { names.secrets.insert(secret.secretName) }
             for projection in source.projected?.sources ?? [] {
@@ -45,7 +45,8 @@ struct ReferencedObjects: Hashable, Sendable {
 
     /// All that a pod refers to.
     static func all(of spec: CoreV1.PodSpec) -> Names {
-        var names = Self.volumes(of: spec)
+        var names = Self.volumes(spec.volumes)
+        names.secrets.formUnion(spec.imagePullSecrets.map(\.name).filter { !$0.isEmpty })
         for container in spec.allContainers {
             let needed = Self.environment(of: container)
             names.configMaps.formUnion(needed.configMaps)

@@ -101,7 +101,7 @@ extension PodAction {
     var metricOperation: String? {
         switch self {
         case .runSandbox, .pullImage, .startContainer: "create"
-        case .mountVolumes, .applyResources: "update"
+        case .prepareVolumes, .mountVolume, .applyResources: "update"
         case .observe: "sync"
         default: nil
         }

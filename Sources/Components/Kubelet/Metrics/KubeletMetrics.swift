@@ -91,9 +91,9 @@ extension KubeletMetrics {
             var counts: [String: (desired: Int, actual: Int)] = [:]
             for pod in self.pods.pods where !pod.status.isOver {
                 let places = self.pods.volumePlaces(uid: pod.metadata.uid)
-                for volume in pod.spec.volumes {
+                for volume in pod.spec.volumesToMount {
                     let place = places[volume.name]
-                    let plugin = Self.plugin(of: volume.volumeSource, at: place)
+                    let plugin = Self.plugin(of: volume.spec.volumeSource, at: place)
                     counts[plugin, default: (0, 0)].desired += 1
                     if place != nil { counts[plugin, default: (0, 0)].actual += 1 }
                 }

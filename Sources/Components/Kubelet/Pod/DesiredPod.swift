@@ -8,6 +8,7 @@ struct DesiredPod: Sendable {
     let containers: [CoreV1.Container]
     let ephemeralContainers: [CoreV1.Container]
     let imageVolumes: [CoreV1.Container]
+    let volumes: [PodVolume]
     let restartPolicy: CoreV1.RestartPolicy
     /// True if a container has a rule that restarts all of them.
     let mayRestartAll: Bool
@@ -21,6 +22,7 @@ struct DesiredPod: Sendable {
         self.containers = spec.containers
         self.ephemeralContainers = spec.ephemeralContainers.map(\.container)
         self.imageVolumes = spec.imageVolumes
+        self.volumes = spec.volumesToMount
         self.mayRestartAll = (self.initContainers + self.containers).contains { container in
             container.restartPolicyRules.contains { $0.action == .restartAllContainers }
         }

@@ -5,8 +5,13 @@ internal import KubernetesAPI
 enum PodAction: Sendable, Equatable {
     /// Answered by `.observed`.
     case observe
-    /// Makes the pod's directories and volumes, or brings them up to date. Answered by `.volumesMounted`.
-    case mountVolumes
+    /// Makes the pod's directory, and finds the volumes that an earlier kubelet has mounted. Answered by
+    /// `.volumesPrepared`.
+    case prepareVolumes
+    /// Mounts a volume, or brings it up to date. Answered by `.volumeMounted`.
+    case mountVolume(PodVolume)
+    /// Lets the mounts fail that wait for a server.
+    case abortMounts
     /// Answered by `.volumesUnmounted`.
     case unmountVolumes
     /// Answered by `.sandboxStarted`.

@@ -19,8 +19,10 @@ enum PodInput: Sendable {
     case referencesChanged
     /// The answer to `.observe`.
     case observed(Result<PodObservation, OperationError>)
-    /// On success, carries the time by which the volumes must be refreshed (for a token, say), if there is one.
-    case volumesMounted(Result<Instant?, OperationError>)
+    /// On success, carries the names of the volumes that are mounted already.
+    case volumesPrepared(Result<[String], OperationError>)
+    /// On success, carries the time by which the volume must be refreshed (for a token, say), if there is one.
+    case volumeMounted(name: String, Result<Instant?, OperationError>)
     case volumesUnmounted(Result<Void, OperationError>)
     case sandboxStarted(Result<ObservedSandbox, OperationError>)
     case sandboxStopped(id: String, Result<Void, OperationError>)

@@ -103,7 +103,7 @@ struct PodMachine: Sendable {
         case .runtimeChanged(let event?): self.runtime.receive(event)
         case .referencesChanged:
             guard self.phase.isRunning else { return }
-            self.volumes.refresh(for: self.desired, now: now, into: &actions)
+            self.volumes.referencesChanged(of: self.desired)
             self.containers.retryConfigErrors(now: now)
         case .observed(let result):
             guard self.runtime.didObserve(result, into: &actions) else { return }
@@ -118,10 +118,13 @@ struct PodMachine: Sendable {
 
     private mutating func absorb(result input: PodInput, now: Instant, into actions: inout [PodAction]) {
         switch input {
-        case .volumesMounted(let result):
-            self.volumes.didMount(result, for: self.phase.isRunning ? self.desired : nil, now: now, into: &actions)
-            if let end = self.volumes.rejection(after: result, now: now) { self.fail(with: end, into: &actions) }
-        case .volumesUnmounted(let result): self.finishCleanup(.unmounting, with: result, now: now, into: &actions)
+        case .volumesPrepared(let result): self.volumes.didPrepare(result, now: now, into: &actions)
+        case .volumeMounted(let name, let result):
+            guard let end = self.volumes.didMount(name, with: result, now: now, into: &actions) else { return }
+            self.fail(with: end, into: &actions)
+        case .volumesUnmounted(let result):
+            self.volumes.didUnmount(result, now: now)
+            self.finishCleanup(.unmounting, with: result, now: now, into: &actions)
         case .sandboxStarted(let result):
             self.sandboxes.didStart(result, now: now, into: &actions)
             if case .success(let sandbox) = result { self.runtime.update { $0.merge(sandbox) } }
@@ -223,6 +226,7 @@ struct PodMachine: Sendable {
         // Each step may lead to the next phase, whose step then follows at once.
         if self.phase.isRunning { self.planRunning(for: observation, now: now, into: &actions) }
         guard !self.phase.isRunning else { return }
+        self.volumes.abort(into: &actions)
         guard self.stopContainers(in: observation, now: now, into: &actions) else {
             return self.containers.runProbes(given: self.facts, now: now, into: &actions)
         }
@@ -240,7 +244,7 @@ struct PodMachine: Sendable {
         guard self.planRestart(now: now, into: &actions) else { return }
         let lifecycle = self.containers.lifecycle(given: self.facts)
         guard lifecycle.terminalPhase == nil, !self.facts.hasLostContainers else { return self.phase.terminate() }
-        let hasVolumes = self.volumes.isMounted
+        let hasVolumes = self.volumes.areMounted(for: self.desired)
         let sandbox = self.sandboxes.ensureReady(in: observation, hasVolumes: hasVolumes, now: now, into: &actions)
         guard let sandbox else { return }
         self.containers.runProbes(given: self.facts, now: now, into: &actions)
@@ -252,7 +256,9 @@ struct PodMachine: Sendable {
             self.stop(kill.container, message: kill.message, grace: kill.grace, now: now, into: &actions)
         }
         guard !self.containers.isStarting, !self.resize.holdsStarts else { return }
-        let waiting = lifecycle.toStart(in: sandbox.id)
+        // An ephemeral container may use a volume that nobody has needed so far.
+        let missing = self.volumes.missing(of: self.desired)
+        let waiting = lifecycle.toStart(in: sandbox.id).filter { missing.isDisjoint(with: $0.volumeNames) }
         self.containers.startNext(of: waiting, in: sandbox, given: self.facts, now: now, into: &actions)
     }
 
@@ -335,7 +341,7 @@ struct PodMachine: Sendable {
             self.sandboxes.stopAll(in: observation, now: now, into: &actions)
         else { return }
         // A pod that has ended but is not deleted keeps its object and its logs, and releases everything else.
-        guard termination.isDeleted else { return self.volumes.unmount(into: &actions) }
+        guard termination.isDeleted else { return self.volumes.unmount(for: self.desired, now: now, into: &actions) }
         let (containers, sandboxes) = (observation.containers.map(\.id), observation.sandboxes.map(\.id))
         if containers.isEmpty, sandboxes.isEmpty {
             self.phase.advance(to: .unmounting)
@@ -380,11 +386,12 @@ struct PodMachine: Sendable {
         for deadline in self.stops.deadlines { moments.append(deadline) }
         switch self.phase {
         case .running:
-            moments += [self.activeDeadline, self.sandboxes.startRetryAt, self.volumes.nextDue, self.restart.notBefore]
+            moments += [self.activeDeadline, self.sandboxes.startRetryAt, self.restart.notBefore]
+            moments += self.volumes.dueMoments
             moments += self.resize.dueMoments
             moments += self.containers.dueMoments(in: self.runtime.observation, now: now)
         case .terminating: moments += self.containers.nextProbes
-        case .terminated(_, .pending(let retryAt)): moments.append(retryAt)
+        case .terminated(_, .pending(let retryAt)): moments += [retryAt, self.volumes.unmountRetryAt]
         case .terminated, .finished: break
         }
         // Anything that is overdue and was not acted on is waiting for something other than the timer.

@@ -1,108 +1,145 @@
 internal import Core
 
 /// The mounting of a pod's volumes: once before the sandbox, and again whenever their content is out of date.
+///
+/// Each volume has its own state. One that is mounted stays mounted until the pod ends, so a refresh that fails holds
+/// up neither the containers nor the other volumes.
 struct PodVolumes: Sendable {
-    private enum State {
-        case unmounted, mounting
-        /// `refreshAt` is the time at which a token in the volumes must be renewed.
-        case mounted(refreshAt: Instant?)
-        case failed(retryAt: Instant)
-    }
+    /// The state of one volume, or of the pod's directory.
+    private struct Track {
+        var isMounted = false
+        var isUnderWay = false
+        /// True if something has changed since the last attempt began.
+        var isOutdated = true
+        /// The time at which a failed attempt is repeated, or a token in the volume must be renewed.
+        var dueAt: Instant?
+        var backOff = PodVolumes.backOff
+        /// The time since which every attempt has failed for the attachment limit.
+        var limitedSince: Instant?
 
-    /// One mount runs at a time; a request that comes meanwhile has it repeated.
-    private enum Mount { case none, running, toRepeat }
+        /// Begins an attempt, if one is due.
+        mutating func begin(now: Instant) -> Bool {
+            guard !self.isUnderWay, self.isOutdated || self.dueAt.map({ $0 <= now }) ?? false else { return false }
+            (self.isUnderWay, self.isOutdated, self.dueAt) = (true, false, nil)
+            return true
+        }
+
+        mutating func finish(with result: Result<Instant?, OperationError>, now: Instant) {
+            precondition(self.isUnderWay, "a mount that was not under way ended with \(result)")
+            self.isUnderWay = false
+            switch result {
+            case .success(let refreshAt):
+                (self.isMounted, self.dueAt, self.backOff, self.limitedSince) = (
+                    true, refreshAt, PodVolumes.backOff, nil
+                )
+            case .failure(let error):
+                self.backOff.advance(failure: now, now: now)
+                self.dueAt = now + self.backOff.current
+                self.limitedSince = error.isAttachmentLimit && !self.isMounted ? self.limitedSince ?? now : nil
+            }
+        }
+    }
 
     private static let backOff = BackOff(initial: .milliseconds(500), max: .seconds(122))
     /// The time that other pods' volumes get to detach from a full node.
     private static let limitPatience = Duration.seconds(120)
+    /// The most volumes of one pod that are worked on at a time.
+    private static let underWayMax = 16
 
-    private var state = State.unmounted
-    private var mount = Mount.none
+    private var directory = Track()
+    private var tracks: [String: Track] = [:]
+    /// The unmounting of the volumes of a pod that has ended but is not deleted.
+    private var teardown = Track()
+    private var isAborted = false
     /// The downward API values that the volumes show, or will when they are made.
     private var texts: [String?] = []
-    private var backOff = Self.backOff
-    /// The time since which every mount has failed for the attachment limit.
-    private var limitedSince: Instant?
 
-    var isMounted: Bool { if case .mounted = self.state { true } else { false } }
+    /// True while a volume is being mounted or refreshed.
+    var isMounting: Bool { self.directory.isUnderWay || self.tracks.values.contains(where: \.isUnderWay) }
 
-    /// True while the volumes are being mounted or refreshed.
-    var isMounting: Bool { self.mount != .none }
+    var dueMoments: [Instant?] { [self.directory.dueAt] + self.tracks.values.map(\.dueAt) }
 
-    var nextDue: Instant? {
-        switch self.state {
-        case .unmounted, .mounting: nil
-        case .mounted(let refreshAt): refreshAt
-        case .failed(let retryAt): retryAt
-        }
+    var unmountRetryAt: Instant? { self.teardown.dueAt }
+
+    /// True if all volumes are mounted, but for those that only ephemeral containers use.
+    func areMounted(for desired: DesiredPod) -> Bool {
+        self.directory.isMounted && desired.volumes.allSatisfy { $0.isOnlyForDebugging || self.isMounted($0.name) }
     }
+
+    /// The names of the volumes that are still to be mounted.
+    func missing(of desired: DesiredPod) -> Set<String> {
+        Set(desired.volumes.lazy.map(\.name).filter { !self.isMounted($0) })
+    }
+
+    private func isMounted(_ name: String) -> Bool { self.tracks[name]?.isMounted ?? false }
+
+    // MARK: Mounting
 
     mutating func plan(for desired: DesiredPod, now: Instant, into actions: inout [PodAction]) {
-        switch self.state {
-        case .unmounted: self.state = .mounting
-        case .failed(let retryAt) where retryAt <= now: self.state = .mounting
-        case .mounted(let refreshAt?) where refreshAt <= now: self.state = .mounted(refreshAt: nil)
+        if self.directory.begin(now: now) { actions.append(.prepareVolumes) }
+        guard self.directory.isMounted else { return }
         // A running pod's labels, annotations and resources may change.
-        case .mounted where self.texts != desired.volumeTexts: break
-        case .mounting, .mounted, .failed: return
+        if self.texts != desired.volumeTexts {
+            self.texts = desired.volumeTexts
+            for volume in desired.volumes where volume.isMadeOfObjects { self.tracks[volume.name]?.isOutdated = true }
         }
-        self.requestMount(for: desired, into: &actions)
+        var room = Self.underWayMax - self.tracks.values.count(where: \.isUnderWay)
+        for volume in desired.volumes where room > 0 {
+            guard self.tracks[volume.name, default: Track()].begin(now: now) else { continue }
+            actions.append(.mountVolume(volume))
+            room -= 1
+        }
     }
 
-    /// Refreshes the volumes after a ConfigMap or Secret has changed, and retries a mount that failed.
-    mutating func refresh(for desired: DesiredPod, now: Instant, into actions: inout [PodAction]) {
-        if case .failed = self.state { self.state = .failed(retryAt: now) }
-        // A mount that is in progress may have read the old content.
-        if self.isMounted || self.isMounting { self.requestMount(for: desired, into: &actions) }
+    /// Has the volumes refreshed that a ConfigMap, a Secret or the clock has a bearing on, and failed mounts repeated.
+    mutating func referencesChanged(of desired: DesiredPod) {
+        for volume in desired.volumes where volume.isMadeOfObjects || self.tracks[volume.name]?.dueAt != nil {
+            self.tracks[volume.name]?.isOutdated = true
+        }
     }
 
-    /// - Parameter desired: nil for a pod that terminates, whose volumes are not renewed.
+    /// - Parameter result: the names of the volumes that an earlier kubelet has mounted.
+    mutating func didPrepare(_ result: Result<[String], OperationError>, now: Instant, into actions: inout [PodAction])
+    {
+        self.directory.finish(with: result.map { _ in nil }, now: now)
+        switch result {
+        case .success(let names): for name in names { self.tracks[name] = Track(isMounted: true) }
+        case .failure(let error): actions.append(.event(.warning("FailedMount", error.description)))
+        }
+    }
+
+    /// Returns the pod's end if the mount keeps failing for the node's attachment limit, so that its controller can
+    /// replace it on another node (KEP-4876).
     mutating func didMount(
-        _ result: Result<Instant?, OperationError>,
-        for desired: DesiredPod?,
+        _ name: String,
+        with result: Result<Instant?, OperationError>,
         now: Instant,
         into actions: inout [PodAction]
-    ) {
-        precondition(self.isMounting, "a mount that was not under way ended with \(result) in \(self.state)")
-        let isOutdated = self.mount == .toRepeat
-        self.mount = .none
-        if isOutdated, let desired { self.requestMount(for: desired, into: &actions) }
-        switch result {
-        case .success(let refreshAt):
-            self.state = .mounted(refreshAt: refreshAt)
-            self.backOff = Self.backOff
-        case .failure(let error):
-            self.backOff.advance(failure: now, now: now)
-            self.state = .failed(retryAt: self.backOff.retry(after: now) ?? now)
-            actions.append(.event(.warning("FailedMount", error.description)))
-        }
-    }
-
-    /// Returns the pod's end if its mounts keep failing for the node's attachment limit, so that its controller can
-    /// replace it on another node (KEP-4876).
-    mutating func rejection(after result: Result<Instant?, OperationError>, now: Instant) -> PodEnd? {
-        guard case .failure(let error) = result, error.isAttachmentLimit else {
-            self.limitedSince = nil
-            return nil
-        }
-        let since = self.limitedSince ?? now
-        self.limitedSince = since
-        guard now - since >= Self.limitPatience else { return nil }
+    ) -> PodEnd? {
+        self.tracks[name]?.finish(with: result, now: now)
+        guard case .failure(let error) = result, !self.isAborted else { return nil }
+        actions.append(.event(.warning("FailedMount", error.description)))
+        guard let since = self.tracks[name]?.limitedSince, now - since >= Self.limitPatience else { return nil }
         let message = "Node has reached its volume attachment limit, rejecting pod. \(error)"
         return .rejection("VolumeAttachmentLimitExceeded", message)
     }
 
-    mutating func unmount(into actions: inout [PodAction]) {
-        // A failed mount is unmounted too, because the volumes before the failure are still mounted.
-        if case .unmounted = self.state { return }
-        self.state = .unmounted
+    // MARK: Unmounting
+
+    /// Gives up the first mounts that are under way, for which a pod that terminates would otherwise wait.
+    mutating func abort(into actions: inout [PodAction]) {
+        guard !self.isAborted else { return }
+        self.isAborted = true
+        if self.tracks.values.contains(where: { $0.isUnderWay && !$0.isMounted }) { actions.append(.abortMounts) }
+    }
+
+    mutating func unmount(for desired: DesiredPod, now: Instant, into actions: inout [PodAction]) {
+        // An earlier kubelet may have mounted the volumes, and ended before it could unmount them.
+        guard self.directory.isMounted || !desired.volumes.isEmpty, self.teardown.begin(now: now) else { return }
         actions.append(.unmountVolumes)
     }
 
-    private mutating func requestMount(for desired: DesiredPod, into actions: inout [PodAction]) {
-        guard self.mount == .none else { return self.mount = .toRepeat }
-        self.mount = .running
-        self.texts = desired.volumeTexts
-        actions.append(.mountVolumes)
+    mutating func didUnmount(_ result: Result<Void, OperationError>, now: Instant) {
+        if self.teardown.isUnderWay { self.teardown.finish(with: result.map { nil }, now: now) }
     }
 }

@@ -3,9 +3,15 @@ internal import KubernetesAPI
 internal import Linux
 internal import Logging
 internal import Logs
+internal import Synchronization
 
 /// Removes what is left of pods that were deleted while no kubelet ran: sandboxes, directories and logs.
 struct OrphanCleaner: Sendable {
+    /// Pod UIDs that tasks share. State: `Mutex`.
+    private final class UIDs: Sendable {
+        let all = Mutex<Set<String>>([])
+    }
+
     let tools: PodTools
     let pods: PodManager
 
@@ -15,9 +21,32 @@ struct OrphanCleaner: Sendable {
 
     /// Cleans up until cancelled. Must be started only after the node's desired pods are known.
     func run() async {
-        while !Task.isCancelled {
-            await self.clean()
-            try? await self.tools.context.clock.tick(every: Self.interval)
+        let underWay = UIDs()
+        await withDiscardingTaskGroup { group in
+            while !Task.isCancelled {
+                // Each directory has a task of its own, because a driver or `umount` may hang.
+                for uid in await self.clean() where underWay.all.withLock({ $0.insert(uid).inserted }) {
+                    group.addTask {
+                        await self.removeDirectory(ofPod: uid)
+                        underWay.all.withLock { _ = $0.remove(uid) }
+                    }
+                }
+                try? await self.tools.context.clock.tick(every: Self.interval)
+            }
+        }
+    }
+
+    private func removeDirectory(ofPod uid: String) async {
+        // A static pod may have come back meanwhile.
+        guard !self.pods.knows(uid: uid) else { return }
+        let pod = CoreV1.Pod { $0.metadata.uid = uid }
+        do {
+            try await BlockingWork.attempt("clean up", for: BlockingWork.Pod(pod), patience: Self.patience) {
+                try await self.tools.unmountVolumes(of: pod)
+            }
+            self.tools.context.logger.succeeded(to: "clean up orphaned pod", uid)
+        } catch {
+            self.tools.context.logger.failed(to: "clean up orphaned pod", uid, cause: error, patience: .zero)
         }
     }
 
@@ -33,7 +62,8 @@ struct OrphanCleaner: Sendable {
         return periods
     }
 
-    func clean() async {
+    /// - Returns: the UIDs of the orphans whose directories are left to be removed.
+    @discardableResult func clean() async -> [String] {
         var running: Set<String> = []
         do throws(CRIError) {
             let periods = Self.gracePeriods(of: try await self.tools.context.cri.listContainers())
@@ -54,38 +84,17 @@ struct OrphanCleaner: Sendable {
                 )
             }
         } catch {
-            return
+            return []
         }
         await self.tools.resources?.releaseAll { self.pods.knows(uid: $0) }
         let alive = running
         await self.tools.cgroups?.removeAll { alive.contains($0) || self.pods.knows(uid: $0) }
         let root = "\(self.tools.context.configuration.rootDirectory)/pods"
         let names = (try? await FileThreads.run { try Files.names(in: root) }) ?? []
-        let orphans = names.filter { !running.contains($0) && !self.pods.knows(uid: $0) }
-        _ = await orphans.mapAtOnce { uid in
-            let pod = CoreV1.Pod { $0.metadata.uid = uid }
-            await BlockingWork.attempt("clean up", for: BlockingWork.Pod(pod), patience: Self.patience) {
-                await self.removeDirectory(of: pod)
-            }
-        }
         await self.cleanLogs { !running.contains($0) && !self.pods.knows(uid: $0) }
         await self.cleanLinks()
         await self.releaseClaims { !running.contains($0) && !self.pods.knows(uid: $0) }
-    }
-
-    /// Unmounts the volumes of an orphan, and removes its directory.
-    private func removeDirectory(of pod: CoreV1.Pod) async {
-        let uid = pod.metadata.uid
-        let paths = PodPaths(self.tools.context.configuration, pod.metadata)
-        let mounter = VolumeMounter(pod: pod, paths: paths, system: self.tools.context.system)
-        do {
-            try await FileThreads.run { try mounter.unmountParts() }
-            try await self.tools.csi?.unmountAll(ofPod: paths.root)
-            try await FileThreads.run { try mounter.unmount() }
-            self.tools.context.logger.succeeded(to: "clean up orphaned pod", uid)
-        } catch {
-            self.tools.context.logger.failed(to: "clean up orphaned pod", uid, cause: error, patience: .zero)
-        }
+        return names.filter { !running.contains($0) && !self.pods.knows(uid: $0) }
     }
 
     /// Releases the ResourceClaims of orphans, and of terminated pods, whose drivers may have been unavailable earlier.

@@ -21,8 +21,9 @@ struct PodFailureLog {
     /// Takes an input of the pod's machine, and the actions that it has led to.
     mutating func note(_ input: PodInput, _ actions: [PodAction]) {
         switch input {
+        case .volumesPrepared(let result): self.note("create pod directory", result)
         // A new namespace gets its service account and its ConfigMap, and a volume its attachment, in a few seconds.
-        case .volumesMounted(let result): self.note("mount volumes", result, patience: .seconds(5))
+        case .volumeMounted(let name, let result): self.note("mount volume", result, in: name, patience: .seconds(5))
         case .volumesUnmounted(let result): self.note("unmount volumes", result)
         case .sandboxStarted(let result): self.note("create pod sandbox", result)
         case .sandboxStopped(_, let result): self.note("stop pod sandbox", result)

@@ -166,7 +166,7 @@ final class PodManager: Sendable {
 
     /// The host paths of a pod's volumes, by name.
     func volumePlaces(uid: String) -> [String: String] {
-        self.runners.withLock { $0[uid] }?.shared.volumePlaces.withLock { $0 } ?? [:]
+        self.runners.withLock { $0[uid] }?.shared.volumePlaces ?? [:]
     }
 
     /// True if the pod belongs on this node, so that what it has there must not be cleaned up.

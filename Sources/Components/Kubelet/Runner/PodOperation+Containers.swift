@@ -62,7 +62,7 @@ extension PodOperation {
             pod: self.pod,
             container: container,
             paths: self.paths,
-            volumes: self.shared.volumePlaces.withLock { $0 },
+            volumes: self.shared.volumePlaces,
             images: request.images,
             system: self.context.system,
             logger: self.context.logger,
@@ -76,7 +76,7 @@ extension PodOperation {
             return try work.run { try files.mounts(attempt: request.attempt, environment: environment) }
         }
         var builder = ContainerConfigBuilder(
-            pod: self.pod,
+            pod: self.podWithVolumeGroups,
             container: container,
             request: request,
             node: self.context.node,
@@ -128,7 +128,7 @@ extension PodOperation {
         var builder = EnvironmentBuilder(fields: self.fields, references: references)
         let selectors = container.env.compactMap { $0.valueFrom?.fileKeyRef }
         if !selectors.isEmpty {
-            let volumes = self.shared.volumePlaces.withLock { $0 }
+            let volumes = self.shared.volumePlaces
             builder.files = try await EnvironmentFile.read(selectors, volumes: volumes)
         }
         return try GuardedWork(pod: self.pod).run { try builder.build(container) }

@@ -2,118 +2,210 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
+internal import Logging
+internal import Logs
 internal import Synchronization
 
 /// Volumes, and what they are made of.
 extension PodOperation {
-    /// - Returns: the time at which the volumes must be refreshed, if any.
-    func mountVolumes() async -> Result<Instant?, OperationError> {
-        let names = ReferencedObjects.volumes(of: self.pod.spec)
-        do {
-            var builder = PayloadBuilder(
-                fields: self.fields,
-                references: try await self.references(names, withServices: false)
-            )
-            let sources = self.pod.spec.volumes.flatMap { $0.volumeSource.projected?.sources ?? [] }
-            for projection in sources.compactMap(\.serviceAccountToken) {
-                builder.tokens[projection] = try await self.token(projection)
-            }
-            let usesTrustBundles = sources.contains { $0.clusterTrustBundle != nil }
-            if usesTrustBundles { builder.trustBundles = try await self.tools.cluster.trustBundles() }
-            var mounter = VolumeMounter(pod: self.pod, paths: self.paths, system: self.context.system)
-            mounter.isFirst = self.snapshot.observation.sandboxes.isEmpty
-            mounter.persistent = try await self.persistentVolumes()
-            let driven = try await self.mountDriven(mounter.persistent)
-            mounter.mounted = driven.mapValues(\.path)
-            var refreshes = builder.tokens.values.map(\.refreshAt)
-            if usesTrustBundles || driven.values.contains(where: \.isRepublished) {
-                refreshes.append(self.context.clock.steady() + Self.republishInterval)
-            }
-            let (ready, payloads, refreshAt) = (mounter, builder, refreshes.min())
-            let places = try await FileThreads.run { try ready.mount(payloads) }
-            self.shared.volumePlaces.withLock { $0 = places }
-            return .success(refreshAt)
-        } catch let error as OperationError {
-            return .failure(error)
-        } catch {
-            return .failure(OperationError("\(error)"))
-        }
-    }
-
-    /// The PersistentVolumes bound to the pod's claims, by the pod's volume names.
-    private func persistentVolumes() async throws -> [String: CoreV1.PersistentVolume] {
-        var result: [String: CoreV1.PersistentVolume] = [:]
-        for volume in self.pod.spec.volumes {
-            guard let claim = self.pod.claimName(of: volume) else { continue }
-            do {
-                result[volume.name] = try await self.tools.cluster.volume(ofClaim: claim, for: self.pod)
-            } catch {
-                throw OperationError("MountVolume.SetUp failed for volume \"\(volume.name)\" : \(error)")
-            }
-        }
-        return result
-    }
+    /// A mounted volume, with the time at which it must be refreshed, if there is one.
+    private typealias Mounting = (volume: MountedVolume, refreshAt: Instant?)
 
     /// The republish interval for trust bundles, and for the volumes of CSI drivers that require it.
     private static let republishInterval = Duration.seconds(60)
 
-    /// Mounts the pod's CSI volumes.
-    /// - Returns: their host paths, by the pod's volume names.
-    private func mountDriven(
-        _ persistent: [String: CoreV1.PersistentVolume]
-    ) async throws -> [String: CSIMounter.Place] {
-        guard let csi = self.tools.csi else { return [:] }
-        var places: [String: CSIMounter.Place] = [:]
-        for volume in self.pod.spec.volumes {
-            let found: CSIVolume?
-            if let source = volume.volumeSource.csi {
-                found = CSIVolume(source, named: volume.name, of: self.pod)
-            } else {
-                let isReadOnly = volume.volumeSource.persistentVolumeClaim?.readOnly ?? false
-                found = persistent[volume.name].flatMap { CSIVolume($0, isReadOnly: isReadOnly) }
+    /// True if none of the pod's containers has run yet.
+    private var isFirst: Bool { self.snapshot.observation.sandboxes.isEmpty }
+
+    /// Makes the pod's directory.
+    /// - Returns: the names of the volumes that an earlier kubelet has mounted.
+    func prepareVolumes() async -> Result<[String], OperationError> {
+        let (paths, system) = (self.paths, self.context.system)
+        // Without a ready sandbox the node may have lost power, and with it the content of the volumes.
+        let isRunning = self.snapshot.observation.sandboxes.contains(where: \.isReady)
+        do {
+            let found = try await FileThreads.run { () throws -> [String: MountedVolume] in
+                try paths.openRoot()
+                return isRunning ? try MountedVolume.recorded(in: paths, system) : [:]
             }
-            guard let found else { continue }
-            let start = self.context.clock.steady()
-            defer {
-                let status = places[volume.name] == nil ? "fail-unknown" : "success"
-                let labels = ["false", "volume_mount", status, csi.drivers.metricName(of: found.driver)]
-                self.context.counters.storageOperations.record(self.context.clock.steady() - start, for: labels)
-            }
-            do {
-                places[volume.name] = try await csi.mount(found, for: self.pod) {
-                    try await self.shared.tokens.token(for: self.pod, $0, self.tools)
-                }
-            } catch {
-                throw OperationError(
-                    "MountVolume.SetUp failed for volume \"\(found.name)\" : \(error)",
-                    isAttachmentLimit: (error as? OperationError)?.isAttachmentLimit ?? false
-                )
-            }
+            self.shared.volumes.withLock { $0 = found }
+            return .success(found.keys.sorted())
+        } catch {
+            return .failure(OperationError("failed to create pod directory: \(error)"))
         }
-        // The node status is reported at once, because `volumesInUse` keeps the volumes from being detached.
-        if !places.isEmpty { self.tools.statusWakeup.signal() }
-        return places
     }
 
-    private func token(_ projection: CoreV1.ServiceAccountTokenProjection) async throws -> PayloadBuilder.Token {
+    /// Mounts a volume, or brings it up to date.
+    /// - Returns: the time at which it must be refreshed, if any.
+    func mount(_ volume: PodVolume) async -> Result<Instant?, OperationError> {
+        let persistent: CoreV1.PersistentVolume?
         do {
-            return try await self.shared.tokens.token(for: self.pod, projection, self.tools)
+            persistent = try await self.persistentVolume(of: volume)
         } catch {
-            let volume = self.pod.spec.volumes.first { volume in
-                volume.volumeSource.projected?.sources.contains { $0.serviceAccountToken == projection } ?? false
+            return .failure(OperationError("Unable to attach or mount volumes: \(error)"))
+        }
+        do {
+            if volume.isMadeOfObjects { return .success(try await self.mountObjects(volume.spec)) }
+            var mounting: Mounting
+            if let persistent {
+                let isReadOnly = volume.spec.volumeSource.persistentVolumeClaim?.readOnly ?? false
+                mounting = try await self.mount(persistent, isReadOnly: isReadOnly)
+                mounting.volume.group = persistent.supplementalGroup
+            } else {
+                mounting = try await self.mountInline(volume.spec)
             }
-            let text = "failed to fetch token: \(error)"
-            throw OperationError("MountVolume.SetUp failed for volume \"\(volume?.name ?? "")\" : \(text)")
+            try await self.remember(mounting.volume, as: volume.name)
+            return .success(mounting.refreshAt)
+        } catch {
+            return .failure(OperationError(mounting: persistent?.metadata.name ?? volume.name, error))
         }
     }
+
+    private func remember(_ volume: MountedVolume, as name: String) async throws {
+        guard self.shared.volumes.withLock({ $0[name] != volume }) else { return }
+        let paths = self.paths
+        try await FileThreads.run { try volume.record(as: name, in: paths) }
+        self.shared.volumes.withLock { $0[name] = volume }
+    }
+
+    /// The PersistentVolume that a volume's claim is bound to; nil for a volume without a claim.
+    private func persistentVolume(of volume: PodVolume) async throws -> CoreV1.PersistentVolume? {
+        guard let claim = self.pod.claimName(of: volume.spec) else { return nil }
+        let persistent = try await self.tools.cluster.volume(ofClaim: claim, for: self.pod)
+        try volume.checkMode(of: persistent)
+        return persistent
+    }
+
+    // MARK: The kinds of volumes
+
+    private var mounter: VolumeMounter {
+        VolumeMounter(pod: self.pod, paths: self.paths, system: self.context.system, isFirst: self.isFirst)
+    }
+
+    private var hostMounter: HostMounter {
+        var mounter = HostMounter(pod: self.pod, context: self.context, lock: self.tools.volumeLock)
+        mounter.isFirst = self.isFirst
+        mounter.programs.isWanted = { [shared = self.shared] in shared.wantsVolumes.withLock { $0 } }
+        return mounter
+    }
+
+    /// Writes a configMap, secret, downwardAPI or projected volume.
+    /// - Returns: the time at which it must be refreshed, if any.
+    private func mountObjects(_ volume: CoreV1.Volume) async throws -> Instant? {
+        let references = try await self.references(ReferencedObjects.volumes([volume]), withServices: false)
+        var builder = PayloadBuilder(fields: self.fields, references: references)
+        let sources = volume.volumeSource.projected?.sources ?? []
+        for projection in sources.compactMap(\.serviceAccountToken) {
+            builder.tokens[projection] = try await self.shared.tokens.token(for: self.pod, projection, self.tools)
+        }
+        var refreshes = builder.tokens.values.map(\.refreshAt)
+        if sources.contains(where: { $0.clusterTrustBundle != nil }) {
+            builder.trustBundles = try await self.tools.cluster.trustBundles()
+            refreshes.append(self.context.clock.steady() + Self.republishInterval)
+        }
+        let (mounter, payloads) = (self.mounter, builder)
+        // A pod's volumes take turns, because they share one limit on their size.
+        try await self.tools.volumeLock.with(self.paths.root) {
+            let others = self.shared.volumes.withLock { $0 }.filter { $0.key != volume.name }
+            let taken = others.values.reduce(0) { $0 + $1.payloadBytes }
+            let mounted = try await FileThreads.run { try mounter.mount(volume, payloads, takenBytes: taken) }
+            try await self.remember(mounted, as: volume.name)
+        }
+        return refreshes.min()
+    }
+
+    private func mountInline(_ volume: CoreV1.Volume) async throws -> Mounting {
+        let source = volume.volumeSource
+        if let csi = source.csi { return try await self.mount(CSIVolume(csi, named: volume.name, of: self.pod)) }
+        if let share = source.nfs {
+            let settings = HostVolume(named: volume.name, isReadOnly: share.readOnly)
+            return try await self.timed("kubernetes.io/nfs") {
+                (try await self.hostMounter.mount(share, settings), nil)
+            }
+        }
+        let mounter = self.mounter
+        return (try await FileThreads.run { try mounter.mount(volume) }, nil)
+    }
+
+    private func mount(_ persistent: CoreV1.PersistentVolume, isReadOnly: Bool) async throws -> Mounting {
+        // A pod that names its node has bypassed the scheduler, and the same path may be another disk here.
+        if let node = try await self.tools.cluster.node(self.context.node.name), !persistent.isReachable(from: node) {
+            throw MountStepError(.affinity, "no matching NodeSelectorTerms")
+        }
+        if let volume = CSIVolume(persistent, isReadOnly: isReadOnly) { return try await self.mount(volume) }
+        let (source, settings) = (
+            persistent.spec.persistentVolumeSource, HostVolume(persistent, isReadOnly: isReadOnly)
+        )
+        if let share = source.nfs {
+            return try await self.timed("kubernetes.io/nfs") {
+                (try await self.hostMounter.mount(share, settings), nil)
+            }
+        }
+        if let local = source.local {
+            return try await self.timed("kubernetes.io/local-volume") {
+                let (mounted, ownership) = try await self.hostMounter.mount(local, settings)
+                self.report(ownership, of: settings.name)
+                return (mounted, nil)
+            }
+        }
+        guard let hostPath = source.hostPath else { throw OperationError("no volume plugin matched") }
+        guard persistent.mountOptions.isEmpty else {
+            throw MountStepError(.options, "mount options are not supported for this volume type")
+        }
+        try await FileThreads.run { try HostPathCheck.prepare(hostPath.path, type: hostPath.type ?? .unset) }
+        return (MountedVolume(path: hostPath.path), nil)
+    }
+
+    private func mount(_ volume: CSIVolume) async throws -> Mounting {
+        guard let csi = self.tools.csi else { throw OperationError("no volume plugin matched") }
+        return try await self.timed(csi.drivers.metricName(of: volume.driver)) {
+            let place = try await csi.mount(volume, for: self.pod) {
+                try await self.shared.tokens.token(for: self.pod, $0, self.tools)
+            }
+            self.report(place.ownership, of: volume.name)
+            // The node status is reported at once, because `volumesInUse` keeps the volume from being detached.
+            self.tools.statusWakeup.signal()
+            let refreshAt = place.isRepublished ? self.context.clock.steady() + Self.republishInterval : nil
+            return (MountedVolume(path: place.path, isMountPoint: true), refreshAt)
+        }
+    }
+
+    /// Counts a mount in the metrics of a volume plugin.
+    private func timed(_ plugin: String, _ mount: () async throws -> Mounting) async throws -> Mounting {
+        let start = self.context.clock.steady()
+        var status = "fail-unknown"
+        defer {
+            let labels = ["false", "volume_mount", status, plugin]
+            self.context.counters.storageOperations.record(self.context.clock.steady() - start, for: labels)
+        }
+        let mounting = try await mount()
+        status = "success"
+        return mounting
+    }
+
+    /// Says why a volume does not belong to the pod's `fsGroup`. The pod starts all the same.
+    private func report(_ ownership: VolumeOwnership.Outcome, of volume: String) {
+        switch ownership {
+        case .done: break
+        case .refused(let error):
+            self.context.logger.warning(
+                "failed to apply fsGroup",
+                metadata: [LogKey.pod: "\(self.name)", LogKey.error: "\(error)"]
+            )
+        case .inUse(let wanted, let found):
+            let text =
+                "The requested fsGroup is \(wanted), but the volume \(volume) has GID \(found). "
+                + "The volume may not be shareable."
+            self.tools.cluster.record(.warning("AlreadyMountedVolume", text), about: self.pod)
+        }
+    }
+
+    // MARK: Unmounting
 
     func unmountVolumes() async -> Result<Void, OperationError> {
-        let mounter = VolumeMounter(pod: self.pod, paths: self.paths, system: self.context.system)
         do {
-            try await FileThreads.run { try mounter.unmountParts() }
-            try await self.tools.csi?.unmountAll(ofPod: self.paths.root)
-            try await FileThreads.run { try mounter.unmount() }
-            self.shared.volumePlaces.withLock { $0 = [:] }
+            try await self.tools.unmountVolumes(of: self.pod)
+            self.shared.volumes.withLock { $0 = [:] }
             // Nothing of the pod runs any more.
             await self.tools.cgroups?.remove(self.pod)
             try await self.tools.claims?.release { $0 == self.pod.metadata.uid }
@@ -121,6 +213,18 @@ extension PodOperation {
         } catch {
             return .failure(OperationError("\(error)"))
         }
+    }
+
+    // MARK: What containers get
+
+    /// The pod with the supplemental groups that its PersistentVolumes add.
+    var podWithVolumeGroups: CoreV1.Pod {
+        var (pod, security) = (self.pod, self.pod.spec.securityContext ?? CoreV1.PodSecurityContext())
+        let groups = Set(self.shared.volumes.withLock { $0.values.compactMap(\.group) })
+        guard !groups.isEmpty else { return pod }
+        security.supplementalGroups += groups.subtracting(security.supplementalGroups).sorted()
+        pod.spec.securityContext = security
+        return pod
     }
 
     var fields: PodFields {
@@ -139,5 +243,17 @@ extension PodOperation {
         }
         if withServices { references.services = self.tools.cluster.services() }
         return references
+    }
+}
+
+extension PodTools {
+    /// Unmounts all that is mounted for a pod, and removes its directory. The pod's UID is enough for that.
+    func unmountVolumes(of pod: CoreV1.Pod) async throws {
+        let paths = PodPaths(self.context.configuration, pod.metadata)
+        let mounter = VolumeMounter(pod: pod, paths: paths, system: self.context.system)
+        try await FileThreads.run { try mounter.unmountParts() }
+        try await self.csi?.unmountAll(ofPod: paths.root)
+        try await HostMounter(pod: pod, context: self.context, lock: self.volumeLock).unmountAll()
+        try await FileThreads.run { try mounter.unmount() }
     }
 }

@@ -11,10 +11,17 @@ struct PodOperation: Sendable {
     /// The state that one pod's operations leave for later ones. State: `Mutex`.
     final class Shared: Sendable {
         let tokens = PodTokens()
-        /// The host paths of the pod's volumes, by name.
-        let volumePlaces = Mutex<[String: String]>([:])
+        /// The pod's mounted volumes, by name.
+        let volumes = Mutex<[String: MountedVolume]>([:])
+        /// False once the pod has given up the mounts that are under way.
+        let wantsVolumes = Mutex(true)
+        /// The handler that the pod's RuntimeClass had when it was last read.
+        let runtimeHandler = Mutex<String?>(nil)
         /// The ID of the image that each container was last allowed to use, so that its restart needs no Secret.
         let allowedImages = Mutex<[String: String]>([:])
+
+        /// The host paths of the pod's volumes, by name.
+        var volumePlaces: [String: String] { self.volumes.withLock { $0.mapValues(\.path) } }
     }
 
     let tools: PodTools
@@ -32,7 +39,11 @@ struct PodOperation: Sendable {
     func perform(_ action: PodAction) async -> PodInput? {
         switch action {
         case .observe: return await self.observe()
-        case .mountVolumes: return .volumesMounted(await self.mountVolumes())
+        case .prepareVolumes: return .volumesPrepared(await self.prepareVolumes())
+        case .mountVolume(let volume): return .volumeMounted(name: volume.name, await self.mount(volume))
+        case .abortMounts:
+            self.shared.wantsVolumes.withLock { $0 = false }
+            return nil
         case .unmountVolumes: return .volumesUnmounted(await self.unmountVolumes())
         case .runSandbox(let attempt): return .sandboxStarted(await self.runSandbox(attempt))
         case .stopSandbox(let id): return .sandboxStopped(id: id, await self.stopSandbox(id))
@@ -138,9 +149,16 @@ struct PodOperation: Sendable {
     /// Returns the runtime handler of the pod's RuntimeClass; empty for the runtime's default.
     private func runtimeHandler() async throws -> String {
         guard let name = self.pod.spec.runtimeClassName, !name.isEmpty else { return "" }
-        guard let found = try await self.tools.cluster.runtimeClass(name) else {
-            throw OperationError("runtimeclass.node.k8s.io \"\(name)\" not found")
+        let found: NodeV1.RuntimeClass?
+        do {
+            found = try await self.tools.cluster.runtimeClass(name)
+        } catch {
+            // Containers and sandboxes are restarted without the API server, too.
+            guard let known = self.shared.runtimeHandler.withLock({ $0 }) else { throw error }
+            return known
         }
+        guard let found else { throw OperationError("runtimeclass.node.k8s.io \"\(name)\" not found") }
+        self.shared.runtimeHandler.withLock { $0 = found.handler }
         return found.handler
     }
 

@@ -236,7 +236,7 @@ extension PodAction {
     /// The name of the action's `BlockingWork`, and whether only a pod that is to run needs it.
     fileprivate var blockingActivity: (name: StaticString, isSetUp: Bool) {
         switch self {
-        case .mountVolumes: ("mount volumes", true)
+        case .prepareVolumes, .mountVolume: ("mount volumes", true)
         case .runSandbox: ("create the sandbox", true)
         case .startContainer: ("start a container", true)
         case .unmountVolumes: ("unmount volumes", false)

@@ -15,6 +15,8 @@ final class PodTools: Sendable {
     /// Nil without the feature gate KubeletEnsureSecretPulledImages.
     let pulls: PullRecords?
     let users: UserNamespaces
+    /// Serializes the work on each volume that no CSI driver manages.
+    let volumeLock = KeyedLock()
     /// Signalled to have the node's status reported at once.
     let statusWakeup = WakeupSignal()
 

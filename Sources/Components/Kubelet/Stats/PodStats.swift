@@ -96,6 +96,8 @@ struct PodStats {
                 // A PVC is reported as a whole file system, because walking it would take too long.
                 fields = self.fields.files(own)
                 fields["pvcRef"] = ["name": .string(claim), "namespace": .string(self.pod.metadata.namespace)]
+            } else if source.nfs != nil {
+                fields = self.fields.files(own)
             } else {
                 guard let files = await self.provider.usage(ofDirectory: place, self.pod) else { continue }
                 if source.emptyDir?.medium.isEmpty ?? false { used.add(files) }

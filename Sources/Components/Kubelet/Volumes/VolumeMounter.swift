@@ -3,57 +3,23 @@ internal import Glibc
 internal import KubernetesAPI
 internal import Linux
 
-/// Sets up and tears down the volumes of one pod. Blocking; every function is idempotent.
+/// Sets up the volumes of one pod that need no driver or helper, and tears down the pod's directory. Blocking; every
+/// function is idempotent.
 struct VolumeMounter {
     let pod: CoreV1.Pod
     let paths: PodPaths
     let system: any SystemCalls
-    /// The PersistentVolumes bound to the pod's claims, by the pod's volume names.
-    var persistent: [String: CoreV1.PersistentVolume] = [:]
-    /// True if the pod is new on this node, so that its `fsGroup` must still be applied to persistent volumes.
+    /// True if none of the pod's containers has run yet.
     var isFirst = false
-    /// The paths of volumes that another mounter has mounted, by name.
-    var mounted: [String: String] = [:]
 
-    /// Sets up all volumes, or updates those that exist.
-    /// - Returns: the host path of each volume, by name.
-    func mount(_ payloads: PayloadBuilder) throws(OperationError) -> [String: String] {
-        var places: [String: String] = [:]
-        do throws(SyscallError) {
-            try self.paths.openRoot()
-        } catch {
-            throw OperationError("failed to create pod directory: \(error)")
-        }
-        var payloadBytes = 0
-        // The runtime mounts image volumes.
-        for volume in self.pod.spec.volumes where volume.volumeSource.image == nil {
-            do {
-                places[volume.name] = try self.mount(volume, payloads, payloadBytes: &payloadBytes)
-            } catch {
-                throw OperationError("MountVolume.SetUp failed for volume \"\(volume.name)\" : \(error)")
-            }
-        }
-        return places
-    }
-
-    private func mount(_ volume: CoreV1.Volume, _ payloads: PayloadBuilder, payloadBytes: inout Int) throws -> String {
-        if let place = self.mounted[volume.name] { return place }
+    /// Sets up a hostPath or emptyDir volume.
+    func mount(_ volume: CoreV1.Volume) throws -> MountedVolume {
         let source = volume.volumeSource
         if let hostPath = source.hostPath {
             try HostPathCheck.prepare(hostPath.path, type: hostPath.type ?? .unset)
-            return hostPath.path
-        }
-        if let payload = try payloads.payload(of: source) {
-            payloadBytes += payload.sizeBytes
-            try PayloadBuilder.check(sizeBytes: payloadBytes)
-            return try self.mount(payload, named: volume.name, plugin: Self.plugin(source))
+            return MountedVolume(path: hostPath.path)
         }
         if let emptyDir = source.emptyDir { return try self.mount(emptyDir, named: volume.name) }
-        if let persistent = self.persistent[volume.name] {
-            let place = try Self.place(of: persistent)
-            try self.giveToGroup(persistent, at: place, isReadOnly: source.persistentVolumeClaim?.readOnly ?? false)
-            return place
-        }
         if source.gitRepo != nil {
             throw OperationError(
                 "git-repo volume plugin has been disabled; clone into an emptyDir with an init container"
@@ -64,28 +30,22 @@ struct VolumeMounter {
         throw OperationError("no volume plugin matched")
     }
 
-    /// The path of a PersistentVolume on this node.
-    private static func place(of volume: CoreV1.PersistentVolume) throws -> String {
-        let source = volume.spec.persistentVolumeSource
-        if let hostPath = source.hostPath {
-            try HostPathCheck.prepare(hostPath.path, type: hostPath.type ?? .unset)
-            return hostPath.path
-        }
-        if let local = source.local {
-            // The path is not created, because an empty directory in its place would hide that the disk is missing.
-            guard Files.exists(local.path) else { throw OperationError("path \"\(local.path)\" does not exist") }
-            return local.path
-        }
-        throw OperationError("no volume plugin matched name: persistentvolume \"\(volume.metadata.name)\"")
-    }
-
-    /// Applies the pod's `fsGroup` to a local volume, as is done for CSI volumes. A hostPath is left unchanged.
-    private func giveToGroup(_ volume: CoreV1.PersistentVolume, at place: String, isReadOnly: Bool) throws {
-        guard let group = self.group, self.isFirst, !isReadOnly, volume.spec.volumeMode != .block,
-            volume.spec.persistentVolumeSource.local != nil
-        else { return }
-        let isPatient = self.pod.spec.securityContext?.fsGroupChangePolicy == .onRootMismatch
-        try VolumeOwnership(group: group, isReadOnly: false, onlyOnMismatch: isPatient).apply(to: place)
+    /// Sets up or updates a volume that is made of API objects.
+    /// - Parameter takenBytes: the size of the pod's other such volumes.
+    func mount(_ volume: CoreV1.Volume, _ payloads: PayloadBuilder, takenBytes: Int = 0) throws -> MountedVolume {
+        let payload = try payloads.payload(of: volume.volumeSource) ?? VolumePayload()
+        try PayloadBuilder.check(sizeBytes: takenBytes + payload.sizeBytes)
+        let plugin = Self.plugin(volume.volumeSource)
+        let path = self.paths.volume(volume.name, plugin: plugin)
+        let root = try self.paths.openRoot()
+        try root.makeDirectory(path)
+        // Secrets never touch a disk.
+        let isInMemory = plugin == "secret" || plugin == "projected"
+        if isInMemory { try self.mountMemory(at: path, options: "mode=0755") }
+        let directory = try root.makeDirectory(path)
+        try directory.setAccess(mode: AtomicDirectory.directoryMode(group: self.group), group: self.group)
+        try AtomicDirectory(volume: directory).write(payload, group: self.group)
+        return MountedVolume(path: path, isMountPoint: isInMemory, payloadBytes: payload.sizeBytes)
     }
 
     private static func plugin(_ source: CoreV1.VolumeSource) -> String {
@@ -96,21 +56,13 @@ struct VolumeMounter {
 
     private var group: UInt32? { self.pod.spec.securityContext?.fsGroup.map { UInt32(clamping: $0) } }
 
-    private func mount(_ payload: VolumePayload, named name: String, plugin: String) throws -> String {
-        let path = self.paths.volume(name, plugin: plugin)
-        let root = try self.paths.openRoot()
-        try root.makeDirectory(path)
-        // Secrets never touch a disk.
-        if plugin == "secret" || plugin == "projected" { try self.mountMemory(at: path, options: "mode=0755") }
-        let volume = try root.makeDirectory(path)
-        try volume.setAccess(mode: AtomicDirectory.directoryMode(group: self.group), group: self.group)
-        try AtomicDirectory(volume: volume).write(payload, group: self.group)
-        return path
-    }
-
-    private func mount(_ source: CoreV1.EmptyDirVolumeSource, named name: String) throws -> String {
+    private func mount(_ source: CoreV1.EmptyDirVolumeSource, named name: String) throws -> MountedVolume {
         let path = self.paths.volume(name, plugin: "empty-dir")
-        let isNew = !Files.exists(path)
+        let volume = MountedVolume(path: path, isMountPoint: !source.medium.isEmpty)
+        // The mode and group are set once. Afterwards they are the pod's to change.
+        guard self.isFirst || !(volume.isMountPoint ? Self.isMountPoint(path) : Files.exists(path)) else {
+            return volume
+        }
         let root = try self.paths.openRoot()
         let directory = try root.makeDirectory(path)
         if source.medium == .memory {
@@ -120,14 +72,14 @@ struct VolumeMounter {
             try self.mountPages(at: path, try HugePagesMedium.mountOption(source.medium, of: self.pod.spec))
         } else if !source.medium.isEmpty {
             throw OperationError("unknown storage medium \"\(source.medium)\"")
-        } else if isNew {
+        } else {
             try directory.setAccess(mode: 0o777)
         }
         // The directory is opened again, because a file system may have been mounted on it.
         if let group = self.group {
             try root.makeDirectory(path).setAccess(mode: source.medium == .memory ? 0o3777 : 0o2777, group: group)
         }
-        return path
+        return volume
     }
 
     private func mountMemory(at path: String, options: String) throws(SyscallError) {
@@ -160,7 +112,7 @@ struct VolumeMounter {
 
     private func unmountAll(below directory: String) throws(SyscallError) {
         // Most pods have no subpaths, and reading the mount table is slow.
-        guard Files.exists(directory) else { return }
+        guard let directory = (try? Descriptor(path: directory, [.pathOnly, .directory]))?.path else { return }
         for entry in try self.system.mountTable().entries.reversed() where entry.target.hasPrefix(directory + "/") {
             try self.system.unmount(entry.target)
         }

@@ -1,17 +1,39 @@
 internal import Glibc
+internal import KubernetesAPI
 internal import Linux
 
-/// Applies an `fsGroup` to a volume's files: the group may read them all and, unless read-only, write them. Blocking.
+/// Applies an `fsGroup` to a volume's files, so that the group may read and write them all. Blocking.
 struct VolumeOwnership: Sendable {
-    let group: UInt32
-    let isReadOnly: Bool
-    /// True to do nothing if the volume's root already has the right group and mode (`OnRootMismatch`).
-    let onlyOnMismatch: Bool
+    /// The occasions on which the files are changed.
+    enum Policy: Sendable {
+        case always
+        /// The volume's root lacks the group or its permissions (`OnRootMismatch`).
+        case onRootMismatch
+        /// The volume has not been given to the group before. Modes that pods have set since then stay.
+        case once
+    }
 
-    func apply(to path: String) throws(SyscallError) {
+    /// The result of `apply`. None keeps the pod from starting.
+    enum Outcome: Hashable, Sendable {
+        case done
+        /// The first error of a file system that does not let root change some files, as a NAS may.
+        case refused(SyscallError)
+        /// Another pod uses the volume, which has another group.
+        case inUse(wanted: UInt32, found: UInt32)
+    }
+
+    let group: UInt32
+    let policy: Policy
+
+    /// - Parameter isInUse: true if another pod has the volume, whose files must then stay as they are.
+    @discardableResult func apply(to path: String, isInUse: Bool = false) throws(SyscallError) -> Outcome {
         let root = try Descriptor(path: path, Self.flags)
-        if self.onlyOnMismatch, try self.isRight(root) { return }
-        try self.walk(root, depth: 0)
+        let status = try Self.status(root)
+        if isInUse { return status.st_gid == self.group ? .done : .inUse(wanted: self.group, found: status.st_gid) }
+        guard self.isDue(forRoot: status) else { return .done }
+        var refusal: SyscallError?
+        try self.walk(root, depth: 0, refusal: &refusal)
+        return refusal.map(Outcome.refused) ?? .done
     }
 
     /// The flags that open a file without following a symlink, because pods may change the volume during the walk.
@@ -24,7 +46,7 @@ struct VolumeOwnership: Sendable {
     private static let depthMax = 512
 
     /// Changes a directory after its content, so that a correct root means that the whole volume is correct.
-    private func walk(_ place: Descriptor, depth: Int) throws(SyscallError) {
+    private func walk(_ place: Descriptor, depth: Int, refusal: inout SyscallError?) throws(SyscallError) {
         let status = try Self.status(place)
         let kind = status.st_mode & S_IFMT
         for name in kind == S_IFDIR ? try FileName.all(in: place) : [] {
@@ -33,27 +55,35 @@ struct VolumeOwnership: Sendable {
                 throw SyscallError(call: "apply fsGroup to", object: object, errno: ENAMETOOLONG)
             }
             do {
-                try self.walk(Descriptor(in: place, name: name, Self.flags), depth: depth + 1)
+                try self.walk(Descriptor(in: place, name: name, Self.flags), depth: depth + 1, refusal: &refusal)
             } catch {
                 // Another pod may have deleted it meanwhile.
                 guard error.errno == ENOENT else { throw error }
             }
         }
-        guard fchownat(place.number, "", status.st_uid, self.group, Self.emptyPath) == 0 else {
-            throw SyscallError(call: "fchownat", object: place.path ?? "", errno: Glibc.errno)
+        let path = "/proc/self/fd/\(place.number)"
+        if fchownat(place.number, "", status.st_uid, self.group, Self.emptyPath) != 0 {
+            let errno = Glibc.errno
+            refusal = refusal ?? SyscallError(call: "fchownat", object: place.path ?? "", errno: errno)
         }
-        if kind != S_IFLNK { try Files.setMode("/proc/self/fd/\(place.number)", self.mode(status.st_mode)) }
+        if kind != S_IFLNK, chmod(path, Self.mode(status.st_mode)) != 0 {
+            let errno = Glibc.errno
+            refusal = refusal ?? SyscallError(call: "chmod", object: place.path ?? "", errno: errno)
+        }
     }
 
-    private func mode(_ mode: mode_t) -> mode_t {
-        let access: mode_t = self.isReadOnly ? 0o440 : 0o660
-        let isDirectory = mode & S_IFMT == S_IFDIR
-        return (mode & 0o7777) | access | (isDirectory ? 0o2110 : 0)
+    private static func mode(_ mode: mode_t) -> mode_t {
+        (mode & 0o7777) | 0o660 | (mode & S_IFMT == S_IFDIR ? 0o2110 : 0)
     }
 
-    private func isRight(_ place: Descriptor) throws(SyscallError) -> Bool {
-        let status = try Self.status(place)
-        return status.st_gid == self.group && self.mode(status.st_mode) == status.st_mode & 0o7777
+    private func isDue(forRoot status: stat) -> Bool {
+        guard status.st_gid == self.group else { return true }
+        switch self.policy {
+        case .always: return true
+        case .onRootMismatch: return Self.mode(status.st_mode) != status.st_mode & 0o7777
+        // A new volume has the group 0 without having been given to it.
+        case .once: return self.group == 0 && status.st_mode & S_ISGID == 0
+        }
     }
 
     private static func status(_ place: Descriptor) throws(SyscallError) -> stat {
@@ -62,5 +92,16 @@ struct VolumeOwnership: Sendable {
             throw SyscallError(call: "fstat", object: place.path ?? "", errno: Glibc.errno)
         }
         return status
+    }
+}
+
+extension VolumeOwnership {
+    /// Returns nil for a pod without an `fsGroup`.
+    /// - Parameter fallback: the policy for a pod without an `fsGroupChangePolicy`.
+    init?(of pod: CoreV1.Pod, fallback: Policy = .always) {
+        guard let group = pod.spec.securityContext?.fsGroup else { return nil }
+        let stated = pod.spec.securityContext?.fsGroupChangePolicy
+        let policy: Policy = stated == nil ? fallback : stated == .onRootMismatch ? .onRootMismatch : .always
+        self.init(group: UInt32(clamping: group), policy: policy)
     }
 }

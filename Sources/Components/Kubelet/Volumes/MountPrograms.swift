@@ -1,0 +1,137 @@
+internal import Core
+internal import Linux
+
+/// The host's programs that mount, probe, check and format file systems.
+struct MountPrograms: Sendable {
+    /// The time that `mount` gets. `mount.nfs` by default gives up by itself after two or three minutes.
+    private static let mountSecondsMax = 300
+    /// The exit status of `blkid` for a device without any signature that it knows.
+    private static let nothingFound: Int32 = 2
+    /// The exit status of `fsck` for errors that it has left uncorrected.
+    private static let uncorrected: Int32 = 4
+    /// The Debian packages of the programs, where the names differ.
+    private static let packages = [
+        "umount": "mount", "blkid": "util-linux", "mkfs.ext2": "e2fsprogs", "mkfs.ext3": "e2fsprogs",
+        "mkfs.ext4": "e2fsprogs", "mkfs.xfs": "xfsprogs", "mkfs.btrfs": "btrfs-progs", "mount": "mount",
+        "mount.nfs": "nfs-common (nfs-utils outside of Debian and Ubuntu)",
+    ]
+
+    let clock: any WallClock
+    /// Returns false once the pod no longer needs its volumes, which ends a `mount` that waits for its server.
+    var isWanted: @Sendable () -> Bool = { true }
+
+    /// Finds a program.
+    /// - Throws: an error that names the package to install.
+    static func program(_ name: String) throws(OperationError) -> Program {
+        guard let program = Program(name) else { throw OperationError(Self.absence(of: name)) }
+        return program
+    }
+
+    private static func absence(of name: String) -> String {
+        "\(name) is not installed on this node" + (Self.packages[name].map { ": install the package \($0)" } ?? "")
+    }
+
+    /// Runs mount(8), which calls the file system's helper if it has one.
+    /// - Parameter type: empty for a bind mount.
+    func mount(_ source: String, at target: String, type: String, options: [String]) async throws {
+        guard !source.hasPrefix("-") else { throw OperationError("\"\(source)\" must not begin with a hyphen") }
+        let program = try Self.program("mount")
+        var words: [String] = type.isEmpty ? [] : ["-t", type]
+        if !options.isEmpty { words += ["-o", options.joined(separator: ",")] }
+        let arguments = words + [source, target]
+        func failure(_ cause: String, output: String) -> OperationError {
+            var lines = [
+                "mount failed: \(cause)", "Mounting command: mount",
+                "Mounting arguments: \(arguments.joined(separator: " "))", "Output: \(output)",
+            ]
+            let helper = "mount.\(type)"
+            lines.append(Self.packages[helper] != nil && Program(helper) == nil ? Self.absence(of: helper) : "")
+            return OperationError(lines.joined(separator: "\n"))
+        }
+        do {
+            // `follow` ends the helper too, which would otherwise go on trying.
+            if try await self.finishes({ try await program.follow(arguments) { _ in } }) { return }
+        } catch let error as ProgramError {
+            throw failure("exit status \(error.status)", output: error.complaint)
+        }
+        throw failure(self.isWanted() ? "no result after \(Self.mountSecondsMax)s" : "the pod has ended", output: "")
+    }
+
+    /// - Returns: false if the body was cancelled, because it took too long or is no longer wanted.
+    private func finishes(_ body: @escaping @Sendable () async throws -> Void) async throws -> Bool {
+        try await withThrowingTaskGroup(of: Bool.self) { group in
+            group.addTask {
+                try await body()
+                return true
+            }
+            group.addTask {
+                for _ in 0..<Self.mountSecondsMax where self.isWanted() { try await self.clock.sleep(for: .seconds(1)) }
+                return false
+            }
+            defer { group.cancelAll() }
+            return try await group.next() ?? false
+        }
+    }
+
+    /// Unmounts a disk. This fails while it is in use, so success means that all of its data are written.
+    func unmount(_ target: String) async throws { try await Self.program("umount").run([target]) }
+
+    // MARK: Disks
+
+    /// Mounts a disk. A blank one is formatted first, and any other is checked, unless the mount is read-only.
+    /// - Parameter type: empty for ext4.
+    func mount(disk device: String, at target: String, type: String, options: [String]) async throws {
+        let (type, isReadOnly) = (type.isEmpty ? "ext4" : type, options.contains("ro"))
+        guard !type.utf8.contains(UInt8(ascii: "/")) else { throw OperationError("fsType \"\(type)\" is not valid") }
+        if try await Self.isBlank(device) {
+            guard !isReadOnly else {
+                throw OperationError(
+                    "cannot mount unformatted disk \(device) as we are manipulating it in read-only mode"
+                )
+            }
+            try await Self.format(device, as: type)
+        } else if !isReadOnly {
+            try await Self.repair(device)
+        }
+        try await self.mount(device, at: target, type: type, options: options + ["defaults"])
+    }
+
+    /// True if the disk has no file system, partition table, or other signature that `blkid` knows.
+    private static func isBlank(_ device: String) async throws -> Bool {
+        do {
+            // `blkid` gives the same answer for a disk that it cannot read as for a blank one.
+            try await FileThreads.run {
+                let disk = try Descriptor(path: device, .readOnly)
+                var start = [UInt8](repeating: 0, count: 128 << 10)
+                _ = try start.withUnsafeMutableBytes { try disk.read(into: $0) }
+            }
+            let report = try await Self.program("blkid").output([
+                "-p", "-s", "TYPE", "-s", "PTTYPE", "-o", "export", device,
+            ])
+            return !report.split(separator: "\n").contains { $0.hasPrefix("TYPE=") || $0.hasPrefix("PTTYPE=") }
+        } catch let error as ProgramError where error.status == Self.nothingFound && error.complaint.isEmpty {
+            return true
+        } catch {
+            throw OperationError("failed to get disk format of disk \(device): \(error)")
+        }
+    }
+
+    private static func format(_ device: String, as type: String) async throws {
+        // No blocks are reserved for root, because the disk holds nothing of the system's.
+        let flags = ["ext3": ["-F", "-m0"], "ext4": ["-F", "-m0"], "xfs": ["-f"]][type] ?? []
+        do {
+            try await Self.program("mkfs.\(type)").run(flags + [device])
+        } catch {
+            throw OperationError("format of disk \"\(device)\" failed: type:(\"\(type)\") errcode:(\(error))")
+        }
+    }
+
+    /// Makes the repairs that are safe. If there is no checker for the file system, the mount decides.
+    private static func repair(_ device: String) async throws {
+        guard let outcome = try await Program("fsck")?.outcome(["-a", device], outputBytesMax: 16 << 20),
+            outcome.status == Self.uncorrected
+        else { return }
+        let report = String(decoding: (outcome.output + outcome.errors).suffix(1024), as: UTF8.self)
+        throw OperationError("'fsck' found errors on device \(device) but could not correct them: \(report)")
+    }
+}

@@ -1,0 +1,55 @@
+internal import Documents
+internal import Linux
+
+/// A volume that is ready for a pod's containers. It is recorded in the pod's directory, so that the next kubelet can
+/// restart the containers even if the objects that the volume was made from are gone.
+struct MountedVolume: Hashable, Sendable {
+    private static let recordBytesMax = 64 << 10
+
+    /// The host path: a directory, or a device for a block volume.
+    var path: String
+    /// True if the volume is there only while something is mounted at the path.
+    var isMountPoint = false
+    /// The supplemental group that the PersistentVolume gives to the containers (`pv.beta.kubernetes.io/gid`).
+    var group: Int64?
+    /// The size of the files of a volume that is made of API objects. It is not recorded.
+    var payloadBytes = 0
+
+    /// Blocking.
+    func record(as name: String, in paths: PodPaths) throws(SyscallError) {
+        let json: JSONValue = [
+            "path": .string(self.path), "isMountPoint": .bool(self.isMountPoint),
+            "group": self.group.map { .integer($0) } ?? .null,
+        ]
+        try paths.openRoot().write(json.encoded, to: "\(paths.volumeRecords)/\(name)", mode: 0o600)
+    }
+
+    /// Returns the recorded volumes of a pod that are still mounted, by name. It touches none of them. Blocking.
+    static func recorded(in paths: PodPaths, _ system: any SystemCalls) throws(SyscallError) -> [String: MountedVolume]
+    {
+        guard Files.exists(paths.volumeRecords) else { return [:] }
+        let table = try system.mountTable()
+        var volumes: [String: MountedVolume] = [:]
+        for name in try Files.names(in: paths.volumeRecords) {
+            // A volume whose record is damaged is mounted as if for the first time.
+            guard let bytes = try? Files.read("\(paths.volumeRecords)/\(name)", upTo: Self.recordBytesMax),
+                let json = try? JSONParser.parse(bytes), let path = json["path"]?.string,
+                let isMountPoint = json["isMountPoint"]?.bool, !isMountPoint || table.entry(at: path) != nil
+            else { continue }
+            volumes[name] = MountedVolume(path: path, isMountPoint: isMountPoint, group: json["group"]?.integer)
+        }
+        return volumes
+    }
+}
+
+extension MountTable {
+    /// Returns the topmost mount at a path. Only the directories above it are looked at, because the mounted file
+    /// system may not answer. Blocking.
+    func entry(at path: String) -> Entry? {
+        // The table has paths without symbolic links.
+        let parent = Files.parent(path)
+        guard let resolved = (try? Descriptor(path: parent, [.pathOnly, .directory]))?.path else { return nil }
+        let target = resolved + path.trimmingPrefix(parent)
+        return self.entries.last { $0.target == target }
+    }
+}
