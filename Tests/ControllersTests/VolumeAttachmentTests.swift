@@ -73,6 +73,17 @@ struct VolumeAttachmentTests {
         simulation.world.list(StorageV1.VolumeAttachment.self).map(\.spec.nodeName).sorted()
     }
 
+    @Test func anISCSIVolumeIsOnOneNodeAtATime() {
+        var simulation = self.simulation()
+        simulation.change(CoreV1.PersistentVolume.self, ObjectKey(name: "pv")) {
+            $0.spec.persistentVolumeSource.csi = nil
+            $0.spec.persistentVolumeSource.iscsi = CoreV1.ISCSIPersistentVolumeSource { $0.lun = 1 }
+        }
+        self.run("one", on: "n1", &simulation)
+        self.run("two", on: "n2", &simulation)
+        #expect(self.nodes(simulation) == ["n1"])
+    }
+
     @Test func aVolumeFollowsItsPods() {
         var simulation = self.simulation()
         self.run("waiting", on: "", &simulation)

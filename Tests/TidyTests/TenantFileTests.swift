@@ -20,7 +20,7 @@ struct TenantFileTests {
             "the kernel's files",
             [
                 "CgroupFileWriter", "CgroupDetails", "CgroupResize", "CgroupMove", "CPUTopology", "MachineFacts",
-                "HostConsole", "SandboxScopes",
+                "HostConsole", "SandboxScopes", "HostMounter+ISCSI",
             ]
         ),
         (
@@ -34,7 +34,8 @@ struct TenantFileTests {
             "Martlet's own files",
             [
                 "ClaimRecord", "DeviceManager", "UserNamespaces", "SharedPodLogs", "PullRecords", "CPUManager",
-                "CSIRecord", "CSIMounter", "MountedVolume", "SandboxNamespaces", "RuntimeService", "HostLocalStore", "OutputPump",
+                "CSIRecord", "CSIMounter", "MountedVolume", "ISCSIDisk", "SandboxNamespaces", "RuntimeService",
+                "HostLocalStore", "OutputPump",
                 "PipeChannels", "ContainerIO", "ContainerTasks", "ContainerSessions", "SeccompCache",
                 "RuntimeInventory", "RecordTable", "VerboseInfo", "Shims", "JSONFile", "Images",
             ]

@@ -7,6 +7,9 @@ package import KubernetesClient
 /// Creates VolumeAttachments for the CSI volumes that pods use, if the driver requires attaching, and deletes them when
 /// the last such pod on the node is gone. The driver's own controller does the attaching.
 ///
+/// An iSCSI volume gets one in the name of Martlet's own driver. Nothing is attached for it, but the kubelet waits for
+/// the object, so that two nodes never mount one file system.
+///
 /// A kubelet deletes a pod's object only after it has unmounted the pod's volumes, so that nothing is detached while it
 /// is still mounted.
 package struct VolumeAttachmentController: Controller {
@@ -54,9 +57,7 @@ package struct VolumeAttachmentController: Controller {
         // Attachments that somebody else created are left alone.
         let present = world.list(StorageV1.VolumeAttachment.self, by: Self.byVolume, key.name)
             .filter { Self.isNamedByController($0.metadata) }
-        guard let volume = world.get(CoreV1.PersistentVolume.self, key),
-            let source = volume.spec.persistentVolumeSource.csi,
-            world.get(StorageV1.CSIDriver.self, ObjectKey(name: source.driver))?.spec.attachRequired ?? true
+        guard let volume = world.get(CoreV1.PersistentVolume.self, key), let source = Self.attacher(of: volume, world)
         else { return Reconciliation(Self.detach(present, but: [])) }
         let pods = Self.users(of: volume, world)
         let using = Set(pods.map(\.spec.nodeName))
@@ -70,6 +71,18 @@ package struct VolumeAttachmentController: Controller {
             writes.append(.create(Self.attachment(of: volume, source, to: node)).tolerating(.alreadyExists))
         }
         return Reconciliation(writes)
+    }
+
+    /// The driver that attaches a volume, with its ID for the volume; nil if the volume needs no attaching.
+    private static func attacher(of volume: CoreV1.PersistentVolume, _ world: borrowing World)
+        -> (driver: String, handle: String)?
+    {
+        let source = volume.spec.persistentVolumeSource
+        if source.iscsi != nil { return (LocalCSIDriver.name, volume.metadata.name) }
+        guard let csi = source.csi,
+            world.get(StorageV1.CSIDriver.self, ObjectKey(name: csi.driver))?.spec.attachRequired ?? true
+        else { return nil }
+        return (csi.driver, csi.volumeHandle)
     }
 
     /// True if the name has this controller's form: `csi-` and a hash of the volume and the node, which may both be
@@ -100,12 +113,12 @@ package struct VolumeAttachmentController: Controller {
 
     private static func attachment(
         of volume: CoreV1.PersistentVolume,
-        _ source: CoreV1.CSIPersistentVolumeSource,
+        _ source: (driver: String, handle: String),
         to node: String
     ) -> StorageV1.VolumeAttachment {
         StorageV1.VolumeAttachment {
             $0.metadata.name = HashName.volumeAttachment(
-                handle: source.volumeHandle,
+                handle: source.handle,
                 driver: source.driver,
                 node: node
             )

@@ -170,7 +170,9 @@ struct ContainerFiles {
     /// be declared read-only.
     private func isAlwaysReadOnly(_ volume: String) -> Bool {
         guard let source = self.source(of: volume) else { return false }
-        let declared = [source.persistentVolumeClaim?.readOnly, source.nfs?.readOnly, source.csi?.readOnly]
+        let declared = [
+            source.persistentVolumeClaim?.readOnly, source.nfs?.readOnly, source.iscsi?.readOnly, source.csi?.readOnly,
+        ]
         return declared.contains(true) || source.image != nil || source.isMadeOfObjects
     }
 

@@ -1,4 +1,5 @@
 internal import Core
+internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
@@ -123,6 +124,12 @@ extension PodOperation {
                 (try await self.hostMounter.mount(share, settings), nil)
             }
         }
+        if let disk = source.iscsi {
+            let secret = disk.secretRef.map {
+                CSIVolume.SecretName(namespace: self.pod.metadata.namespace, name: $0.name)
+            }
+            return try await self.mount(disk, HostVolume(named: volume.name, isReadOnly: disk.readOnly), secret: secret)
+        }
         let mounter = self.mounter
         return (try await FileThreads.run { try mounter.mount(volume) }, nil)
     }
@@ -148,12 +155,47 @@ extension PodOperation {
                 return (mounted, nil)
             }
         }
+        if let disk = source.iscsi {
+            // The attachment says that no other node has a volume which only one may have.
+            let (driver, node) = (LocalCSIDriver.name, self.context.node.name)
+            let attachment = HashName.volumeAttachment(handle: settings.name, driver: driver, node: node)
+            // A node is forbidden to read an attachment that does not exist.
+            guard (try? await self.tools.cluster.volumeAttachment(attachment)) != nil else {
+                throw MountStepError(
+                    .attachment,
+                    "volume is not attached to this node yet; another one may still have it"
+                )
+            }
+            let secret = disk.secretRef.map {
+                CSIVolume.SecretName(
+                    namespace: $0.namespace.isEmpty ? self.pod.metadata.namespace : $0.namespace,
+                    name: $0.name
+                )
+            }
+            return try await self.mount(CoreV1.ISCSIVolumeSource(disk), settings, secret: secret)
+        }
         guard let hostPath = source.hostPath else { throw OperationError("no volume plugin matched") }
         guard persistent.mountOptions.isEmpty else {
             throw MountStepError(.options, "mount options are not supported for this volume type")
         }
         try await FileThreads.run { try HostPathCheck.prepare(hostPath.path, type: hostPath.type ?? .unset) }
         return (MountedVolume(path: hostPath.path), nil)
+    }
+
+    private func mount(_ disk: CoreV1.ISCSIVolumeSource, _ volume: HostVolume, secret: CSIVolume.SecretName?)
+        async throws -> Mounting
+    {
+        try await self.timed("kubernetes.io/iscsi") {
+            let (mounted, ownership) = try await self.hostMounter.mount(disk, volume) {
+                guard let secret else { throw OperationError("chapAuthSession needs a secretRef") }
+                guard let found = try await self.tools.cluster.secret(secret.name, namespace: secret.namespace) else {
+                    throw OperationError("secret \"\(secret.name)\" not found")
+                }
+                return found.data
+            }
+            self.report(ownership, of: volume.name)
+            return (mounted, nil)
+        }
     }
 
     private func mount(_ volume: CSIVolume) async throws -> Mounting {

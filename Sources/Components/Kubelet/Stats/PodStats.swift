@@ -96,7 +96,7 @@ struct PodStats {
                 // A PVC is reported as a whole file system, because walking it would take too long.
                 fields = self.fields.files(own)
                 fields["pvcRef"] = ["name": .string(claim), "namespace": .string(self.pod.metadata.namespace)]
-            } else if source.nfs != nil {
+            } else if source.nfs != nil || source.iscsi != nil {
                 fields = self.fields.files(own)
             } else {
                 guard let files = await self.provider.usage(ofDirectory: place, self.pod) else { continue }

@@ -3,7 +3,7 @@ internal import Glibc
 internal import KubernetesAPI
 internal import Linux
 
-/// Mounts one pod's `nfs` and `local` volumes with the host's programs. Every function is idempotent.
+/// Mounts one pod's `nfs`, `local` and `iscsi` volumes with the host's programs. Every function is idempotent.
 ///
 /// A disk is mounted once for the node, and bound from there into each pod's directory. A pod's mount point is made
 /// before the disk is mounted and removed last, so these directories tell any kubelet which disks are in use.
@@ -23,14 +23,14 @@ struct HostMounter: Sendable {
         self.programs = MountPrograms(clock: context.clock)
     }
 
-    private var paths: PodPaths { PodPaths(self.context.configuration, self.pod.metadata) }
-    private var root: String { self.context.configuration.rootDirectory }
+    var paths: PodPaths { PodPaths(self.context.configuration, self.pod.metadata) }
+    var root: String { self.context.configuration.rootDirectory }
 
-    private func isMounted(_ path: String) async throws -> Bool {
+    func isMounted(_ path: String) async throws -> Bool {
         try await FileThreads.run { try self.context.system.mountTable().entry(at: path) != nil }
     }
 
-    private func makeMountPoint(_ path: String) async throws {
+    func makeMountPoint(_ path: String) async throws {
         _ = try await FileThreads.run { try self.paths.openRoot().makeDirectory(path, mode: 0o750) }
     }
 
@@ -95,22 +95,27 @@ struct HostMounter: Sendable {
 
     private func mount(_ disk: DeviceNode, type: String, _ volume: HostVolume) async throws {
         let target = self.diskPath(of: volume.name)
-        guard try await !self.isMounted(target) else { return }
         do {
-            _ = try await FileThreads.run {
-                try ConfinedDirectory(creating: self.root).makeDirectory(target, mode: 0o750)
-            }
-            // Two volumes may name one disk, which must not be formatted twice.
-            try await self.lock.with("\(disk.major):\(disk.minor)") {
-                try await self.programs.mount(disk: disk.path, at: target, type: type, options: volume.options)
-            }
+            try await self.mount(disk, at: target, type: type, volume)
         } catch {
             let subject = "\(disk.path) at \(target) (fstype: \(type.isEmpty ? "ext4" : type))"
             throw MountStepError(.device, "local: failed to mount device \(subject), error \(error)")
         }
     }
 
-    private func bind(_ source: String, at target: String, _ volume: HostVolume) async throws {
+    // MARK: Disks
+
+    /// Mounts a disk for all pods.
+    func mount(_ disk: DeviceNode, at target: String, type: String, _ volume: HostVolume) async throws {
+        guard try await !self.isMounted(target) else { return }
+        _ = try await FileThreads.run { try ConfinedDirectory(creating: self.root).makeDirectory(target, mode: 0o750) }
+        // Two volumes may name one disk, which must not be formatted twice.
+        try await self.lock.with("\(disk.major):\(disk.minor)") {
+            try await self.programs.mount(disk: disk.path, at: target, type: type, options: volume.options)
+        }
+    }
+
+    func bind(_ source: String, at target: String, _ volume: HostVolume) async throws {
         // A bind mount's own options replace those that it would inherit, so the restrictions among those are repeated.
         let inherited = try await FileThreads.run { () throws -> [String] in
             var status = statvfs()
@@ -120,7 +125,7 @@ struct HostMounter: Sendable {
         try await self.programs.mount(source, at: target, type: "", options: ["bind"] + volume.options + inherited)
     }
 
-    private func giveToGroup(_ target: String, _ volume: HostVolume) async throws -> VolumeOwnership.Outcome {
+    func giveToGroup(_ target: String, _ volume: HostVolume) async throws -> VolumeOwnership.Outcome {
         guard self.isFirst, !volume.isReadOnly, let ownership = VolumeOwnership(of: self.pod) else { return .done }
         return try await FileThreads.run { try ownership.apply(to: target, isInUse: self.isBoundElsewhere(target)) }
     }
@@ -139,33 +144,40 @@ struct HostMounter: Sendable {
 
     // MARK: Unmounting
 
-    /// Unmounts the pod's local volumes, and the disks that no other pod uses. NFS needs no such step.
+    /// Unmounts the pod's local and iSCSI volumes, and the disks that no other pod uses. NFS needs no such step.
     func unmountAll() async throws {
         let directory = self.paths.volumes(of: Self.localPlugin)
         for name in try await FileThreads.run({ try Self.names(in: directory) }) {
             let (target, disk) = ("\(directory)/\(name)", self.diskPath(of: name))
             try await self.lock.with(disk) {
-                try await FileThreads.run { try self.context.system.unmount(target) }
-                if try await FileThreads.run({ try self.isLastUser(of: name) }) {
-                    if try await self.isMounted(disk) { try await self.programs.unmount(disk) }
-                    try await FileThreads.run { try Files.removeDirectory(disk) }
+                let isShared = try await FileThreads.run { () throws -> Bool in
+                    try self.context.system.unmount(target)
+                    return try self.otherPods().contains {
+                        try Self.names(in: $0.volumes(of: Self.localPlugin)).contains(name)
+                    }
                 }
+                if !isShared { try await self.unmount(disk: disk) }
                 try await FileThreads.run { try Files.removeDirectory(target) }
             }
         }
+        try await self.unmountISCSI()
     }
 
-    /// Blocking.
-    private func isLastUser(of name: String) throws -> Bool {
-        try Self.names(in: "\(self.root)/pods").allSatisfy { uid in
-            let other = PodPaths(self.context.configuration, MetaV1.ObjectMeta { $0.uid = uid })
-            return try uid == self.pod.metadata.uid
-                || !Self.names(in: other.volumes(of: Self.localPlugin)).contains(name)
+    /// Unmounts a disk from the place that it has for all pods, and removes that.
+    func unmount(disk path: String) async throws {
+        if try await self.isMounted(path) { try await self.programs.unmount(path) }
+        try await FileThreads.run { try Files.removeDirectory(path) }
+    }
+
+    /// The directories of the node's other pods. Blocking.
+    func otherPods() throws -> [PodPaths] {
+        try Self.names(in: "\(self.root)/pods").filter { $0 != self.pod.metadata.uid }.map { uid in
+            PodPaths(self.context.configuration, MetaV1.ObjectMeta { $0.uid = uid })
         }
     }
 
     /// The names in a directory, which may be missing. Blocking.
-    private static func names(in directory: String) throws -> [String] {
+    static func names(in directory: String) throws -> [String] {
         do {
             return try Files.names(in: directory)
         } catch {

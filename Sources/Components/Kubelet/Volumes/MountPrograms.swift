@@ -13,6 +13,7 @@ struct MountPrograms: Sendable {
     private static let packages = [
         "umount": "mount", "blkid": "util-linux", "mkfs.ext2": "e2fsprogs", "mkfs.ext3": "e2fsprogs",
         "mkfs.ext4": "e2fsprogs", "mkfs.xfs": "xfsprogs", "mkfs.btrfs": "btrfs-progs", "mount": "mount",
+        "iscsiadm": "open-iscsi (iscsi-initiator-utils on Fedora and its relatives)",
         "mount.nfs": "nfs-common (nfs-utils outside of Debian and Ubuntu)",
     ]
 

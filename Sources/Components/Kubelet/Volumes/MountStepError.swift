@@ -4,6 +4,7 @@ struct MountStepError: Error {
         case affinity = "MountVolume.NodeAffinity check"
         case options = "MountVolume.MountOptionSupport check"
         case initialization = "MountVolume.NewMounter initialization"
+        case attachment = "MountVolume.WaitForAttach"
         case device = "MountVolume.MountDevice"
         case setUp = "MountVolume.SetUp"
         case map = "MapVolume.EvalHostSymlinks"

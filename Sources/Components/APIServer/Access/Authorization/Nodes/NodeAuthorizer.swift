@@ -77,7 +77,7 @@ struct NodeAuthorizer: Authorizer {
         return try await self.related(to: node, request: request, where: isSuch)
     }
 
-    /// Allows access to the Secrets of a node's pods, and to those needed to mount and expand their CSI volumes.
+    /// Allows access to the Secrets of a node's pods, and to those needed for their CSI and iSCSI volumes.
     private func decideSecret(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
         let decision = try await self.readNamed(node: node, request: request) { $0.secrets.contains(request.name) }
         guard decision == Self.unrelated(node) else { return decision }
@@ -91,9 +91,12 @@ struct NodeAuthorizer: Authorizer {
                 ),
                 !claim.spec.volumeName.isEmpty,
                 let volume = try await self.stored.find(CoreV1.PersistentVolume.self, name: claim.spec.volumeName),
-                volume.spec.claimRef?.uid == claim.metadata.uid, let source = volume.spec.persistentVolumeSource.csi
+                volume.spec.claimRef?.uid == claim.metadata.uid
             else { continue }
-            let secrets = [source.nodeStageSecretRef, source.nodePublishSecretRef, source.nodeExpandSecretRef]
+            let csi = volume.spec.persistentVolumeSource.csi
+            var chap = volume.spec.persistentVolumeSource.iscsi?.secretRef
+            if chap?.namespace.isEmpty == true { chap?.namespace = namespace }
+            let secrets = [csi?.nodeStageSecretRef, csi?.nodePublishSecretRef, csi?.nodeExpandSecretRef, chap]
             if secrets.contains(where: { $0?.namespace == request.namespace && $0?.name == request.name }) {
                 return .allowed()
             }

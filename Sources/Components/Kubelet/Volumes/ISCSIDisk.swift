@@ -1,0 +1,99 @@
+internal import Documents
+internal import KubernetesAPI
+internal import Linux
+
+/// A logical unit of an iSCSI target. It is recorded in the directory of each pod that uses it, which lets any later
+/// kubelet log out.
+struct ISCSIDisk: Hashable, Sendable {
+    /// The session with a target, which all of its logical units share.
+    struct Session: Hashable, Sendable {
+        /// The address and port.
+        var portal: String
+        var iqn: String
+        /// The name of open-iscsi's interface.
+        var interface: String
+    }
+
+    private static let recordBytesMax = 64 << 10
+
+    var session: Session
+    var lun: Int64
+
+    /// - Parameter name: the volume's name, after which the interface for an `initiatorName` is named.
+    init(_ source: CoreV1.ISCSIVolumeSource, named name: String) throws(OperationError) {
+        guard source.portals.allSatisfy({ Self.withPort($0) == Self.withPort(source.targetPortal) }) else {
+            throw OperationError("iscsi: multipath is not supported; remove portals, or use a CSI driver")
+        }
+        let portal = Self.withPort(source.targetPortal)
+        let stated = source.iscsiInterface.isEmpty ? "default" : source.iscsiInterface
+        let hasInitiator = source.initiatorName?.isEmpty == false
+        guard !hasInitiator || stated == "default" else {
+            throw OperationError(
+                "iscsi: initiatorName cannot be combined with iscsiInterface; set it in that interface"
+            )
+        }
+        self.session = Session(portal: portal, iqn: source.iqn, interface: hasInitiator ? "\(portal):\(name)" : stated)
+        self.lun = Int64(source.lun)
+        for text in [portal, source.iqn, stated] where text.utf8.contains(UInt8(ascii: "/")) {
+            throw OperationError("iscsi: \"\(text)\" must not contain a slash")
+        }
+    }
+
+    private init(session: Session, lun: Int64) { (self.session, self.lun) = (session, lun) }
+
+    private static func withPort(_ portal: String) -> String {
+        portal.utf8.contains(UInt8(ascii: ":")) && !portal.hasSuffix("]") ? portal : "\(portal):3260"
+    }
+
+    /// The link that udev makes to the device.
+    var device: String {
+        let address = String(decoding: self.session.portal.utf8.filter { !"[]".utf8.contains($0) }, as: UTF8.self)
+        return "/dev/disk/by-path/ip-\(address)-iscsi-\(self.session.iqn)-lun-\(self.lun)"
+    }
+
+    /// The place at which the disk is mounted for all pods.
+    func mountPath(below root: String) -> String {
+        let name = "\(self.session.portal)-\(self.session.iqn)-lun-\(self.lun)"
+        return "\(root)/plugins/kubernetes.io/iscsi/iface-\(self.session.interface)/\(name)"
+    }
+
+    // MARK: Records
+
+    static func records(in paths: PodPaths) -> String { "\(paths.root)/plugins/kubernetes.io~iscsi" }
+
+    /// Blocking.
+    func record(as name: String, in paths: PodPaths) throws(SyscallError) {
+        let json: JSONValue = [
+            "portal": .string(self.session.portal), "iqn": .string(self.session.iqn),
+            "iface": .string(self.session.interface), "lun": .integer(self.lun),
+        ]
+        try paths.openRoot().write(json.encoded, to: "\(Self.records(in: paths))/\(name)", mode: 0o600)
+    }
+
+    /// Returns a pod's disks, by the names of their volumes. Blocking.
+    static func recorded(in paths: PodPaths) throws -> [String: ISCSIDisk] {
+        var disks: [String: ISCSIDisk] = [:]
+        for name in try HostMounter.names(in: Self.records(in: paths)) {
+            // A record is incomplete only if its kubelet has ended before it logged in.
+            guard let bytes = try? Files.read("\(Self.records(in: paths))/\(name)", upTo: Self.recordBytesMax),
+                let json = try? JSONParser.parse(bytes), let portal = json["portal"]?.string,
+                let iqn = json["iqn"]?.string, let interface = json["iface"]?.string, let lun = json["lun"]?.integer
+            else { continue }
+            disks[name] = ISCSIDisk(session: Session(portal: portal, iqn: iqn, interface: interface), lun: lun)
+        }
+        return disks
+    }
+}
+
+extension CoreV1.ISCSIVolumeSource {
+    /// The fields that a PersistentVolume's source has in common with a pod's. Its `secretRef` is of another type.
+    init(_ source: CoreV1.ISCSIPersistentVolumeSource) {
+        self.init {
+            ($0.targetPortal, $0.portals, $0.iqn, $0.lun) = (
+                source.targetPortal, source.portals, source.iqn, source.lun
+            )
+            ($0.iscsiInterface, $0.initiatorName) = (source.iscsiInterface, source.initiatorName)
+            ($0.fsType, $0.chapAuthSession) = (source.fsType, source.chapAuthSession)
+        }
+    }
+}
