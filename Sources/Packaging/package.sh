@@ -61,7 +61,7 @@ Section: admin
 Priority: optional
 Installed-Size: $(du -sk "$usr" | cut -f 1)
 Depends: $libraries$(printf ', %s' "$@")
-Suggests: busybox-static, wireguard-tools
+Suggests: busybox-static, nfs-common, open-iscsi, wireguard-tools
 Description: Kubernetes in one binary
  The control plane, the node and a command line client.
 END
