@@ -349,6 +349,48 @@ END
     wg show mtunnel transfer | awk '$2 > 0 && $3 > 0 { used = 1 } END { exit !used }'
 }
 
+# Usage: runs_pod NAME NODE [VOLUME_SOURCE]
+runs_pod() {
+    local image=martlet.local/hello:1
+    [ "$2" = one ] || image=martlet.local/client:1
+    mctl apply -f - << END
+apiVersion: v1
+kind: Pod
+metadata: {name: $1}
+spec:
+  nodeName: $2
+  terminationGracePeriodSeconds: 1
+  volumes: [{name: v, ${3:-"emptyDir: {}"}}]
+  containers: [{name: c, image: "$image", command: [/bin/busybox, sleep, "99999"], volumeMounts: [{name: v, mountPath: /v}]}]
+END
+    eventually is_ready "pod/$1"
+}
+
+shares_an_export() {
+    apt_get install nfs-kernel-server
+    install -d -m 777 /srv/export
+    echo '/srv/export 192.168.77.0/24(rw,no_subtree_check)' > /etc/exports
+    systemctl restart nfs-server
+    for node in one two; do runs_pod "nfs-$node" $node 'nfs: {server: 192.168.77.1, path: /srv/export}'; done
+    in_pod nfs-one sh -c 'echo first > /v/file'
+    eventually prints first in_pod nfs-two cat /v/file
+}
+
+loses_the_nfs_server() {
+    systemctl stop nfs-server
+    in_pod nfs-two sh -c '(echo second > /v/late) > /dev/null 2>&1 &'
+    for node in one two; do runs_pod "bystander-$node" $node; done
+    timeout 240 mctl delete pod bystander-one bystander-two
+    systemctl start nfs-server
+    eventually prints second in_pod nfs-one cat /v/late
+}
+
+keeps_the_export() {
+    timeout 240 mctl delete pod nfs-one nfs-two
+    not findmnt --types nfs,nfs4
+    prints first cat /srv/export/file
+}
+
 logs_a_failed_pull() {
     mctl apply -f - <<END
 apiVersion: v1

@@ -106,6 +106,10 @@ require "the package installs there" on two installs
 require "it joins" joins
 check "its pod reaches a Service on the first through WireGuard" on one encrypts_between_nodes
 for name in one two; do check "martlet status and check find nothing on $name" on $name is_found_well; done
+for name in one two; do require "the NFS client installs on $name" on $name apt_get install nfs-common; done
+check "pods of both machines share an NFS export" on one shares_an_export
+check "the export's server goes away and returns, and holds up no other pod" on one loses_the_nfs_server
+check "the export outlives its pods" on one keeps_the_export
 check "martlet check names a blocked WireGuard port" on one names_a_blocked_tunnel
 check "NetworkManager leaves Martlet's links alone" on two is_left_alone_by_network_manager
 
