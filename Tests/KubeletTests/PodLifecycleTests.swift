@@ -219,4 +219,11 @@ struct PodLifecycleTests {
         #expect(pod.steps.suffix(2) == ["stop a 30s", "start a#1"])
         #expect(pod.events.contains { $0.message == "Container a definition changed, will be restarted" })
     }
+
+    @Test func onlyInitContainersAreReportedInTheOrderOfTheSpec() {
+        let pod = SimulatedPod(makePod("proxy", "app", initial: ["z", "y"]))
+        #expect(pod.status.initContainerStatuses.map(\.name) == ["z", "y"])
+        #expect(pod.status.containerStatuses.map(\.name) == ["app", "proxy"])
+        #expect(pod.condition(.ready)?.message == "containers with unready status: [proxy app]")
+    }
 }

@@ -34,6 +34,9 @@ struct ContainerTrack: Hashable, Sendable {
     /// The resources applied to the running container.
     var size: ContainerSize?
 
+    /// True from the failure of the postStart hook. The container is killed then, and never counts as running.
+    var hasFailedPostStart: Bool { self.problem?.reason == StartFailure.Stage.postStart.rawValue }
+
     init(name: String, role: Role) {
         self.role = role
         self.fieldPath =

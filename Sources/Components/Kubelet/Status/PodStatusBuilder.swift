@@ -76,6 +76,9 @@ struct PodStatusBuilder {
             let isCleared = PodRestart.containers(in: self.observation, tracks: self.tracks).isEmpty
             status.conditions.append(conditions.restarting(restart.isUnderWay && !isCleared, phase: status.phase))
         }
+        // Only the init containers' statuses and the conditions' messages have the order of the spec.
+        status.containerStatuses.sort { $0.name < $1.name }
+        status.ephemeralContainerStatuses.sort { $0.name < $1.name }
         return status
     }
 
@@ -142,7 +145,7 @@ struct PodStatusBuilder {
             status.lastState = old.lastState
         }
         switch latest.state {
-        case .running where !track.isStarting:
+        case .running where !track.isStarting && !track.hasFailedPostStart:
             status.state.running = CoreV1.ContainerStateRunning {
                 $0.startedAt = MetaV1.Time(latest.startedAt ?? latest.createdAt)
             }
