@@ -54,6 +54,23 @@ struct HookTests {
         #expect(asked.withLock { $0 } == ["/bye kube-lifecycle/1.36"])
     }
 
+    @Test func httpsFallsBackToHTTPWithoutCredentials() async throws {
+        let asked = Mutex<[String?]>([])
+        let pages = ContainerListener.Pages { head in
+            asked.withLock { $0.append(head.headers.first("authorization")) }
+            return (200, [:])
+        }
+        try await TestRuntime.run(GRPCRouter()) { tools in
+            try await ContainerListener.run(pages) { port in
+                var hook = Self.get(port)
+                hook.httpGet?.scheme = .https
+                hook.httpGet?.httpHeaders = [CoreV1.HTTPHeader { ($0.name, $0.value) = ("Authorization", "secret") }]
+                #expect(Self.isSuccess(await Self.run(hook, tools)))
+            }
+        }
+        #expect(asked.withLock { $0 } == [nil])
+    }
+
     @Test func commandsMustSucceed() async throws {
         let router = GRPCRouter()
         router.register(CRI.RuntimeService.execSync) { request, _ in

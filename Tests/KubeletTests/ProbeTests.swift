@@ -81,4 +81,42 @@ struct ProbeTests {
         pod.advance(by: .seconds(3))
         #expect(pod.container("a")?.restartCount == 1)
     }
+
+    @Test func onlyAFewLateTimeoutsAreExcused() {
+        var now = Instant(nanosecondsSinceEpoch: 0)
+        var machine = ProbeMachine(.liveness, Self.probe(), startedAt: now)
+        let excused = ProbeOutcome.error("the kubelet itself was stalled: x")
+        let runs: [(outcome: ProbeOutcome, milliseconds: Int, counted: ProbeOutcome)] = [
+            (.failure("x"), 9000, .failure("x")), (.timeout("x"), 1040, .timeout("x")),
+            (.timeout("x"), 9000, excused), (.timeout("x"), 9000, excused), (.timeout("x"), 9000, .timeout("x")),
+            (.success, 9000, .success), (.timeout("x"), 9000, excused),
+        ]
+        for (outcome, milliseconds, expected) in runs {
+            _ = machine.begin(now: now)
+            let counted = machine.finish(outcome, now: now + .milliseconds(milliseconds))
+            #expect(counted == expected)
+            now = now + .seconds(10)
+        }
+    }
+
+    @Test func aWarningIsASuccessWithAnEvent() {
+        var desired = makePod("a")
+        desired.spec.containers[0].readinessProbe = Self.probe()
+        let pod = SimulatedPod.held(desired) { $0.probeOutcomes["a/Readiness"] = .warning("moved") }
+        #expect(pod.container("a")?.ready == true)
+        #expect(pod.log.last == "event ProbeWarning Readiness probe warning: moved")
+    }
+
+    @Test func commandsGetTheLiteralVariables() throws {
+        let container = CoreV1.Container {
+            $0.env = [
+                CoreV1.EnvVar { ($0.name, $0.value) = ("A", "1") },
+                CoreV1.EnvVar { ($0.name, $0.value) = ("B", "$(A)") },
+                CoreV1.EnvVar { ($0.name, $0.valueFrom) = ("C", CoreV1.EnvVarSource()) },
+            ]
+        }
+        let action = CoreV1.ExecAction { $0.command = ["$(A)", "$(B)", "$(C)", "$(D)", "$$(A)"] }
+        let command = try ProbeTarget(container: container, podIPs: []).command(action)
+        #expect(command == ["1", "$(A)", "", "$(D)", "$(A)"])
+    }
 }

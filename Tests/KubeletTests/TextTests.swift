@@ -42,9 +42,11 @@ struct TextTests {
             $0.path = "healthz"
             $0.port = IntStr.IntOrString("web")
         }
-        #expect(HTTPProbeRequest(action, target)?.url == "http://[fd00::1]:8080/healthz")
-        #expect(target.port(IntStr.IntOrString("none")) == nil)
-        #expect(target.port(IntStr.IntOrString(70_000)) == nil)
+        #expect((try? HTTPProbeRequest(action, target))?.url == "http://[fd00::1]:8080/healthz")
+        #expect(throws: OperationError("strconv.Atoi: parsing \"none\": invalid syntax")) {
+            try target.port(IntStr.IntOrString("none"))
+        }
+        #expect(throws: OperationError("invalid port number: 70000")) { try target.port(IntStr.IntOrString(70_000)) }
         #expect(target.host("1.2.3.4") == "1.2.3.4")
     }
 }

@@ -12,6 +12,7 @@ import Wire
 /// Probes over the network, against what really listens.
 struct ProberTests {
     private static let prober = HTTPProber(clock: SystemWallClock(), logger: ContainerListener.logger)
+    private static let redirected = ProbeOutcome.warning("Probe terminated redirects, Response body: ")
 
     private static func request(_ path: String, _ port: Int32, sender: String = "probe") throws -> HTTPProbeRequest {
         let action = CoreV1.HTTPGetAction {
@@ -19,7 +20,7 @@ struct ProberTests {
             $0.port = IntStr.IntOrString { $0.intVal = port }
         }
         let target = ProbeTarget(container: CoreV1.Container(), podIPs: ["127.0.0.1"])
-        return try #require(HTTPProbeRequest(action, target, sender: sender))
+        return try HTTPProbeRequest(action, target, sender: sender)
     }
 
     @Test func statusesDecide() async throws {
@@ -29,8 +30,9 @@ struct ProberTests {
             return (Int(head.path.dropFirst()) ?? 0, [:])
         }
         try await ContainerListener.run(pages) { port in
-            for status in [200, 302, 399] {
-                #expect(await Self.prober.run(try Self.request("\(status)", port), timeout: .seconds(10)) == .success)
+            for status in [200, 299, 302, 399] {
+                let outcome = await Self.prober.run(try Self.request("\(status)", port), timeout: .seconds(10))
+                #expect(outcome == (status < 300 ? .success : Self.redirected))
             }
             for status in [404, 500] {
                 let outcome = await Self.prober.run(try Self.request("/\(status)", port), timeout: .seconds(10))
@@ -54,7 +56,7 @@ struct ProberTests {
         try await ContainerListener.run(pages) { port in
             let expected: [(path: String, outcome: ProbeOutcome)] = [
                 ("/login", .failure("HTTP probe failed with statuscode: 503")), ("/a/relative", .success),
-                ("/away", .success),
+                ("/away", Self.redirected),
                 ("/loop", .failure("Get \"http://127.0.0.1:\(port)/loop\": stopped after 10 redirects")),
             ]
             for (path, outcome) in expected {
@@ -79,6 +81,24 @@ struct ProberTests {
         let http = await Self.prober.run(try Self.request("/", port), timeout: .seconds(10))
         #expect(http == .failure("Get \"http://127.0.0.1:\(port)/\": \(refused)"))
         #expect(await TCPProber.run(host: "127.0.0.1", port: Int(port), timeout: .seconds(10)) == .failure(refused))
+    }
+
+    @Test func aServerWithoutTLSIsNamed() async throws {
+        try await ContainerListener.run(ContainerListener.Pages { _ in (200, [:]) }) { port in
+            var request = try Self.request("/", port)
+            request.isSecure = true
+            let text = "Get \"https://127.0.0.1:\(port)/\": http: server gave HTTP response to HTTPS client"
+            #expect(await Self.prober.run(request, timeout: .seconds(10)) == .failure(text))
+        }
+    }
+
+    @Test func anEmptyHeaderRemovesTheDefault() throws {
+        let action = CoreV1.HTTPGetAction {
+            $0.port = IntStr.IntOrString { $0.intVal = 80 }
+            $0.httpHeaders = [CoreV1.HTTPHeader { $0.name = "Accept" }]
+        }
+        let request = try HTTPProbeRequest(action, ProbeTarget(container: CoreV1.Container(), podIPs: []))
+        #expect(request.head.headers.first("accept") == nil)
     }
 
     @Test func aServerWithoutTheServiceSaysSo() async throws {

@@ -194,7 +194,8 @@ struct CRIClient: Sendable {
             $0.cmd = command
             $0.timeout = timeout.components.seconds
         }
-        let deadline = timeout == .zero ? .wished(seconds: .max) : timeout + .seconds(2)
+        // The runtime enforces the timeout. It also needs time to start the command, and to wait for its output.
+        let deadline = timeout == .zero ? .wished(seconds: .max) : timeout + self.timeout
         return try await self.call(CRI.RuntimeService.execSync, request, timeout: deadline)
     }
 

@@ -1,10 +1,13 @@
 internal import Core
 internal import KubernetesAPI
+internal import Transport
 
 /// Runs a container's lifecycle hooks.
 struct HookRunner {
     let context: KubeletContext
     let podIPs: [String]
+    /// Records an event about the pod.
+    let record: (PodEvent) -> Void
 
     /// The default timeout of a lifecycle hook.
     private static let timeoutDefault = Duration.seconds(30)
@@ -35,13 +38,24 @@ struct HookRunner {
         from target: ProbeTarget,
         timeout: Duration
     ) async -> Result<Void, OperationError> {
-        guard let request = HTTPProbeRequest(action, target, sender: "lifecycle") else {
-            return .failure(OperationError("cannot resolve the lifecycle hook's port"))
+        var request: HTTPProbeRequest
+        do throws(OperationError) {
+            request = try HTTPProbeRequest(action, target, sender: "lifecycle")
+        } catch {
+            return .failure(error)
         }
-        switch await HTTPProber(clock: self.context.clock, logger: self.context.logger).ask(request, timeout: timeout) {
-        case .status: return .success(())
-        case .failure(let text), .error(let text): return .failure(OperationError(text))
+        let prober = HTTPProber(clock: self.context.clock, logger: self.context.logger)
+        guard case .failure(let failure) = await prober.ask(request, timeout: timeout) else { return .success(()) }
+        guard failure.kind == .plainText else { return .failure(OperationError(failure.message)) }
+        // Kubernetes once ignored the scheme of hooks, and still serves those that rely on it.
+        request.isSecure = false
+        request.head.headers.remove("authorization")
+        guard case .success = await prober.ask(request, timeout: timeout) else {
+            return .failure(OperationError(failure.message))
         }
+        let text = "request to HTTPS lifecycle hook \(request.address) got HTTP response, retry with HTTP succeeded"
+        self.record(.warning("LifecycleHTTPFallback", text))
+        return .success(())
     }
 
     private func exec(_ command: [String], id: String, timeout: Duration) async -> Result<Void, OperationError> {

@@ -89,8 +89,8 @@ extension ProbeOutcome {
     /// The outcome as metrics name it.
     var metricResult: String {
         switch self {
-        case .success: "successful"
-        case .failure: "failed"
+        case .success, .warning: "successful"
+        case .failure, .timeout: "failed"
         case .error: "unknown"
         }
     }

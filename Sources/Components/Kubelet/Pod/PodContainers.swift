@@ -98,7 +98,7 @@ struct PodContainers: Sendable {
             }
             guard track.probes?.containerID != latest.id, !track.isStarting else { continue }
             // The container gets no probes, so that it is neither started nor ready while it is being killed.
-            if track.problem?.reason == StartFailure.Stage.postStart.rawValue { continue }
+            if track.hasFailedPostStart { continue }
             let statuses = facts.status.containerStatuses + facts.status.initContainerStatuses
             let old = statuses.first { $0.containerID.hasSuffix(latest.id) }
             let startedAt = latest.startedAt.map(steady) ?? now
@@ -316,12 +316,15 @@ struct PodContainers: Sendable {
         into actions: inout [PodAction]
     ) {
         guard var track = self.tracks[name], track.probes?.containerID == id else { return }
-        track.probes?.finish(kind, outcome, now: now)
+        let counted = track.probes?.finish(kind, outcome, now: now) ?? outcome
         self.tracks[name] = track
         let path = track.fieldPath
-        switch outcome {
+        switch counted {
         case .success: break
-        case .failure(let text):
+        case .warning(let text):
+            let message = "\(kind.rawValue) probe warning: \(text)"
+            actions.append(.event(.warning("ProbeWarning", message, fieldPath: path)))
+        case .failure(let text), .timeout(let text):
             let message = "\(kind.rawValue) probe failed: \(text)"
             actions.append(.event(.warning("Unhealthy", message, fieldPath: path)))
         case .error(let text):

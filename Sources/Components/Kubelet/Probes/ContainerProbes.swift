@@ -57,11 +57,10 @@ struct ContainerProbes: Hashable, Sendable {
         return due
     }
 
-    /// Records the outcome of a probe run.
-    mutating func finish(_ kind: ProbeKind, _ outcome: ProbeOutcome, now: Instant) {
-        for index in self.machines.indices where self.machines[index].kind == kind {
-            self.machines[index].finish(outcome, now: now)
-        }
+    /// Records the outcome of a probe run, and returns what it counts as.
+    mutating func finish(_ kind: ProbeKind, _ outcome: ProbeOutcome, now: Instant) -> ProbeOutcome {
+        guard let index = self.machines.firstIndex(where: { $0.kind == kind }) else { return outcome }
+        return self.machines[index].finish(outcome, now: now)
     }
 
     /// Returns a probe's verdict. A probe that is not defined counts as successful.

@@ -31,7 +31,8 @@ struct GRPCProber: Sendable {
             if answer.status == .serving { return .success }
             return .failure("service unhealthy (responded with \"\(Self.name(of: answer.status))\")")
         } catch let error as GRPCStatus {
-            return .failure(Self.text(error, address: address, timeout: timeout))
+            let text = Self.text(error, address: address, timeout: timeout)
+            return error.code == .deadlineExceeded ? .timeout(text) : .failure(text)
         } catch {
             return .error("\(error)")
         }

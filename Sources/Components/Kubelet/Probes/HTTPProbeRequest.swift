@@ -9,26 +9,29 @@ struct HTTPProbeRequest: Sendable {
     var port: Int
     var head: HTTPRequestHead
 
-    /// Returns nil if the port cannot be resolved. `sender` goes into the default `User-Agent` header.
-    init?(_ action: CoreV1.HTTPGetAction, _ target: ProbeTarget, sender: String = "probe") {
-        guard let port = target.port(action.port) else { return nil }
+    /// Throws if the port cannot be resolved. `sender` goes into the default `User-Agent` header.
+    init(_ action: CoreV1.HTTPGetAction, _ target: ProbeTarget, sender: String = "probe") throws(OperationError) {
+        self.port = try target.port(action.port)
         self.isSecure = action.scheme == .https
         self.host = target.host(action.host)
-        self.port = port
         let path = action.path.hasPrefix("/") ? action.path : "/\(action.path)"
         self.head = HTTPRequestHead(method: "GET", path: path)
+        let release = ProductVersion.kubernetes.dropFirst().split(separator: ".").prefix(2).joined(separator: ".")
+        let defaults = ["user-agent": "kube-\(sender)/\(release)", "accept": "*/*"]
         for header in action.httpHeaders {
-            if header.name.lowercased() == "host" {
+            let name = header.name.lowercased()
+            // An empty value only removes a default.
+            if header.value.isEmpty, name == "host" || defaults[name] != nil { continue }
+            if name == "host" {
                 self.head.authority = header.value
             } else {
                 self.head.headers.append(header.name, header.value)
             }
         }
-        if self.head.headers.first("user-agent") == nil {
-            let release = ProductVersion.kubernetes.dropFirst().split(separator: ".").prefix(2).joined(separator: ".")
-            self.head.headers.append("user-agent", "kube-\(sender)/\(release)")
+        let given = Set(action.httpHeaders.map { $0.name.lowercased() })
+        for (name, value) in defaults.sorted(by: >) where !given.contains(name) {
+            self.head.headers.append(name, value)
         }
-        if self.head.headers.first("accept") == nil { self.head.headers.append("accept", "*/*") }
     }
 
     /// Host and port as messages show them.

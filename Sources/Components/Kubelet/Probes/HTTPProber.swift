@@ -1,16 +1,31 @@
 internal import Core
 internal import Logging
+internal import NIOCore
 internal import Transport
 
 /// Sends the HTTP requests of probes and lifecycle hooks to a container.
 struct HTTPProber: Sendable {
-    /// The result of an HTTP request.
-    enum Answer: Hashable, Sendable {
-        case status(Int)
-        /// There was no response. The text gives the reason, worded as by Kubernetes' kubelet.
-        case failure(String)
-        /// The request could not be sent at all.
-        case error(String)
+    /// A container's response.
+    struct Response: Sendable {
+        var status: Int
+        /// The target of a redirection.
+        var location: String?
+        /// The beginning of the body, or the reason why it could not be read.
+        var body: Result<String, OperationError>
+    }
+
+    /// A request that got no response.
+    struct Failure: Error, Sendable {
+        enum Kind { case timeout, plainText, other }
+
+        var kind: Kind
+        /// The reason, worded as by Kubernetes' kubelet.
+        var message: String
+
+        init(_ kind: Kind, of request: HTTPProbeRequest, reason: String) {
+            self.kind = kind
+            self.message = "Get \"\(request.url)\": \(reason)"
+        }
     }
 
     let clock: any WallClock
@@ -21,74 +36,86 @@ struct HTTPProber: Sendable {
 
     /// Runs an HTTP probe: any status from 200 to 399 is a success.
     func run(_ request: HTTPProbeRequest, timeout: Duration) async -> ProbeOutcome {
+        let response: Response
         switch await self.ask(request, timeout: timeout) {
-        case .status(let status) where (200..<400).contains(status): .success
-        case .status(let status): .failure("HTTP probe failed with statuscode: \(status)")
-        case .failure(let text): .failure(text)
-        case .error(let text): .error(text)
+        case .success(let found): response = found
+        case .failure(let error): return error.kind == .timeout ? .timeout(error.message) : .failure(error.message)
+        }
+        switch (response.status, response.body) {
+        case (_, .failure(let error)): return .error("\(error)")
+        case (200..<300, _): return .success
+        case (300..<400, .success(let body)): return .warning("Probe terminated redirects, Response body: \(body)")
+        default: return .failure("HTTP probe failed with statuscode: \(response.status)")
         }
     }
 
     /// Follows redirections as long as they stay on the host.
-    func ask(_ first: HTTPProbeRequest, timeout: Duration) async -> Answer {
+    func ask(_ first: HTTPProbeRequest, timeout: Duration) async -> Result<Response, Failure> {
         var request = first
         let deadline = self.clock.steady() + timeout
         for _ in 0..<Self.redirectionsMax {
-            let (answer, location) = await self.exchange(request, timeout: deadline - self.clock.steady())
-            guard let location, let next = request.redirected(to: location) else { return answer }
+            let response: Response
+            do {
+                response = try await self.exchange(request, timeout: deadline - self.clock.steady())
+            } catch {
+                return .failure(Self.failure(error, of: request, isOverdue: self.clock.steady() >= deadline))
+            }
+            guard let next = response.location.flatMap(request.redirected) else { return .success(response) }
             request = next
         }
-        return .failure("Get \"\(request.url)\": stopped after \(Self.redirectionsMax) redirects")
+        return .failure(Failure(.other, of: request, reason: "stopped after \(Self.redirectionsMax) redirects"))
     }
 
-    private func exchange(
-        _ request: HTTPProbeRequest,
-        timeout: Duration
-    ) async -> (answer: Answer, location: String?) {
+    private func exchange(_ request: HTTPProbeRequest, timeout: Duration) async throws -> Response {
         var options = HTTPClientOptions()
         options.version = .http1
         options.connectTimeout = timeout
         options.connectionsMax = 1
+        let client = try HTTPClient(
+            endpoint: .tcp(host: request.host, port: request.port),
+            // Probes do not verify the container's certificate.
+            tls: request.isSecure ? TLSClientConfiguration(trust: .anyone) : nil,
+            options: options,
+            logger: self.logger
+        )
         do {
-            let client = try HTTPClient(
-                endpoint: .tcp(host: request.host, port: request.port),
-                // Probes do not verify the container's certificate.
-                tls: request.isSecure ? TLSClientConfiguration(trust: .anyone) : nil,
-                options: options,
-                logger: self.logger
-            )
-            let result = await self.exchange(request, with: client, timeout: timeout)
+            let answer = try await client.execute(request.head, timeout: timeout)
+            let isRedirection = [301, 302, 303, 307, 308].contains(answer.status)
+            let location = isRedirection ? answer.headers.first("location") : nil
+            let body = await Self.beginning(of: answer.body)
             await client.shutdown()
-            return result
+            return Response(status: answer.status, location: location, body: body)
         } catch {
-            return (.error("\(error)"), nil)
+            await client.shutdown()
+            throw error
         }
     }
 
-    private func exchange(
-        _ request: HTTPProbeRequest,
-        with client: HTTPClient,
-        timeout: Duration
-    ) async -> (answer: Answer, location: String?) {
+    private static func beginning(of body: HTTPBody) async -> Result<String, OperationError> {
+        var bytes: [UInt8] = []
         do {
-            let response = try await client.execute(request.head, timeout: timeout)
-            _ = try? await response.body.collect(upTo: Self.bodyBytesMax)
-            let isRedirection = [301, 302, 303, 307, 308].contains(response.status)
-            return (.status(response.status), isRedirection ? response.headers.first("location") : nil)
-        } catch let error as TransportError {
-            return (.failure("Get \"\(request.url)\": \(Self.reason(error, request))"), nil)
+            while bytes.count < Self.bodyBytesMax, let chunk = try await body.next() {
+                bytes += chunk.readableBytesView.prefix(Self.bodyBytesMax - bytes.count)
+            }
+            return .success(String(decoding: bytes, as: UTF8.self))
+        } catch let error as TransportError where error.code == .timedOut {
+            let text = "context deadline exceeded (Client.Timeout or context cancellation while reading body)"
+            return .failure(OperationError(text))
         } catch {
-            return (.error("\(error)"), nil)
+            return .failure(OperationError("unexpected EOF"))
         }
     }
 
-    /// Returns the failure message, worded as by Kubernetes' kubelet.
-    private static func reason(_ error: TransportError, _ request: HTTPProbeRequest) -> String {
-        switch error.code {
-        case .timedOut: "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
-        case .connectFailed: "dial tcp \(request.address): connect: connection refused"
-        case .connectionLost: "EOF"
-        default: error.message
+    /// - Parameter isOverdue: true if the request's time is up, which also ends an attempt to connect.
+    private static func failure(_ error: any Error, of request: HTTPProbeRequest, isOverdue: Bool) -> Failure {
+        guard let error = error as? TransportError else { return Failure(.other, of: request, reason: "\(error)") }
+        if error.code == .timedOut || isOverdue {
+            let reason = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
+            return Failure(.timeout, of: request, reason: reason)
         }
+        if error.handshakeProblem == .plainText {
+            return Failure(.plainText, of: request, reason: "http: server gave HTTP response to HTTPS client")
+        }
+        return Failure(.other, of: request, reason: error.code == .connectionLost ? "EOF" : "\(error)")
     }
 }

@@ -15,10 +15,10 @@ enum TCPProber {
             try? await channel.close()
             return .success
         } catch let error as ChannelError {
-            if case .connectTimeout = error { return .failure("dial tcp \(host.asURLHost):\(port): i/o timeout") }
+            if case .connectTimeout = error { return .timeout("dial tcp \(host.asURLHost):\(port): i/o timeout") }
             return .failure("dial tcp \(host.asURLHost):\(port): \(error)")
         } catch {
-            return .failure("dial tcp \(host.asURLHost):\(port): connect: connection refused")
+            return .failure("\(TransportError(.connectFailed, "connect to \(host.asURLHost):\(port)", cause: error))")
         }
     }
 }

@@ -38,8 +38,8 @@ struct PodFailureLog {
             self.note("pull image", cause: nil, in: name, patience: .zero)
         case .probed(let name, _, let kind, let outcome) where kind != .readiness:
             switch outcome {
-            case .success: self.note("pass probe", cause: nil, in: name, patience: .zero)
-            case .failure, .error: self.probed.insert(name)
+            case .success, .warning: self.note("pass probe", cause: nil, in: name, patience: .zero)
+            case .failure, .timeout, .error: self.probed.insert(name)
             }
         default: break
         }

@@ -13,12 +13,11 @@ extension PodOperation {
         case .readiness: probe = container.readinessProbe
         }
         guard let probe else { return .success }
-        let timeout = Duration.seconds(Int64(max(1, probe.timeoutSeconds)))
-        // The runtime reports a command's timeout only after it has killed the command.
-        let slack = Duration.milliseconds(probe.handler.exec == nil ? 100 : 500)
-        let timer = ProbeTimer(timeout: timeout, slack: slack, startedAt: self.context.clock.steady())
-        let outcome = await self.run(probe.handler, of: container, id, timeout: timeout)
-        return timer.judge(outcome, now: self.context.clock.steady())
+        do throws(OperationError) {
+            return try await self.run(probe.handler, of: container, id, timeout: probe.timeout)
+        } catch {
+            return .error("\(error)")
+        }
     }
 
     private func run(
@@ -26,23 +25,21 @@ extension PodOperation {
         of container: CoreV1.Container,
         _ id: String,
         timeout: Duration
-    ) async -> ProbeOutcome {
+    ) async throws(OperationError) -> ProbeOutcome {
         let target = ProbeTarget(container: container, podIPs: self.snapshot.podIPs)
-        if let exec = handler.exec { return await self.exec(exec.command, id: id, timeout: timeout) }
+        if let exec = handler.exec { return await self.exec(try target.command(exec), id: id, timeout: timeout) }
         if let action = handler.httpGet {
-            guard let request = HTTPProbeRequest(action, target) else { return .error("invalid port") }
             let prober = HTTPProber(clock: self.context.clock, logger: self.context.logger)
-            return await prober.run(request, timeout: timeout)
+            return await prober.run(try HTTPProbeRequest(action, target), timeout: timeout)
         }
         if let action = handler.tcpSocket {
-            guard let port = target.port(action.port) else { return .error("invalid port") }
+            let port = try target.port(action.port)
             return await TCPProber.run(host: target.host(action.host), port: port, timeout: timeout)
         }
         if let action = handler.grpc {
-            guard (1...65_535).contains(action.port) else { return .error("invalid port") }
             return await GRPCProber(logger: self.context.logger).run(
                 host: target.host(""),
-                port: Int(action.port),
+                port: try ProbeTarget.valid(action.port),
                 service: action.service ?? "",
                 timeout: timeout
             )
@@ -64,8 +61,8 @@ extension PodOperation {
             return .failure(String(decoding: (result.stdout + result.stderr).prefix(10 * 1024), as: UTF8.self))
         } catch {
             guard error.code == .deadlineExceeded else { return .error("\(error)") }
-            let words = command.map { "\"\($0)\"" }.joined(separator: " ")
-            return .failure("command timed out: [\(words)] timed out after \(DurationText.rounded(timeout))")
+            let words = GoSyntax.quoted(command.joined(separator: " "))
+            return .timeout("command timed out: \(words) timed out after \(DurationText.rounded(timeout))")
         }
     }
 }

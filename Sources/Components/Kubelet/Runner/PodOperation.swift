@@ -32,7 +32,11 @@ struct PodOperation: Sendable {
     var cri: CRIClient { self.context.cri }
     var pod: CoreV1.Pod { self.snapshot.pod }
     var name: String { "\(self.pod.metadata.namespace)/\(self.pod.metadata.name)" }
-    var hooks: HookRunner { HookRunner(context: self.context, podIPs: self.snapshot.podIPs) }
+    var hooks: HookRunner {
+        HookRunner(context: self.context, podIPs: self.snapshot.podIPs) {
+            self.tools.cluster.record($0, about: self.pod)
+        }
+    }
     var paths: PodPaths { PodPaths(self.context.configuration, self.pod.metadata) }
 
     /// Performs the action and returns the input that answers it; nil if there is none, as after cancellation.
