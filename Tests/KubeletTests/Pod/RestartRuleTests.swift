@@ -57,6 +57,22 @@ struct RestartRuleTests {
         #expect(pod.steps.last == "start i#2")
     }
 
+    @Test func theRestartWaitsUntilAllContainersHaveHadTheirTurn() {
+        var manifest = Self.pod(restartsAll: true)
+        manifest.spec.containers[1].image = "slow"
+        var pod = SimulatedPod.held(manifest) { $0.heldPulls = [] }
+        pod.exit("a", code: 42)
+        #expect(pod.steps.last == "pull slow")
+        pod.endPulls()
+        #expect(pod.status.containerStatuses.map(\.restartCount) == [1, 1])
+    }
+
+    @Test func aContainerThatCannotStartDoesNotHoldUpTheRestart() {
+        var pod = SimulatedPod.held(Self.pod(restartsAll: true)) { $0.startFailures["b"] = StartFailure(.config, "no") }
+        pod.exit("a", code: 42)
+        #expect(pod.container("a")?.restartCount == 1)
+    }
+
     @Test(arguments: [true, false]) func aNewKubeletCompletesTheRestart(areRemoved: Bool) {
         var stored = Self.pod(restartsAll: true)
         var first = SimulatedPod(stored)

@@ -28,6 +28,18 @@ struct PodLifecycle {
 
     /// Returns the containers to start now, in order, without regard to backoff or the availability of images.
     func toStart(in sandboxID: String) -> [CoreV1.Container] {
+        self.missing(in: sandboxID).filter { self.exitThatRestartsAll(of: $0) == nil }
+    }
+
+    /// Returns the exited instance of a container, if its rule asks for the restart of all containers.
+    func exitThatRestartsAll(of container: CoreV1.Container) -> ObservedContainer? {
+        guard let latest = self.observation.latest(container.name), latest.state == .exited,
+            self.tracks[container.name]?.stoppedForRestart != latest.id
+        else { return nil }
+        return container.restartRule(for: latest.exitCode)?.action == .restartAllContainers ? latest : nil
+    }
+
+    private func missing(in sandboxID: String) -> [CoreV1.Container] {
         // Ephemeral containers do not wait for init containers: they may be meant to debug a pod that cannot start.
         var wanted = self.ephemeralContainers.filter { self.observation.latest($0.name) == nil }
         let isInitialized = self.isInitialized(in: sandboxID)

@@ -41,13 +41,11 @@ struct PodRestart: Sendable {
         into actions: inout [PodAction]
     ) -> Step {
         guard facts.desired.mayRestartAll else { return .idle }
-        let causes = (facts.desired.initContainers + facts.desired.containers).compactMap { container -> String? in
-            guard let latest = facts.observation.latest(container.name), latest.state == .exited,
-                containers.tracks[container.name]?.stoppedForRestart != latest.id
-            else { return nil }
-            return container.restartRule(for: latest.exitCode)?.action == .restartAllContainers ? latest.id : nil
-        }
-        guard self.isUnderWay || !causes.isEmpty else { return .idle }
+        let lifecycle = containers.lifecycle(given: facts)
+        let ruled = facts.desired.initContainers + facts.desired.containers
+        let causes = ruled.compactMap { lifecycle.exitThatRestartsAll(of: $0)?.id }
+        let isDue = !causes.isEmpty && !Self.hasFirstStartsLeft(lifecycle, status: facts.status)
+        guard self.isUnderWay || isDue else { return .idle }
         self.isUnderWay = true
         let all = Self.containers(in: facts.observation, tracks: containers.tracks)
         let alive = all.filter { $0.state == .running || $0.state == .unknown }
@@ -59,6 +57,19 @@ struct PodRestart: Sendable {
         self.removing = all.map(\.id).filter { !causes.contains($0) } + causes
         actions.append(.resetContainers(ids: self.removing))
         return .kill([])
+    }
+
+    /// True while a regular container still awaits its turn to start. Kubernetes' kubelet tries them all in one pass
+    /// before it sees an exit, so a container that exits at once does not keep the later ones from ever running.
+    private static func hasFirstStartsLeft(_ lifecycle: PodLifecycle, status: CoreV1.PodStatus) -> Bool {
+        guard let sandbox = lifecycle.observation.sandboxes.first, sandbox.isReady else { return false }
+        return lifecycle.toStart(in: sandbox.id).contains { container in
+            guard let track = lifecycle.tracks[container.name], track.role == .main else { return false }
+            let wasCreated =
+                lifecycle.observation.latest(container.name) != nil
+                || status.containerStatuses.contains { $0.name == container.name && !$0.containerID.isEmpty }
+            return !wasCreated && track.problem == nil && track.image.problem == nil
+        }
     }
 
     mutating func didRemove(containers ids: [String]) {
