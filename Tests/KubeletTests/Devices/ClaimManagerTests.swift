@@ -123,6 +123,7 @@ final class ClaimManagerTests: Sendable {
             let absent = try await self.manager(withDriver: false)
             #expect(await self.error { try await absent.prepare(Self.pod("z")) }.contains("is not allowed to use"))
             #expect(await self.error { try await absent.prepare(Self.pod("a")) }.contains("d.io is not registered"))
+            #expect(absent.holders.isEmpty, "a pod must not wait for a driver that it has never used")
             let manager = try await self.manager()
             self.failure.withLock { $0 = "on fire" }
             let failure = await self.error { try await manager.prepare(Self.pod("a")) }

@@ -116,6 +116,8 @@ final class ClaimManager: Sendable {
             throw OperationError("devices are still prepared for an earlier allocation, of ResourceClaim \(name)")
         }
         var record = records[uid] ?? wanted
+        // Only its drivers can release a recorded claim, so without them the pod could never be deleted.
+        for driver in record.drivers where !record.isPrepared { try self.drivers.instance(of: driver) }
         if record.pods.insert(pod).inserted { try await self.save(record) }
         guard !record.isPrepared else { return }
         var devices: [ClaimRecord.Device] = []

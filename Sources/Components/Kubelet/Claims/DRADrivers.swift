@@ -148,6 +148,14 @@ final class DRADrivers: Sendable {
         self.logger.succeeded(to: "reach DRA driver", instance.driver)
     }
 
+    /// Returns the instance that takes a driver's calls, and throws if the driver has not registered.
+    @discardableResult func instance(of driver: String) throws -> DriverLedger.Instance {
+        guard let instance = self.ledger.withLock({ $0.instance(of: driver) }) else {
+            throw OperationError("DRA driver \(driver) is not registered")
+        }
+        return instance
+    }
+
     /// NodePrepareResources.
     func prepare(_ claim: DRAPluginAPI.Claim, by driver: String) async throws -> [DRAPluginAPI.Device] {
         let request = DRAPluginAPI.NodePrepareResourcesRequest { $0.claims = [claim] }
@@ -174,9 +182,7 @@ final class DRADrivers: Sendable {
     private func call<Request, Response>(_ method: RPCMethod<Request, Response>, _ request: Request, of driver: String)
         async throws -> Response
     {
-        guard let instance = self.ledger.withLock({ $0.instance(of: driver) }) else {
-            throw OperationError("DRA driver \(driver) is not registered")
-        }
+        let instance = try self.instance(of: driver)
         do {
             return try await self.with(instance) {
                 try await $0.call(instance.method(method), request, timeout: Self.timeout)
