@@ -121,6 +121,8 @@ struct LogTests {
         var waiting: String?
         var isRunning = false
         var wasTerminated = false
+        /// The pod ended while the container was waiting.
+        var wasCalledOff = false
         var previous = false
         var restart: Int32?
         var error: String?
@@ -128,6 +130,8 @@ struct LogTests {
 
     @Test(arguments: [
         Choice(restarts: 2, isRunning: true, restart: 2),
+        Choice(wasCalledOff: true, error: "container \"c\" in pod \"p\" is terminated"),
+        Choice(restarts: 2, wasTerminated: true, wasCalledOff: true, restart: 2),
         Choice(restarts: 2, isRunning: true, wasTerminated: true, previous: true, restart: 1),
         Choice(restarts: 2, waiting: "CrashLoopBackOff", wasTerminated: true, restart: 2),
         Choice(restarts: 2, waiting: "CrashLoopBackOff", wasTerminated: true, previous: true, restart: 2),
@@ -150,7 +154,11 @@ struct LogTests {
         if let reason = example.waiting {
             status.state.waiting = CoreV1.ContainerStateWaiting { $0.reason = reason }
         }
-        if example.wasTerminated { status.lastState.terminated = CoreV1.ContainerStateTerminated { $0.exitCode = 1 } }
+        status.containerID = example.isRunning ? "new" : "old"
+        if example.wasTerminated {
+            status.lastState.terminated = CoreV1.ContainerStateTerminated { $0.containerID = "old" }
+        }
+        if example.wasCalledOff { status.state.terminated = CoreV1.ContainerStateTerminated() }
         pod.status.containerStatuses = [status]
         if let error = example.error {
             #expect(throws: OperationError(error)) {

@@ -58,14 +58,17 @@ enum ContainerLogChoice {
             throw OperationError("container \(quoted) is not available")
         }
         if previous {
-            guard status.lastState.terminated != nil else {
+            guard let last = Self.lastRun(status) else {
                 throw OperationError("previous terminated container \(quoted) not found")
             }
-            // A container that waits for a restart still has the restart count of the instance that ended.
-            return status.state.waiting != nil ? status.restartCount : max(1, status.restartCount) - 1
+            return last
         }
-        if status.state.running != nil || status.state.terminated != nil || status.lastState.terminated != nil {
+        if status.state.running != nil || status.state.terminated?.containerID.isEmpty == false {
             return status.restartCount
+        }
+        if status.hasRun {
+            guard let last = Self.lastRun(status) else { throw OperationError("container \(quoted) is terminated") }
+            return last
         }
         let waiting = "container \(quoted) is waiting to start"
         switch status.state.waiting?.reason {
@@ -74,6 +77,17 @@ enum ContainerLogChoice {
         case let reason?: throw OperationError("\(waiting): \(reason)")
         case nil: throw OperationError("\(waiting) - no logs yet")
         }
+    }
+
+    /// The restart count of the run in `lastState`; nil if there is none, or it was lost or never took place.
+    private static func lastRun(_ status: CoreV1.ContainerStatus) -> Int32? {
+        guard let last = status.lastState.terminated else { return nil }
+        let earlier = max(1, status.restartCount) - 1
+        // A container that was removed for a restart of all containers has left its log behind.
+        if last.reason == PodRestart.removal.reason { return earlier }
+        guard !last.containerID.isEmpty else { return nil }
+        // A container that waits for a restart still has the restart count of the instance that ended.
+        return last.containerID == status.containerID ? status.restartCount : earlier
     }
 
     /// True if that instance of the container is running and may still write.
