@@ -17,7 +17,7 @@ struct UserNamespaceTests {
         configuration.rootDirectory = root
         configuration.maxPods = podsMax
         let settings = configuration
-        try await body(root) { UserNamespaces(settings) }
+        try await body(root) { UserNamespaces(settings, random: { $0.lowerBound }) }
     }
 
     private static func pod(_ uid: String, below root: String, hostUsers: Bool? = false) throws -> CoreV1.Pod {
@@ -53,11 +53,27 @@ struct UserNamespaceTests {
             var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
             (configuration.rootDirectory, configuration.userIDsPerPod) = (root, 131_072)
             var ranges: [[UInt32]] = []
-            for (uid, users) in [("a", UserNamespaces(configuration)), ("a", make()), ("b", make()), ("c", make())] {
+            let larger = UserNamespaces(configuration, random: { $0.lowerBound })
+            for (uid, users) in [("a", larger), ("a", make()), ("b", make()), ("c", make())] {
                 let ids = try await users.namespace(for: Self.pod(uid, below: root))?.uids ?? []
                 ranges += ids.map { [$0.hostId >> 16, $0.length >> 16] }
             }
             #expect(ranges == [[2, 2], [2, 2], [1, 1], [4, 1]])
+        }
+    }
+
+    @Test func rangesAreDrawnAtRandom() async throws {
+        try await Self.withNode(podsMax: 9) { root, _ in
+            var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
+            configuration.rootDirectory = root
+            var firsts: Set<UInt32> = []
+            for _ in 0..<4 {
+                let ids = try await UserNamespaces(configuration).namespace(for: Self.pod("a", below: root))?.uids ?? []
+                firsts.formUnion(ids.map(\.hostId))
+                try Files.removeTree("\(root)/pods/a")
+            }
+            #expect(firsts.count > 1)
+            #expect(firsts.allSatisfy { (65_536..<1_000_000_000).contains($0) })
         }
     }
 

@@ -8,14 +8,23 @@ internal import Linux
 /// A pod's range is recorded in its directory, in the format of Kubernetes' kubelet, and is free again once that
 /// directory is gone.
 struct UserNamespaces: Sendable {
+    /// The search for a free range begins below this ID. Some programs take IDs from 2³¹ on for negative numbers, and a
+    /// node in a system container usually has only this many.
+    private static let searchStartMax: Int64 = 1_000_000_000
+
     /// The parent of the pod directories.
     private let directory: String
     private let idsPerPod: Int64
     private let podsMax: Int
     /// One pod at a time looks for a range.
     private let choice = KeyedLock()
+    private let random: @Sendable (ClosedRange<Int64>) -> Int64
 
-    init(_ configuration: Kubelet.Configuration) {
+    init(
+        _ configuration: Kubelet.Configuration,
+        random: @escaping @Sendable (ClosedRange<Int64>) -> Int64 = { .random(in: $0) }
+    ) {
+        self.random = random
         self.directory = "\(configuration.rootDirectory)/pods"
         self.idsPerPod = configuration.userIDsPerPod
         self.podsMax = max(1, configuration.maxPods)
@@ -43,7 +52,11 @@ struct UserNamespaces: Sendable {
         let taken = try Files.names(in: self.directory).compactMap(self.noted)
         // The first range is the machine's own, and the last ID is not valid.
         let size = self.idsPerPod
-        let all = stride(from: size, through: Int64(UInt32.max) - size, by: Int(size)).lazy.map { $0..<$0 + size }
+        let count = Int64(UInt32.max) / size - 1
+        // A random range is unlikely to be that of an earlier pod, or of a pod on another node.
+        let start = self.random(0...max(0, Self.searchStartMax / size - 2))
+        let firsts = (0..<max(0, count)).lazy.map { (step: Int64) -> Int64 in (1 + (start + step) % count) * size }
+        let all = firsts.map { $0..<$0 + size }
         guard taken.count < self.podsMax, let free = all.first(where: { new in !taken.contains { $0.overlaps(new) } })
         else {
             throw OperationError("could not find an empty slot to allocate a user namespace")
