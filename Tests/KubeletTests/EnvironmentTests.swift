@@ -127,6 +127,15 @@ struct EnvironmentTests {
         #expect(values["MY_WEB_SERVICE_HOST"] == nil)
     }
 
+    @Test(arguments: [("memory", "7"), ("ephemeral-storage", "9"), ("hugepages-2Mi", "0")])
+    func aMissingLimitIsTheNodesAllocatable(resource: String, expected: String) {
+        var (pod, node) = (makePod("c"), SimulatedPod.node)
+        pod.spec.containers[0].resources.limits = ["memory": Resource.Quantity(Quantity(0))]
+        node.allocatable = ["memory": Quantity(7), "ephemeral-storage": Quantity(9), "hugepages-2Mi": Quantity(5)]
+        let selector = CoreV1.ResourceFieldSelector { $0.resource = "limits.\(resource)" }
+        #expect(PodFields(pod: pod, node: node, podIPs: []).resource(selector, in: pod.spec.containers[0]) == expected)
+    }
+
     @Test func servicesOfTheNamespaceAreLinked() throws {
         var pod = makePod("c")
         pod.metadata.namespace = "shop"

@@ -61,6 +61,10 @@ package final class Kubelet: Sendable {
             memoryBytes: machine.memoryBytes,
             runtimeName: version.runtimeName
         )
+        try Files.makeDirectories(configuration.rootDirectory)
+        let disk = try LinuxSystemCalls().usage(ofFileSystemAt: configuration.rootDirectory)
+        let resources = NodeCapacity(configuration: configuration, machine: machine, diskBytes: disk.capacityBytes)
+        node.allocatable = resources.allocatable.mapValues(\.amount)
         node.crashBackOffMax = configuration.crashBackOffMax
         node.features = configuration.features
         node.throttlePaths = MachineFacts.throttlePaths()

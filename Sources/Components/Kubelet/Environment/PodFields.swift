@@ -75,15 +75,15 @@ struct PodFields: Sendable {
 
     /// Returns a container's request or limit, in units of the divisor; nil for an unsupported resource.
     func resource(_ selector: CoreV1.ResourceFieldSelector, in container: CoreV1.Container) -> String? {
-        selector.amount(in: container) { self.pod.spec.resources?.limit(of: $0) ?? self.capacity($0) }
+        var container = container
+        container.resources.limits = container.resources.limits.filter { !$0.value.amount.isZero }
+        return selector.amount(in: container, unlimited: self.defaultLimit)
     }
 
-    /// The node's capacity, used where neither the container nor the pod has a limit.
-    private func capacity(_ resource: String) -> Quantity {
-        switch resource {
-        case "cpu": Quantity(self.node.cpuCores)
-        case "memory": Quantity(self.node.memoryBytes)
-        default: .zero
-        }
+    /// The limit of a container that sets none: the pod's, or else the node's allocatable.
+    private func defaultLimit(of resource: String) -> Quantity {
+        if let limit = self.pod.spec.resources?.limit(of: resource) { return limit }
+        // Without a limit, a container gets no huge pages at all.
+        return resource.hasPrefix("hugepages-") ? .zero : self.node.allocatable[resource] ?? .zero
     }
 }

@@ -8,6 +8,8 @@ struct NodeFacts: Hashable, Sendable {
     var ips: [String]
     var cpuCores: Int64
     var memoryBytes: Int64
+    /// The node's allocatable when the kubelet started. It is not read from the Node, so that it needs no API server.
+    var allocatable: [String: Quantity]
     /// The runtime's name, which container ids in statuses begin with.
     var runtimeName: String
     /// The feature gates that apply to the pods.
@@ -30,6 +32,7 @@ struct NodeFacts: Hashable, Sendable {
         self.ips = ips
         self.cpuCores = cpuCores
         self.memoryBytes = memoryBytes
+        self.allocatable = ["cpu": Quantity(cpuCores), "memory": Quantity(memoryBytes)]
         self.runtimeName = runtimeName
     }
 

@@ -80,8 +80,13 @@ struct NodeStatusBuilder {
         var status = previous
         // Extended resources that others have advertised are kept.
         let others = previous.capacity.filter { DeviceManager.isExtended($0.key) && self.devices[$0.key] == nil }
-        status.capacity = others.merging(self.capacity) { _, own in own }
-        status.allocatable = others.merging(self.allocatable) { _, own in own }
+        let resources = NodeCapacity(
+            configuration: self.configuration,
+            machine: self.machine,
+            diskBytes: self.diskBytes
+        )
+        status.capacity = others.merging(resources.capacity) { _, own in own }
+        status.allocatable = others.merging(resources.allocatable) { _, own in own }
         for (name, amount) in self.devices {
             status.capacity[name] = Resource.Quantity(Quantity(Int64(amount.capacity)))
             status.allocatable[name] = Resource.Quantity(Quantity(Int64(amount.allocatable)))
@@ -130,41 +135,6 @@ struct NodeStatusBuilder {
             $0.type = type
             $0.address = address
         }
-    }
-
-    private var capacity: [String: Resource.Quantity] {
-        let kibibytes = self.machine.memoryBytes / 1024 * 1024
-        let hugePages = self.machine.hugePagesBytes.map { size, bytes in
-            ("hugepages-\(size)", Resource.Quantity(Quantity(bytes, format: .binarySI)))
-        }
-        return [
-            "cpu": Resource.Quantity(Quantity(self.machine.cpuCores)),
-            "memory": Resource.Quantity(Quantity(kibibytes, format: .binarySI)),
-            "ephemeral-storage": Resource.Quantity(Quantity(Int64(clamping: self.diskBytes), format: .binarySI)),
-            "pods": Resource.Quantity(Quantity(Int64(self.configuration.maxPods))),
-        ].merging(hugePages) { own, _ in own }
-    }
-
-    /// The capacity minus the reserved resources, and minus the hard eviction thresholds of memory and disk.
-    private var allocatable: [String: Resource.Quantity] {
-        var result = self.capacity
-        let reserved = self.configuration.reserved
-        // Memory that is set aside for huge pages is not available as ordinary memory.
-        let kept = (reserved["memory"]?.value ?? 0) + self.machine.hugePagesBytes.values.reduce(0, +)
-        let memory = self.aboveEviction(.memoryAvailable, of: self.machine.memoryBytes / 1024 * 1024) - kept
-        result["memory"] = Resource.Quantity(Quantity(max(0, memory), format: .binarySI))
-        let usable = self.aboveEviction(.nodeFSAvailable, of: Int64(clamping: self.diskBytes))
-        let disk = usable - (reserved["ephemeral-storage"]?.value ?? 0)
-        result["ephemeral-storage"] = Resource.Quantity(Quantity(max(0, disk), format: .binarySI))
-        let cpus = self.configuration.reservedCPUs.map { Int64($0.count) * 1000 }
-        let milli = self.machine.cpuCores * 1000 - (cpus ?? reserved["cpu"]?.milliValue ?? 0)
-        result["cpu"] = Resource.Quantity(Quantity(milli: max(0, milli)))
-        return result
-    }
-
-    private func aboveEviction(_ signal: EvictionSignal, of capacity: Int64) -> Int64 {
-        let threshold = self.configuration.evictionThresholds.first { $0.signal == signal && $0.isHard }
-        return capacity - min(max(threshold?.value.units(of: capacity) ?? 0, 0), capacity)
     }
 
     private var info: CoreV1.NodeSystemInfo {
