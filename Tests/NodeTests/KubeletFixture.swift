@@ -174,7 +174,8 @@ struct KubeletFixture {
             sysctls: SysctlAllowList(),
             resources: resources
         )
-        let provider = StatsProvider(context: context, csi: csi, cgroups: CgroupLayout(try context.system.mountTable()))
+        let layout = CgroupLayout(try context.system.mountTable())
+        let provider = StatsProvider(context: context, csi: csi, cgroups: layout, startedAt: context.clock.now())
         let pods = PodManager(tools: tools, admission: admission, references: nil)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { await pods.run() }

@@ -173,7 +173,12 @@ final class KubeletSession: Sendable {
 
     private func makeServer() throws -> KubeletServing? {
         let cgroups = CgroupLayout(try self.context.system.mountTable())
-        let provider = StatsProvider(context: self.context, csi: self.tools.csi, cgroups: cgroups)
+        let provider = StatsProvider(
+            context: self.context,
+            csi: self.tools.csi,
+            cgroups: cgroups,
+            startedAt: self.context.clock.now()
+        )
         let client = self.cluster?.client
         return try KubeletServing(context: self.context, provider: provider, pods: self.pods, client: client)
     }

@@ -50,10 +50,11 @@ struct NodeUsageReader: Sendable {
         return (total - free) * 1024
     }
 
-    private static func memoryFields(_ text: String) -> [Substring: Int64] {
+    /// Returns the numbers of proc_meminfo(5) that the kubelet uses, in kibibytes.
+    static func memoryFields(_ text: String) -> [Substring: Int64] {
         var kibibytes: [Substring: Int64] = [:]
         for line in text.utf8.split(separator: UInt8(ascii: "\n")) {
-            guard line.starts(with: "Mem".utf8) || line.starts(with: "Inactive".utf8) else { continue }
+            guard ["Mem", "Inactive", "Anon", "Swap"].contains(where: { line.starts(with: $0.utf8) }) else { continue }
             let parts = Substring(line).split(separator: " ")
             guard parts.count >= 2 else { continue }
             kibibytes[parts[0].dropLast()] = Int64(parts[1])

@@ -24,8 +24,11 @@ struct NodeStats {
             )
             node["startTime"] = StatsFields.time(start)
             node["cpu"] = self.fields.cpu(nanoseconds: time.nanoseconds, rate: rate, psi: Self.psi(.cpu))
+            node["systemContainers"] = .array(SystemContainer.allCases.compactMap { self.stats(of: $0, boot: start) })
         }
-        node["memory"] = Files.line("/proc/meminfo").flatMap(self.memory)
+        let memory = Files.line("/proc/meminfo")
+        node["memory"] = memory.flatMap(self.memory)
+        node["swap"] = memory.flatMap(self.swap)
         guard !self.isShort else { return .object(node) }
         node["io"] = self.fields.io(psi: Self.psi(.io))
         node["network"] = Files.line("/proc/net/dev").flatMap { self.fields.network(Self.interfaces($0)) }
@@ -63,8 +66,45 @@ struct NodeStats {
             "usageBytes": .integer(NodeUsageReader.usedMemory(text) ?? reading.capacity - reading.available),
             "workingSetBytes": .integer(reading.capacity - reading.available),
         ]
+        let counters = CgroupTable(path: "/proc/vmstat")
+        fields["rssBytes"] = NodeUsageReader.memoryFields(text)["AnonPages"].map { .integer($0 * 1024) }
+        fields["pageFaults"] = counters["pgfault"].map(StatsFields.number)
+        fields["majorPageFaults"] = counters["pgmajfault"].map(StatsFields.number)
         fields["psi"] = Self.psi(.memory)
         return .object(fields)
+    }
+
+    private func swap(_ text: String) -> JSONValue? {
+        let kibibytes = NodeUsageReader.memoryFields(text)
+        guard let total = kibibytes["SwapTotal"], let free = kibibytes["SwapFree"] else { return nil }
+        return [
+            "time": StatsFields.time(self.fields.now), "swapAvailableBytes": .integer(free * 1024),
+            "swapUsageBytes": .integer((total - free) * 1024),
+        ]
+    }
+
+    private func stats(of container: SystemContainer, boot: Instant) -> JSONValue? {
+        let layout = self.provider.cgroups
+        guard let group = container.group(self.context.configuration, layout: layout) else { return nil }
+        func psi(_ resource: PressureStall.Resource) -> JSONValue? {
+            StatsFields.psi(PressureStall(resource, group: group, layout: layout))
+        }
+        let usage = CgroupUsage(group: group, layout: layout)
+        // The cgroup may be older than the kubelet.
+        let rate = self.provider.rates.rate(
+            of: container.rawValue,
+            nanoseconds: usage.cpuNanoseconds,
+            age: self.fields.now - boot,
+            now: self.context.clock.steady()
+        )
+        var stats: JSONObject = [
+            "name": .string(container.rawValue),
+            "startTime": StatsFields.time(container == .kubelet ? self.provider.startedAt : boot),
+            "cpu": self.fields.cpu(nanoseconds: usage.cpuNanoseconds, rate: rate, psi: psi(.cpu)),
+            "memory": self.fields.memory(usage, psi: psi(.memory)),
+        ]
+        if !self.isShort { stats["io"] = self.fields.io(psi: psi(.io)) }
+        return .object(stats)
     }
 
     private static func psi(_ resource: PressureStall.Resource) -> JSONValue? {

@@ -61,6 +61,18 @@ struct StatsFields {
         return .object(fields)
     }
 
+    func memory(_ usage: CgroupUsage, psi: JSONValue?) -> JSONValue {
+        var fields: JSONObject = ["time": self.time]
+        fields["availableBytes"] = usage.memoryLimit.map { Self.number($0 - min($0, usage.workingSetBytes)) }
+        fields["usageBytes"] = Self.number(usage.memoryBytes)
+        fields["workingSetBytes"] = Self.number(usage.workingSetBytes)
+        fields["rssBytes"] = Self.number(usage.anonymousBytes)
+        fields["pageFaults"] = Self.number(usage.pageFaults)
+        fields["majorPageFaults"] = Self.number(usage.majorPageFaults)
+        fields["psi"] = psi
+        return .object(fields)
+    }
+
     /// File system stats: one consumer's usage, and the space still available.
     func files(bytes: UInt64?, inodes: UInt64?, on system: FileSystemUsage?) -> JSONObject {
         var fields: JSONObject = ["time": self.time]

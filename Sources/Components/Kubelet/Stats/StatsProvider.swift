@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Linux
 
@@ -6,6 +7,8 @@ struct StatsProvider: Sendable {
     let context: KubeletContext
     let csi: CSIMounter?
     let cgroups: CgroupLayout
+    /// The kubelet's start, in wall time.
+    let startedAt: Instant
     let rates = UsageRates()
     let processes = ContainerProcesses()
 

@@ -45,7 +45,8 @@ struct StatsSummary {
         }
         let pods = await parts.mapAtOnce { await $0.make(isShort: self.isShort) }
         let ids = containers.values.joined().map(\.attributes.id)
-        self.provider.rates.keep(only: Set(ids + byPod.keys + [NodeStats.name]))
+        let own = [NodeStats.name] + SystemContainer.allCases.map(\.rawValue)
+        self.provider.rates.keep(only: Set(ids + byPod.keys + own))
         return ["node": node, "pods": .array(pods)]
     }
 }
