@@ -52,6 +52,20 @@ struct EphemeralVolumeTests {
         #expect(simulation.world.get(Claim.self, Self.key) != nil)
     }
 
+    @Test func aPodProtectsItsClaimOnlyUntilItHasShutDown() {
+        var simulation = Simulation([EphemeralVolumeController(), ClaimProtectionController()])
+        var pod = Self.pod("u1")
+        pod.spec.nodeName = "n"
+        simulation.create(pod)
+        simulation.run()
+        simulation.delete(Claim.resource, Self.key)
+        simulation.settle()
+        #expect(simulation.world.get(Claim.self, Self.key) != nil)
+        simulation.delete(CoreV1.Pod.resource, ObjectKey(pod.metadata), finalizer: "foregroundDeletion")
+        simulation.settle()
+        #expect(simulation.world.get(Claim.self, Self.key) == nil)
+    }
+
     @Test func somebodyElsesClaimIsLeftAlone() {
         var simulation = Simulation([EphemeralVolumeController()])
         simulation.create(

@@ -32,8 +32,19 @@ package struct ClaimProtectionController: Controller {
         guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, key) else { return Reconciliation() }
         return .protecting(claim, by: Self.finalizer) {
             world.list(CoreV1.Pod.self, by: Self.byClaim, "\(key.namespace)/\(key.name)")
-                .contains { !$0.spec.nodeName.isEmpty }
+                .contains { Self.isUsed(claim, by: $0) }
         }
+    }
+
+    private static func isUsed(_ claim: CoreV1.PersistentVolumeClaim, by pod: CoreV1.Pod) -> Bool {
+        guard !pod.spec.nodeName.isEmpty else { return false }
+        let name = claim.metadata.name
+        if pod.spec.volumes.contains(where: { $0.volumeSource.persistentVolumeClaim?.claimName == name }) {
+            return true
+        }
+        // A pod that its kubelet is done with may be waiting for the claims of its ephemeral volumes to go first.
+        let isShutDown = pod.metadata.isDeleting && pod.metadata.deletionGracePeriodSeconds == 0
+        return !isShutDown && claim.metadata.controllerReference?.uid == pod.metadata.uid
     }
 
     static func claims(of pod: CoreV1.Pod) -> [String] { pod.spec.volumes.compactMap(pod.claimName(of:)) }
