@@ -70,6 +70,23 @@ struct EndpointsTests {
         #expect(slices[0].ports.map(\.port) == [8080])
     }
 
+    @Test func aSliceIsRewrittenWhenItsPortsChange() {
+        var simulation = self.simulation()
+        simulation.create(self.service)
+        simulation.settle()
+        let names = simulation.world.list(DiscoveryV1.EndpointSlice.self).map(\.metadata.name)
+        for port in [Int32(8080), 9090] {
+            simulation.create(self.pod("a", port: port))
+            simulation.run()
+            let slices = simulation.world.list(DiscoveryV1.EndpointSlice.self)
+            #expect(slices.map(\.metadata.name) == names)
+            #expect(slices.flatMap(\.ports).map(\.port) == [port])
+            simulation.delete(CoreV1.Pod.resource, ObjectKey(namespace: "default", name: "a"))
+        }
+        simulation.settle()
+        #expect(simulation.world.list(DiscoveryV1.EndpointSlice.self).map(\.metadata.name) == names)
+    }
+
     @Test func aSliceTellsWhenItsPodBecameReady() throws {
         var simulation = self.simulation()
         simulation.create(self.service)

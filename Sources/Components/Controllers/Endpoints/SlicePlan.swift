@@ -19,52 +19,63 @@ struct SlicePlan {
     /// The uids of the pods that the present slices show as serving.
     let shownAsServing: Set<String>
 
+    /// The endpoints of one slice.
+    private struct Part {
+        /// The slice that is to hold them; nil if none of the present ones has their ports and room for them.
+        var slice: DiscoveryV1.EndpointSlice?
+        var endpoints: [PodEndpoint]
+        var ports: [PodEndpoint.Port]
+    }
+
     /// The writes that turn the present slices into ones that say what `endpoints` says.
     func writes(for endpoints: [PodEndpoint], present: [DiscoveryV1.EndpointSlice]) -> [Write] {
         var groups = Dictionary(grouping: endpoints, by: { $0.ports })
         // A service without any endpoint shows that by one empty slice.
         if groups.isEmpty { groups[[]] = [] }
-        var remaining = present
-        var writes: [Write] = []
-        for (ports, members) in groups.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
-            let fitting = remaining.filter { $0.ports.map(\.asPort).sorted() == ports }
-            remaining.removeAll { slice in fitting.contains { $0.metadata.uid == slice.metadata.uid } }
-            writes += self.fill(fitting, members: members, ports: ports)
+        let parts = groups.sorted { $0.key.lexicographicallyPrecedes($1.key) }.flatMap { ports, members in
+            Self.distribute(members, over: present.filter { $0.ports.map(\.asPort).sorted() == ports }, ports: ports)
         }
-        return writes + remaining.map { .delete($0) }
+        let used = Set(parts.compactMap { $0.slice?.metadata.name })
+        var surplus = present.filter { !used.contains($0.metadata.name) }
+        var writes: [Write] = []
+        for part in parts {
+            // Rewriting a surplus slice takes one write, so that no reader sees both the old slice and the new one.
+            let slice = part.slice ?? surplus.firstIndex(where: self.isOwn).map { surplus.remove(at: $0) }
+            let wanted = self.slice(slice, endpoints: part.endpoints, ports: part.ports)
+            guard wanted != slice else { continue }
+            writes.append(slice == nil ? .create(wanted) : .update(wanted).tolerating(.notFound))
+        }
+        return writes + surplus.map { .delete($0) }
     }
 
-    private func fill(
-        _ slices: [DiscoveryV1.EndpointSlice],
-        members: [PodEndpoint],
+    /// False for a slice of an earlier Service of this name, which the garbage collector is about to delete.
+    private func isOwn(_ slice: DiscoveryV1.EndpointSlice) -> Bool {
+        slice.metadata.controllerReference?.uid == self.service.metadata.uid
+    }
+
+    /// Distributes endpoints over the slices that have their ports. Only an empty list of them gives an empty part.
+    private static func distribute(
+        _ members: [PodEndpoint],
+        over slices: [DiscoveryV1.EndpointSlice],
         ports: [PodEndpoint.Port]
-    ) -> [Write] {
+    ) -> [Part] {
+        guard !members.isEmpty else { return [Part(slice: slices.first, endpoints: [], ports: ports)] }
         var unplaced = Dictionary(members.map { ($0.target.uid, $0) }, uniquingKeysWith: { first, _ in first })
-        var contents = slices.map { slice -> [PodEndpoint] in
-            slice.endpoints.compactMap { unplaced.removeValue(forKey: $0.targetRef?.uid ?? "") }
+        var parts = slices.map { slice -> Part in
+            let staying = slice.endpoints.compactMap { unplaced.removeValue(forKey: $0.targetRef?.uid ?? "") }
+            return Part(slice: slice, endpoints: staying, ports: ports)
         }
         var rest = unplaced.values.sorted { ($0.address, $0.target.uid) < ($1.address, $1.target.uid) }[...]
-        for place in contents.indices {
-            let room = max(0, Self.endpointsMax - contents[place].count)
-            contents[place] += rest.prefix(room)
+        for place in parts.indices {
+            let room = max(0, Self.endpointsMax - parts[place].endpoints.count)
+            parts[place].endpoints += rest.prefix(room)
             rest = rest.dropFirst(room)
         }
-        var writes: [Write] = []
-        let keepsOne = members.isEmpty
-        for (place, slice) in slices.enumerated() {
-            if contents[place].isEmpty, !(keepsOne && place == 0) {
-                writes.append(.delete(slice))
-                continue
-            }
-            let updated = self.slice(slice, endpoints: contents[place], ports: ports)
-            if updated != slice { writes.append(.update(updated).tolerating(.notFound)) }
-        }
-        while !rest.isEmpty || (slices.isEmpty && writes.isEmpty) {
-            let made = self.slice(nil, endpoints: Array(rest.prefix(Self.endpointsMax)), ports: ports)
-            writes.append(.create(made))
+        while !rest.isEmpty {
+            parts.append(Part(slice: nil, endpoints: Array(rest.prefix(Self.endpointsMax)), ports: ports))
             rest = rest.dropFirst(Self.endpointsMax)
         }
-        return writes
+        return parts.filter { !$0.endpoints.isEmpty }
     }
 
     private func slice(
