@@ -114,6 +114,20 @@ struct CronJobTests {
         }
     }
 
+    @Test func aJobThatIsBeingDeletedHoldsBackTheNextRun() throws {
+        var simulation = self.simulation { $0.spec.concurrencyPolicy = .forbid }
+        simulation.advance(by: .seconds(60))
+        simulation.settle()
+        let first = ObjectKey(try #require(simulation.world.list(BatchV1.Job.self).first).metadata)
+        simulation.delete(BatchV1.Job.resource, first, finalizer: "example.com/slow")
+        simulation.advance(by: .seconds(60))
+        simulation.settle()
+        #expect(self.jobs(simulation) == [first.name])
+        simulation.remove(BatchV1.Job.resource, first)
+        simulation.settle()
+        #expect(self.jobs(simulation) == ["tick-\(1_700_000_120 / 60)"])
+    }
+
     @Test(arguments: ["Forbid", "Replace"])
     func jobThatWasStartedByHandDoesNotCount(policy: String) throws {
         var simulation = self.simulation { $0.spec.concurrencyPolicy = .init(rawValue: policy) }

@@ -154,7 +154,9 @@ package struct CronJobController: Controller {
             }
         }
         var active: [CoreV1.ObjectReference] = []
-        for job in jobs where job.status.end == nil && !job.metadata.isDeleting {
+        for job in jobs where job.status.end == nil {
+            // A Job that is being deleted may still have pods, and so stays active unless it was replaced.
+            if job.metadata.isDeleting, !cron.status.active.contains(where: { $0.uid == job.metadata.uid }) { continue }
             if Self.isScheduled(job, by: cron) {
                 active.append(CoreV1.ObjectReference(to: job.underlying))
             } else {
