@@ -1,3 +1,4 @@
+import ControllerRuntime
 import Controllers
 import Core
 import KubernetesAPI
@@ -60,6 +61,19 @@ struct JobTests {
 
     func condition(_ simulation: Simulation, _ type: String) throws -> String? {
         try self.status(simulation).conditions.first { $0.type.rawValue == type && $0.status == "True" }?.reason
+    }
+
+    @Test(arguments: [true, false]) func thePodIsCreatedBeforeTheStatusIsWritten(isAdmitted: Bool) throws {
+        var simulation = Simulation([JobController()])
+        simulation.admits = { _, _ in isAdmitted }
+        simulation.create(self.job())
+        var kinds: [String] = []
+        _ = simulation.step { result, _ in
+            kinds = result.writes.map { if case .create = $0.action { "create" } else { "other" } }
+        }
+        #expect(kinds == ["create"])
+        #expect(try self.status(simulation).startTime != nil)
+        #expect(try self.status(simulation).active == (isAdmitted ? 1 : 0))
     }
 
     @Test func runsUntilEnoughHaveSucceeded() throws {

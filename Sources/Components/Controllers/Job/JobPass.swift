@@ -219,8 +219,19 @@ struct JobPass {
         self.updated.status.terminating = Int32(self.pods.terminating.count)
         let isCounted = self.pods.held.isEmpty && self.noted.succeeded.isEmpty && self.noted.failed.isEmpty
         if let outcome, isCounted, self.pods.active.isEmpty, self.pods.terminating.isEmpty { self.end(outcome) }
+        if releases.isEmpty, self.deletions.isEmpty, !self.creations.isEmpty { return self.createBeforeStatus() }
         if self.updated.status != self.job.status { self.result.writes.append(.updateStatus(self.updated)) }
         self.result.writes += releases + self.deletions + self.creations
+    }
+
+    /// Creates the pods first, as Kubernetes does: some clients look for a Job's pod right after they have created it.
+    private mutating func createBeforeStatus() {
+        self.result.writes += self.creations
+        self.result.conclusion = { [job, updated, count = self.creations.count] failure in
+            var updated = updated
+            if failure == nil { updated.status.active = updated.status.active.plus(Int32(count)) }
+            return updated.status == job.status ? nil : .updateStatus(updated).tolerating(.notFound)
+        }
     }
 
     /// Records the finished pods and removes their finalizers; if the Job is ending, it does so for all pods.
