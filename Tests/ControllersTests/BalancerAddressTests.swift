@@ -100,7 +100,10 @@ struct BalancerAddressTests {
     @Test mutating func theLocalPolicyListsNodesWithAReadyEndpoint() {
         for number in 1...3 { self.addNode(number, ports: ["80/TCP": true]) }
         self.add("web") { $0.spec.externalTrafficPolicy = "Local" }
-        #expect(self.state("web") == "")
+        #expect(
+            self.state("web")
+                == "spec.externalTrafficPolicy is Local, and there is no ready endpoint on any eligible node"
+        )
         self.cluster.create(
             DiscoveryV1.EndpointSlice {
                 ($0.metadata.namespace, $0.metadata.labels) = ("default", ["kubernetes.io/service-name": "web"])

@@ -78,7 +78,10 @@ struct AddressGrant {
             let message = "Error syncing load balancer: \(problems)"
             return problems == former?.message ? nil : note("SyncLoadBalancerFailed", message)
         }
-        if self.addresses.isEmpty { return note("EnsuringLoadBalancer", "Ensuring load balancer") }
+        if self.addresses.isEmpty {
+            let reason = self.source == .nodes ? ": waiting for the nodes to report whether its ports are free" : ""
+            return note("EnsuringLoadBalancer", "Ensuring load balancer" + reason)
+        }
         if self.source == .pool, let lost = self.service.ingressAddresses.first(where: { !self.addresses.contains($0) })
         {
             let addresses = self.addresses.map(\.description).joined(separator: ", ")

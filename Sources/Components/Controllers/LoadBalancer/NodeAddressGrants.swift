@@ -66,6 +66,8 @@ struct NodeAddressGrants {
         if spec.externalTrafficPolicy == .local {
             let hosts = Self.hosts(of: grant.service, world)
             nodes.removeAll { !hosts.contains($0.name) }
+            let problem = "spec.externalTrafficPolicy is Local, and there is no ready endpoint on any eligible node"
+            if nodes.isEmpty { return grant.problems.append(problem) }
         }
         var count = 0
         for node in nodes where count < Self.nodesMax {
