@@ -7,7 +7,9 @@ package enum KernelSettings {
     private static let bridgesIPv6 = "/proc/sys/net/bridge/bridge-nf-call-ip6tables"
 
     /// The files below `/proc/sys` that a proxy may write to.
-    package static var paths: [String] { Self.needed.map(\.path) + [Self.bridges, Self.bridgesIPv6] }
+    package static var paths: [String] {
+        Self.needed.map(\.path) + [Self.bridges, Self.bridgesIPv6] + ConntrackSettings.paths
+    }
 
     private static let needed: [(path: String, value: String)] = [
         ("/proc/sys/net/ipv4/ip_forward", "1"),

@@ -41,6 +41,7 @@ package final class ServiceProxy: Sendable {
         var zone: String?
         var lastCheck: Instant?
         var mayHaveFormerTable = true
+        var isConntrackTuned = false
         var waker: ServiceWaker?
     }
 
@@ -272,6 +273,7 @@ package final class ServiceProxy: Sendable {
         }
         let elements = maps.takeChanges(isWhole: isWhole)
         try await kept.kernel.put(maps.table, elements: elements)
+        self.tuneConntrack(&kept)
         let duration = self.clock.steady() - start
         let now = self.clock.now()
         self.state.withLock { state in
@@ -299,6 +301,16 @@ package final class ServiceProxy: Sendable {
             kept.waker = nil
             self.reporter.set(nil)
             self.logger.failed(to: "wake Services on request", cause: error)
+        }
+    }
+
+    /// Tunes conntrack once, after the first rules have made the kernel load it. A failure does not block any rule.
+    private func tuneConntrack(_ kept: inout Kept) {
+        guard !exchange(&kept.isConntrackTuned, with: true) else { return }
+        do {
+            try ConntrackSettings.apply()
+        } catch {
+            self.logger.warning("failed to set conntrack's sysctls", metadata: ["error": "\(error)"])
         }
     }
 
