@@ -55,4 +55,26 @@ struct AdmissionPolicyTests {
                 """
         )
     }
+
+    @Test func customResourcesAndParametersAreCheckedToo() throws {
+        let definition = """
+            {"metadata": {"name": "boxes.apps"}, "spec": {"group": "apps", "names": {"kind": "Box", "plural": "boxes"},
+             "versions": [{"name": "v1", "served": true,
+              "schema": {"openAPIV3Schema": {"type": "object", "properties": {"width": {"type": "integer"}}}}}]}}
+            """
+        var simulation = Simulation([AdmissionPolicyStatusController()])
+        simulation.create(try APIExtensionsV1.CustomResourceDefinition(json: Array(definition.utf8)))
+        let expressions = [
+            "object.width < params.width && 'a' in object.metadata.labels", "object.witdh < 10", "params.witdh < 10",
+        ]
+        var policy = Self.policy(expressions, resources: ["boxes"])
+        policy.spec.paramKind = AdmissionRegistrationV1.ParamKind { ($0.apiVersion, $0.kind) = ("apps/v1", "Box") }
+        simulation.create(policy)
+        simulation.settle()
+        let status = simulation.world.list(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self).first?.status
+        let warnings = status?.typeChecking?.expressionWarnings ?? []
+        #expect(warnings.map(\.fieldRef) == ["spec.validations[1].expression", "spec.validations[2].expression"])
+        let text = "apps/v1, Kind=Box: ERROR: <input>:1:7: undefined field 'witdh'"
+        #expect(warnings.allSatisfy { $0.warning.hasPrefix(text) })
+    }
 }

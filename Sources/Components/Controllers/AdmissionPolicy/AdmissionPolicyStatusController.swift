@@ -14,13 +14,19 @@ package struct AdmissionPolicyStatusController: Controller {
     /// Makes the controller.
     package init() {}
 
-    package var watches: [Watch<ObjectKey>] { [.objects(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self)] }
+    package var watches: [Watch<ObjectKey>] {
+        [
+            .objects(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self),
+            .reading(APIExtensionsV1.CustomResourceDefinition.self),
+        ]
+    }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let policy = world.get(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self, key),
             policy.status.typeChecking == nil || policy.status.observedGeneration != policy.metadata.generation
         else { return Reconciliation() }
-        let warnings = PolicyTypeCheck.warnings(policy, .builtIn).map(\.underlying.jsonValue)
+        let definitions = world.list(APIExtensionsV1.CustomResourceDefinition.self)
+        let warnings = PolicyTypeCheck.warnings(policy, .builtIn, definitions: definitions).map(\.underlying.jsonValue)
         let status: JSONValue = [
             "observedGeneration": .integer(policy.metadata.generation),
             "typeChecking": ["expressionWarnings": .array(warnings)],
