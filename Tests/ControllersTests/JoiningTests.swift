@@ -36,6 +36,18 @@ struct JoiningTests {
         #expect(cleaning.requeueAt == (writes == 0 ? Self.now + .seconds(60) : nil))
     }
 
+    @Test func aSecretOfAnOddFormSignsButDoesNotAuthenticate() throws {
+        let data = [
+            "token-id": "abcdef", "token-secret": "Short", "usage-bootstrap-signing": "true",
+            "usage-bootstrap-authentication": "true",
+        ]
+        let record = BootstrapToken.Record(
+            secretName: "bootstrap-token-abcdef",
+            data: data.mapValues { Array($0.utf8) }
+        )
+        #expect(record?.usages == [.signing])
+    }
+
     /// A node that reports an address, and requests a serving certificate; by default for its name and that address.
     struct Request: Sendable {
         var node = "worker"

@@ -13,7 +13,7 @@ package struct BootstrapToken: Hashable, Sendable {
 
     /// The public part, 6 characters.
     package let id: String
-    /// The secret part, 16 characters.
+    /// The secret part, 16 characters. In a `Record` that only signs, it may have any form.
     package let secret: String
 
     /// Nil unless the text has the form `[a-z0-9]{6}.[a-z0-9]{16}`.
@@ -24,6 +24,8 @@ package struct BootstrapToken: Hashable, Sendable {
         self.id = String(parts[0])
         self.secret = String(parts[1])
     }
+
+    private init(id: String, secret: String) { (self.id, self.secret) = (id, secret) }
 
     /// A new token from the system's random number generator.
     package init() {
@@ -77,15 +79,17 @@ extension BootstrapToken {
         package init(_ token: BootstrapToken) { self.token = token }
 
         /// Returns nil unless the data hold a token that matches the Secret's name. A malformed expiration means
-        /// expired.
+        /// expired. As in Kubernetes, a secret of another form than the usual can sign, but cannot authenticate.
         package init?(secretName: String, data: [String: [UInt8]]) {
             func text(_ key: String) -> String { String(decoding: data[key] ?? [], as: UTF8.self) }
-            guard let token = BootstrapToken("\(text("token-id")).\(text("token-secret"))"),
-                secretName == BootstrapToken.secretName(id: token.id)
+            let token = BootstrapToken(id: text("token-id"), secret: text("token-secret"))
+            guard token.id.utf8.count == 6, token.id.allSatisfy(BootstrapToken.alphabet.contains),
+                !token.secret.isEmpty, secretName == BootstrapToken.secretName(id: token.id)
             else { return nil }
             self.token = token
             self.expiration = text("expiration").isEmpty ? nil : TimeText.decode(text("expiration"))?.seconds ?? 0
             self.usages = Usage.allCases.filter { text("usage-bootstrap-\($0.rawValue)") == "true" }
+            if BootstrapToken(token.text) == nil { self.usages.removeAll { $0 == .authentication } }
             self.extraGroups = text("auth-extra-groups").split(separator: ",").map(String.init)
             self.description = text("description")
         }
