@@ -51,6 +51,8 @@ struct YAMLWriterTests {
         ("-a", "-a"), ("it's", "it's"), ("'q'", "'''q'''"), (" a", "' a'"), ("a\tb", "\"a\\tb\""), ("a\n", "|\n  a"),
         ("a\nb", "|-\n  a\n  b"), ("a\n\n", "|+\n  a\n"), ("a \nb", "\"a \\nb\""), ("@x", "'@x'"), ("é", "é"),
         ("10:20", "\"10:20\""), ("{}", "'{}'"), ("0644", "\"0644\""), ("2001-01-01", "\"2001-01-01\""), ("a:", "'a:'"),
+        ("0X1F", "\"0X1F\""), ("0B11", "\"0B11\""), ("-0O17", "\"-0O17\""), ("0X", "0X"),
+        ("0xFFFFFFFFFFFFFFFF", "\"0xFFFFFFFFFFFFFFFF\""),
     ])
     func scalars(text: String, written: String) throws {
         #expect(YAMLWriter.text(["k": .string(text)]) == "k: \(written)\n")

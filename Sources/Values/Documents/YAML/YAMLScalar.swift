@@ -35,24 +35,29 @@ enum YAMLScalar {
     private static func number(_ text: String) -> JSONValue? {
         let negative = text.hasPrefix("-")
         let digits = negative || text.hasPrefix("+") ? String(text.dropFirst()) : text
-        if let integer = Self.integer(digits, negative: negative) { return .integer(integer) }
+        if let integer = Self.integer(Int64.self, digits, negative: negative) { return .integer(integer) }
+        if text == digits, let large = Self.integer(UInt64.self, digits, negative: false) {
+            return .double(Double(large))
+        }
         guard Self.isDecimal(digits), let double = Double(text), double.isFinite else { return nil }
         // Go writes a float of a whole value without a point.
         if double == double.rounded(), abs(double) < 1e15 { return .integer(Int64(double)) }
         return .double(double)
     }
 
-    /// 12, 0x1F, 0b101, and 0644, which is octal.
-    private static func integer(_ digits: String, negative: Bool) -> Int64? {
+    /// 12, 0x1F, 0b101, 0o17, and 0644, which is octal too. The letter of the radix may be a capital.
+    private static func integer<Number: FixedWidthInteger>(_: Number.Type, _ digits: String, negative: Bool) -> Number?
+    {
         let (radix, prefix) =
-            if digits.hasPrefix("0x") { (16, 2) } else if digits.hasPrefix("0b") {
-                (2, 2)
-            } else if digits.hasPrefix("0o") {
-                (8, 2)
-            } else if digits.count > 1, digits.hasPrefix("0") { (8, 1) } else { (10, 0) }
+            switch String(digits.prefix(2)) {
+            case "0x", "0X": (16, 2)
+            case "0b", "0B": (2, 2)
+            case "0o", "0O": (8, 2)
+            default: digits.count > 1 && digits.hasPrefix("0") ? (8, 1) : (10, 0)
+            }
         let rest = digits.dropFirst(prefix)
         guard let first = rest.first, first != "+", first != "-" else { return nil }
-        return Int64((negative ? "-" : "") + rest, radix: radix)
+        return Number((negative ? "-" : "") + rest, radix: radix)
     }
 
     /// `[0-9]*\.?[0-9]+([eE][-+]?[0-9]+)?` or with a trailing point.
