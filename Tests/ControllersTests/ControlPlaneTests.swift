@@ -60,8 +60,10 @@ struct ControlPlaneTests {
                     && endpoints?.subsets.first?.addresses.count == 3
             }
             try await eventually("events must tell of it") {
-                let reasons = try await plane.client.list(CoreV1.Event.self, namespace: "default").items.map(\.reason)
-                return reasons.count { $0 == "Scheduled" } == 3 && reasons.count { $0 == "SuccessfulCreate" } == 3
+                let events = try await plane.client.list(CoreV1.Event.self, namespace: "default").items
+                let reasons = events.map(\.reason)
+                return events.count { $0.reason == "Scheduled" && $0.action == "Binding" } == 3
+                    && reasons.count { $0 == "SuccessfulCreate" } == 3
                     && reasons.contains("ScalingReplicaSet")
             }
             let map = try await plane.client.get(CoreV1.ConfigMap.self, namespace: "default", name: "kube-root-ca.crt")

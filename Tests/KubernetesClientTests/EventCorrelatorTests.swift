@@ -30,6 +30,27 @@ struct EventCorrelatorTests {
         #expect(other.count == 1 && other.metadata.name != first.metadata.name)
     }
 
+    @Test func anEventWithAnActionHasTheNewerFields() {
+        var correlator = EventCorrelator(component: "scheduler", host: "n1")
+        let events = [0, 30].map { seconds in
+            correlator.observe(
+                self.pod,
+                .warning,
+                reason: "FailedScheduling",
+                message: "x" + String(repeating: "é", count: 600),
+                action: EventAction("Scheduling"),
+                now: self.start + .seconds(seconds)
+            )
+        }
+        #expect(events.allSatisfy { $0.action == "Scheduling" && $0.reportingInstance == "scheduler-n1" })
+        #expect(
+            events.allSatisfy { $0.eventTime.seconds == 1_700_000_000 && $0.count == 0 && $0.source.component.isEmpty }
+        )
+        #expect(events.map { $0.series?.count } == [nil, 2])
+        #expect(events.map(\.lastSeenSeconds) == [1_700_000_000, 1_700_000_030])
+        #expect(events[0].message.utf8.count == 1023 && events[0].message.hasSuffix("é ..."))
+    }
+
     @Test(arguments: ["2001:db8::1", String(repeating: "a", count: 253)])
     func anEventHasAValidNameWhateverItsObjectIsCalled(name: String) {
         var correlator = EventCorrelator(component: "c")

@@ -21,6 +21,8 @@ package final class Scheduler: Sendable {
         package var leaderElectionIdentity: String?
         /// Says whether no other candidate is expected in that election.
         package var isOnlyCandidate: @Sendable () -> Bool = { false }
+        /// The name of the machine, which events name as part of their `reportingInstance`.
+        package var hostName = "localhost"
         /// The time source.
         package var clock: any WallClock
         /// The random seed for choosing between equally good nodes.
@@ -62,7 +64,16 @@ package final class Scheduler: Sendable {
         self.informers = SharedInformers(client: client, clock: clock, seed: configuration.seed, logger: logger)
         self.recorders = Dictionary(
             uniqueKeysWithValues: configuration.settings.profiles.keys.map {
-                ($0, EventRecorder(client: client, component: $0, clock: clock, logger: logger))
+                (
+                    $0,
+                    EventRecorder(
+                        client: client,
+                        component: $0,
+                        host: configuration.hostName,
+                        clock: clock,
+                        logger: logger
+                    )
+                )
             }
         )
         self.observePodsAndNodes()
@@ -322,7 +333,13 @@ package final class Scheduler: Sendable {
             self.count(attempt, of: pod, as: .scheduled)
             self.configuration.logger.succeeded(to: "bind pod", "\(pod.key)")
             let message = "Successfully assigned \(pod.key) to \(node)"
-            self.recorder(for: pod)?.record(pod.pod, .normal, reason: "Scheduled", message: message)
+            self.recorder(for: pod)?.record(
+                pod.pod,
+                .normal,
+                reason: "Scheduled",
+                message: message,
+                action: EventAction("Binding")
+            )
         } catch {
             guard !Task.isCancelled else { return }
             let isGone = (error as? StatusError)?.isNotFound ?? false
@@ -386,7 +403,13 @@ package final class Scheduler: Sendable {
             try await self.updateStatus(of: pod) { $0.status.extendedResourceClaimStatus = extended }
             if written.contains(where: { BindingConditions(of: $0) == .pending }) {
                 let message = "waiting for binding conditions for device on node \(node)"
-                self.recorder(for: pod)?.record(pod.pod, .normal, reason: "BindingConditionsPending", message: message)
+                self.recorder(for: pod)?.record(
+                    pod.pod,
+                    .normal,
+                    reason: "BindingConditionsPending",
+                    message: message,
+                    action: EventAction("Scheduling")
+                )
             }
         } catch {
             failure = "\(error)"
@@ -470,7 +493,8 @@ package final class Scheduler: Sendable {
             return
         }
         let message = "Preempted by pod \(pod.uid) on node \(node)"
-        self.recorder(for: pod)?.record(victim.pod, .normal, reason: "Preempted", message: message)
+        let action = EventAction("Preempting", related: CoreV1.ObjectReference(to: pod.pod.underlying))
+        self.recorder(for: pod)?.record(victim.pod, .normal, reason: "Preempted", message: message, action: action)
     }
 
     private func patchStatus(_ pod: CoreV1.Pod, _ patch: JSONValue) async throws {
@@ -509,7 +533,13 @@ package final class Scheduler: Sendable {
         message: String,
         nominatedNode: String? = nil
     ) async {
-        self.recorder(for: pod)?.record(pod.pod, .warning, reason: "FailedScheduling", message: message)
+        self.recorder(for: pod)?.record(
+            pod.pod,
+            .warning,
+            reason: "FailedScheduling",
+            message: message,
+            action: EventAction("Scheduling")
+        )
         let now = self.configuration.clock.now()
         do {
             try await self.updateStatus(of: pod) { current in

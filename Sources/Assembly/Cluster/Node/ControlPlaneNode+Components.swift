@@ -142,6 +142,7 @@ extension ControlPlaneNode {
             seed: .random(in: 0...UInt64.max),
             logger: self.logger.of("scheduler")
         )
+        configuration.hostName = self.options.nodeName
         configuration.settings = try SchedulerSettings(self.options)
         configuration.settings.features = self.options.features
         configuration.leaderElectionIdentity = self.candidate

@@ -195,14 +195,10 @@ struct Describer {
             let options = ListOptions(fieldSelector: selector)
             events += try await self.session.client.list(CoreV1.Event.self, namespace: namespace, options).items
         }
-        return events.sorted { Self.lastSeen($0) < Self.lastSeen($1) }.map { event in
+        return events.sorted { $0.lastSeenSeconds < $1.lastSeenSeconds }.map { event in
             let part = event.involvedObject.fieldPath.nonEmpty.map { "\($0): " } ?? ""
             return [event.type, event.reason, self.age(of: event), Self.source(event), part + event.message]
         }
-    }
-
-    private static func lastSeen(_ event: CoreV1.Event) -> Int64 {
-        max(event.lastTimestamp.seconds, event.eventTime.seconds)
     }
 
     private static func source(_ event: CoreV1.Event) -> String {
@@ -211,9 +207,10 @@ struct Describer {
 
     private func age(of event: CoreV1.Event) -> String {
         func ago(_ seconds: Int64) -> String { HumanDuration.text(.seconds(self.now.secondsSinceEpoch - seconds)) }
-        let last = ago(Self.lastSeen(event))
-        guard event.count > 1, event.firstTimestamp.seconds > 0 else { return last }
-        return "\(last) (x\(event.count) over \(ago(event.firstTimestamp.seconds)))"
+        let last = ago(event.lastSeenSeconds)
+        let first = event.eventTime.seconds > 0 ? event.eventTime.seconds : event.firstTimestamp.seconds
+        guard event.occurrences > 1, first > 0 else { return last }
+        return "\(last) (x\(event.occurrences) over \(ago(first)))"
     }
 }
 

@@ -34,6 +34,7 @@ struct SchedulerCommand: AsyncParsableCommand {
             seed: .random(in: 0...UInt64.max),
             logger: logger
         )
+        configuration.hostName = NodeAddress.hostName()
         configuration.settings = settings
         configuration.settings.features = try self.features.gates(logger: logger)
         if self.leaderElect ?? settings.electsLeader { configuration.leaderElectionIdentity = LeaderIdentity.make() }

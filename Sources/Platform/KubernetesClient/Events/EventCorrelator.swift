@@ -8,12 +8,16 @@ package struct EventCorrelator: Sendable {
     /// The number of observations between sweeps for expired events.
     private static let sweepInterval = 64
 
+    /// The API's limits for an event with an action.
+    private static let bytesMax = (note: 1024, instance: 128)
+
     /// The key by which events are deduplicated.
     private struct Identity: Hashable {
         var object: CoreV1.ObjectReference
         var type: EventType
         var reason: String
         var message: String
+        var action: EventAction?
     }
 
     /// The part of an event that is not in its key, as thousands are cached.
@@ -40,17 +44,19 @@ package struct EventCorrelator: Sendable {
         self.host = host
     }
 
-    /// Returns the Event to write. The caller creates it if its count is 1, and updates it otherwise.
+    /// Returns the Event to write. The caller creates it at its first occurrence, and updates it otherwise.
+    /// - Parameter action: gives the event the fields of `events.k8s.io`, in place of the deprecated ones.
     package mutating func observe(
         _ object: CoreV1.ObjectReference,
         _ type: EventType,
         reason: String,
         message: String,
+        action: EventAction? = nil,
         now: Instant
     ) -> CoreV1.Event {
         var subject = object
         subject.resourceVersion = ""
-        let identity = Identity(object: subject, type: type, reason: reason, message: message)
+        let identity = Identity(object: subject, type: type, reason: reason, message: message, action: action)
         self.seen += 1
         if self.seen.isMultiple(of: Self.sweepInterval) { self.forgetExpired(now: now) }
         if var entry = self.entries[identity] {
@@ -87,22 +93,40 @@ package struct EventCorrelator: Sendable {
     }
 
     private func makeEvent(_ identity: Identity, _ entry: Entry, now: Instant) -> CoreV1.Event {
-        CoreV1.Event {
+        var event = CoreV1.Event {
             $0.metadata.name = entry.name
             $0.metadata.namespace = identity.object.namespace.nonEmpty ?? "default"
             $0.involvedObject = identity.object
             $0.involvedObject.resourceVersion = entry.resourceVersion
             $0.reason = identity.reason
             $0.message = identity.message
-            $0.source.component = self.component
-            $0.source.host = self.host
             $0.reportingComponent = self.component
             $0.reportingInstance = self.host
-            $0.firstTimestamp = MetaV1.Time(entry.first)
-            $0.lastTimestamp = MetaV1.Time(now)
-            $0.count = entry.count
             $0.type = identity.type.rawValue
         }
+        guard let action = identity.action else {
+            (event.source.component, event.source.host) = (self.component, self.host)
+            (event.firstTimestamp, event.lastTimestamp) = (MetaV1.Time(entry.first), MetaV1.Time(now))
+            event.count = entry.count
+            return event
+        }
+        (event.action, event.related) = (action.name, action.related)
+        event.reportingInstance = Self.cut("\(self.component)-\(self.host)", to: Self.bytesMax.instance)
+        event.message = Self.cut(identity.message, to: Self.bytesMax.note)
+        event.eventTime = MetaV1.MicroTime(entry.first)
+        guard entry.count > 1 else { return event }
+        event.series = CoreV1.EventSeries { ($0.count, $0.lastObservedTime) = (entry.count, MetaV1.MicroTime(now)) }
+        return event
+    }
+
+    /// Shortens a text that has too many bytes, and marks the cut.
+    private static func cut(_ text: String, to bytesMax: Int) -> String {
+        guard text.utf8.count > bytesMax else { return text }
+        let mark = " ..."
+        var rest = String(decoding: text.utf8.prefix(bytesMax - mark.utf8.count), as: UTF8.self)
+        // A character that was cut in two has become a replacement character, which may be longer.
+        while rest.utf8.count + mark.utf8.count > bytesMax { rest.unicodeScalars.removeLast() }
+        return rest + mark
     }
 
     private mutating func forgetExpired(now: Instant) {
@@ -115,5 +139,15 @@ package struct EventCorrelator: Sendable {
         let byAge = self.entries.values.map(\.lastSeen).sorted()
         let limit = byAge[byAge.count / 4]
         self.entries = self.entries.filter { $0.value.lastSeen > limit }
+    }
+}
+
+extension CoreV1.Event {
+    /// The number of times that the event has occurred, in either of its forms.
+    package var occurrences: Int32 { self.series?.count ?? Swift.max(1, self.count) }
+
+    /// The time of its last occurrence in seconds since the epoch, in either of its forms.
+    package var lastSeenSeconds: Int64 {
+        self.series?.lastObservedTime.seconds ?? Swift.max(self.lastTimestamp.seconds, self.eventTime.seconds)
     }
 }

@@ -39,9 +39,16 @@ package final class EventRecorder: Sendable {
         _ object: some TypedMessage,
         _ type: EventType,
         reason: String,
-        message: String
+        message: String,
+        action: EventAction? = nil
     ) {
-        self.record(CoreV1.ObjectReference(to: object.underlying), type, reason: reason, message: message)
+        self.record(
+            CoreV1.ObjectReference(to: object.underlying),
+            type,
+            reason: reason,
+            message: message,
+            action: action
+        )
     }
 
     /// Records an event about the referenced object.
@@ -49,13 +56,14 @@ package final class EventRecorder: Sendable {
         _ reference: CoreV1.ObjectReference,
         _ type: EventType,
         reason: String,
-        message: String
+        message: String,
+        action: EventAction? = nil
     ) {
         let now = self.clock.now()
         self.state.withLock { state in
             guard state.queue.count < Self.queuedMax else { return }
             state.queue.append(
-                state.correlator.observe(reference, type, reason: reason, message: message, now: now)
+                state.correlator.observe(reference, type, reason: reason, message: message, action: action, now: now)
             )
         }
         self.wakeup.signal()
@@ -75,7 +83,7 @@ package final class EventRecorder: Sendable {
 
     private func write(_ event: CoreV1.Event) async {
         do {
-            if event.count == 1 {
+            if event.occurrences == 1 {
                 try await self.client.create(event)
             } else {
                 try await self.client.update(event)

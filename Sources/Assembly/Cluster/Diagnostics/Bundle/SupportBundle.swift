@@ -144,12 +144,12 @@ package struct SupportBundle: Sendable {
     }
 
     private static func row(_ event: CoreV1.Event) -> [String] {
-        let time = TimeText.encode(seconds: max(event.lastTimestamp.seconds, event.metadata.creationTimestamp.seconds))
+        let time = TimeText.encode(seconds: max(event.lastSeenSeconds, event.metadata.creationTimestamp.seconds))
         let object = "\(event.involvedObject.kind) \(event.metadata.namespace)/\(event.involvedObject.name)"
         // The events of probes and hooks quote a container's command or output, which may hold its Secrets.
         let quotes = ["Unhealthy", "ProbeWarning", "FailedPostStartHook", "FailedPreStopHook"].contains(event.reason)
         let message = quotes ? "\(event.message.prefix { $0 != ":" }): \(Redaction.placeholder)" : event.message
-        return [time, event.type, object, event.reason, "x\(event.count)", message]
+        return [time, event.type, object, event.reason, "x\(event.occurrences)", message]
     }
 
     private static func row(_ pod: CoreV1.Pod) -> [String] {
