@@ -52,12 +52,13 @@ struct RegistryPullTests {
     @Test func anImageComesFromARegistryAndGoes() async throws {
         try await RuntimeFixture.run { runtime in
             try await self.withRegistry(runtime) { name in
-                let reference = try await self.pull(runtime, name)
-                #expect(reference.hasPrefix("127.0.0.1:\(self.port)/team/app@sha256:"))
-                #expect(try await self.pull(runtime, reference) == reference, "pulling by digest finds the same")
+                let id = try await self.pull(runtime, name)
                 let image = try #require(try await self.images(runtime).first)
+                #expect(image.id == id)
                 #expect(image.repoTags == [name])
-                #expect(image.repoDigests == [reference])
+                let reference = try #require(image.repoDigests.first)
+                #expect(reference.hasPrefix("127.0.0.1:\(self.port)/team/app@sha256:"))
+                #expect(try await self.pull(runtime, reference) == id, "pulling by digest finds the same")
                 for absent in ["127.0.0.1:\(self.port)/team/app:v2", "127.0.0.1:\(self.port)/none"] {
                     await #expect(throws: GRPCStatus.self) { _ = try await self.pull(runtime, absent) }
                 }
@@ -90,7 +91,7 @@ struct RegistryPullTests {
                 let directory = runtime.configuration.registryConfigPath + "/registry.invalid"
                 try Files.makeDirectories(directory)
                 try Files.write(Array(hosts.utf8), to: directory + "/hosts.toml")
-                #expect(try await self.pull(runtime, name).hasPrefix("registry.invalid/team/app@sha256:"))
+                #expect(try await self.pull(runtime, name).hasPrefix("sha256:"))
                 #expect(try await self.images(runtime).map(\.repoTags) == [[name]])
                 try Files.write(Array("server = 1".utf8), to: directory + "/hosts.toml")
                 let error = await #expect(throws: GRPCStatus.self) { _ = try await self.pull(runtime, name) }

@@ -25,7 +25,7 @@ struct ImageCRIService: Sendable {
         }
         router.register(Methods.pullImage) { request, _ in
             let image = try await self.pull(request)
-            return CRI.PullImageResponse { $0.imageRef = image.digests.first ?? image.id.description }
+            return CRI.PullImageResponse { $0.imageRef = image.id.description }
         }
         router.register(Methods.removeImage) { request, _ in
             let (name, layers) = (request.image.image, engine.records.layersInUse)
