@@ -74,7 +74,7 @@ struct ContainerFactory: Sendable {
         let id = RandomID.make()
         let user = try await UserResolver(layers: layers).resolve(
             config.linux.securityContext,
-            imageUser: imageConfiguration.config?.user ?? ""
+            imageUser: image.user
         )
         let scope = self.context.units == nil ? nil : SandboxScopes.cgroup(of: sandbox)
         let imageSignal = imageConfiguration.config?.stopSignal.flatMap { Signal.number($0) }

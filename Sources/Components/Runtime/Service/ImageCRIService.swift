@@ -73,12 +73,11 @@ struct ImageCRIService: Sendable {
             $0.size = UInt64(max(0, image.size))
             $0.pinned = image.isPinned
             $0.spec = CRI.ImageSpec { $0.image = image.id.description }
-            let name = String(image.user.prefix { $0 != ":" })
             // The kubelet uses this to check `runAsNonRoot`.
-            if let number = Int64(name) {
-                $0.uid = CRI.Int64Value { $0.value = number }
-            } else {
-                $0.username = name
+            switch ImageUser(image.user).user {
+            case .number(let number)?: $0.uid = CRI.Int64Value { $0.value = number }
+            case .name(let name)?: $0.username = name
+            case nil: break
             }
         }
     }

@@ -21,21 +21,17 @@ struct UserResolver {
         guard context.underlying.has(5) || !context.runAsUsername.isEmpty || !context.underlying.has(12) else {
             throw RuntimeError(.invalidArgument, "run_as_group is set without run_as_user or run_as_username")
         }
-        let parts = imageUser.split(separator: ":", maxSplits: 1).map(String.init)
-        var wanted = parts.first ?? ""
-        var wantedGroup = parts.count > 1 ? parts[1] : nil
+        var wanted = ImageUser(imageUser)
         if context.underlying.has(5) {
-            wanted = "\(context.runAsUser.value)"
-            wantedGroup = nil
+            (wanted.user, wanted.group) = (.number(context.runAsUser.value), nil)
         } else if !context.runAsUsername.isEmpty {
-            wanted = context.runAsUsername
-            wantedGroup = nil
+            (wanted.user, wanted.group) = (ImageUser.Identity(context.runAsUsername), nil)
         }
-        let account = try self.account(wanted)
+        let account = try self.account(wanted.user)
         var group = account.group
         if context.underlying.has(12) {
             group = UInt32(truncatingIfNeeded: context.runAsGroup.value)
-        } else if let wantedGroup {
+        } else if let wantedGroup = wanted.group {
             group = try self.groupNumber(wantedGroup)
         }
         var additional = context.supplementalGroups.map { UInt32(truncatingIfNeeded: $0) }
@@ -45,28 +41,42 @@ struct UserResolver {
         return ProcessUser(user: account.user, group: group, additionalGroups: unique, hasAccount: account.isListed)
     }
 
-    private func account(_ wanted: String) throws -> Account {
+    private func account(_ wanted: ImageUser.Identity?) throws -> Account {
         let entries = self.passwd.lines.compactMap { fields -> Account? in
             guard fields.count >= 4, let user = UInt32(fields[2]), let group = UInt32(fields[3]) else { return nil }
             return Account(name: fields[0], user: user, group: group, isListed: true)
         }
-        if wanted.isEmpty { return entries.first { $0.user == 0 } ?? Account(name: "root", user: 0, group: 0) }
-        if let number = UInt32(wanted) {
+        switch wanted {
+        case nil: return entries.first { $0.user == 0 } ?? Account(name: "root", user: 0, group: 0)
+        case .number(let given)?:
+            let number = try Self.id(given, of: "uid")
             return entries.first { $0.user == number } ?? Account(name: "", user: number, group: 0)
+        case .name(let name)?:
+            guard let found = entries.first(where: { $0.name == name }) else {
+                throw RuntimeError(.invalidArgument, "user \(name) is not in the image's passwd file")
+            }
+            return found
         }
-        guard let found = entries.first(where: { $0.name == wanted }) else {
-            throw RuntimeError(.invalidArgument, "user \(wanted) is not in the image's passwd file")
-        }
-        return found
     }
 
-    private func groupNumber(_ wanted: String) throws -> UInt32 {
-        if let number = UInt32(wanted) { return number }
-        let found = self.group.lines.first { $0.count >= 3 && $0[0] == wanted }
-        guard let number = found.flatMap({ UInt32($0[2]) }) else {
-            throw RuntimeError(.invalidArgument, "group \(wanted) is not in the image's group file")
+    private func groupNumber(_ wanted: ImageUser.Identity) throws -> UInt32 {
+        switch wanted {
+        case .number(let given): return try Self.id(given, of: "gid")
+        case .name(let name):
+            let found = self.group.lines.first { $0.count >= 3 && $0[0] == name }
+            guard let number = found.flatMap({ UInt32($0[2]) }) else {
+                throw RuntimeError(.invalidArgument, "group \(name) is not in the image's group file")
+            }
+            return number
         }
-        return number
+    }
+
+    /// Refuses the IDs that containerd does. Larger ones could wrap around to root, or mean "unchanged" to the kernel.
+    private static func id(_ number: Int64, of kind: String) throws -> UInt32 {
+        guard (0...Int64(Int32.max)).contains(number) else {
+            throw RuntimeError(.invalidArgument, "invalid USER value \"\(number)\": \(kind) out of range")
+        }
+        return UInt32(number)
     }
 
     private func groups(ofMember name: String) -> [UInt32] {
