@@ -5,7 +5,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
-internal import Runtime
 internal import Synchronization
 internal import Transport
 
@@ -99,11 +98,14 @@ final class BenchCluster {
         } ?? false
     }
 
-    func images() throws -> ImageStore { try ImageStore(directory: self.directory + "/data/images") }
+    /// Imports an OCI layout with the cluster's own program, since another build may keep its images differently.
+    func importImage(_ layout: String) async throws {
+        try await Program(path: self.program).run(["image", "import", layout, "--data-dir", self.directory + "/data"])
+    }
 
     /// Puts the sample's image into the cluster's store.
     func addSampleImage() async throws {
-        try await SampleImage.ensure(in: self.images(), scratch: self.stateDirectory)
+        try await SampleImage.withLayout(scratch: self.stateDirectory) { try await self.importImage($0) }
     }
 
     func makeClient() throws -> KubernetesClient {

@@ -35,12 +35,12 @@ struct NodeRuntime: Sendable {
         let client = GRPCClient(http: try HTTPClient(endpoint: .unix(path: socket), logger: BenchCluster.logger))
         try process.start()
         try await process.wait { (try? await client.call(CRI.RuntimeService.version, CRI.VersionRequest())) != nil }
-        if martlet == nil {
+        if let martlet {
+            try await Program(path: martlet).run(["image", "import", layout, "--data-dir", root])
+        } else {
             let archive = layout + ".tar"
             try await Program(path: "/bin/tar").run(["-C", layout, "-cf", archive, "."])
             try await Program(path: "/usr/bin/ctr").run(["-a", socket, "-n", "k8s.io", "images", "import", archive])
-        } else {
-            _ = try await ImageStore(directory: root + "/images").importImages(from: layout)
         }
         // containerd's CRI learns of the image a little later.
         let request = CRI.ImageStatusRequest { $0.image = CRI.ImageSpec { $0.image = Self.image } }

@@ -2,7 +2,6 @@ internal import Cluster
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
-internal import Runtime
 
 /// One contender's share of one round of the node benchmark. It needs an `IsolatedRun`, which also cleans up after it.
 struct NodeTurn {
@@ -42,7 +41,7 @@ struct NodeTurn {
         let cluster = try BenchCluster(program: martlet, stateDirectory: IsolatedRun.current.stateDirectory)
         do {
             _ = try await cluster.start()
-            _ = try await cluster.images().importImages(from: Self.makeImage())
+            try await cluster.importImage(Self.makeImage())
             try await self.measurePods(cluster.makeClient())
         } catch {
             try await cluster.remove()

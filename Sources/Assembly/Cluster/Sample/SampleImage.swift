@@ -28,12 +28,16 @@ package struct SampleImage {
     /// Makes and imports the image, unless the store has it.
     package static func ensure(in store: ImageStore, scratch: String) async throws {
         if try store.find(Self.name) != nil { return }
+        try await Self.withLayout(scratch: scratch) { _ = try await store.importImages(from: $0) }
+    }
+
+    /// Makes the image as an OCI layout, whose path is valid during `body`.
+    package static func withLayout(scratch: String, _ body: (String) async throws -> Void) async throws {
         let directory = "\(scratch)/sample-image"
         try Files.makeDirectories(directory, mode: 0o700)
         defer { try? Files.removeTree(directory) }
         let script = "hostname > /www/index.html; exec httpd -f -p \(Self.port) -h /www"
-        let layout = try await Self.makeLayout(in: directory, name: Self.name, command: ["sh", "-c", script])
-        _ = try await store.importImages(from: layout)
+        try await body(try await Self.makeLayout(in: directory, name: Self.name, command: ["sh", "-c", script]))
     }
 
     /// Creates an OCI image layout in an existing directory, and returns its path.
