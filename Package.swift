@@ -172,6 +172,7 @@ let package = Package(
         .target(name: "CCrash", path: "Sources/C/CCrash", linkerSettings: [.linkedLibrary("backtrace")]),
         .target(name: "CCommit", path: "Sources/C/CCommit"),
         .target(name: "CDeviceFilter", path: "Sources/C/CDeviceFilter"),
+        .target(name: "CJail", path: "Sources/C/CJail"),
         .target(name: "CDashboard", path: "Sources/C/CDashboard"),
         .target(name: "CTOML", path: "Sources/C/CTOML", linkerSettings: [.linkedLibrary("tomlplusplus")]),
         // Layer 1: values
@@ -266,7 +267,8 @@ let package = Package(
             "Runtime",
             [
                 "CLinux", "CTOML", "Core", "Documents", "RPCMessages", "Streams", "Linux", "Transport", "RPC",
-                "Archives", nio, nioPosix, crypto, "Logs", "Systemd", logging, "CDeviceFilter", "Blocking",
+                "Archives", nio, nioPosix, nioHTTP1, crypto, "Logs", "Systemd", logging, "CDeviceFilter", "CJail",
+                "Blocking",
             ]
         ),
         library(.components, "Shim", ["Core", "RPCMessages", "Linux"]),
@@ -359,7 +361,7 @@ let package = Package(
             ]
         ),
         // Layer 7: programs
-        program("martlet", ["CCommit", "Cluster", "MartletCommands", "CommandLineTool"]),
+        program("martlet", ["CCommit", "Runtime", "Cluster", "MartletCommands", "CommandLineTool"]),
         program("martlet-bench", ["Benchmarks", arguments]),
         example("LeaderElection", ["KubernetesClient", logging, lifecycle], exclude: ["reporter.yaml"]),
         example("WatchPods", ["KubernetesClient"]),
@@ -389,7 +391,7 @@ let package = Package(
             name: "Fuzzing",
             dependencies: [
                 "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "HTTP2", "Streams", "DNSMessages",
-                "RPC", "APIServer", nio,
+                "RPC", "APIServer", "Linux", "Archives", "Runtime", nio,
             ],
             path: "Tests/Fuzzing",
             swiftSettings: strict

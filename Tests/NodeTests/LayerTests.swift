@@ -1,5 +1,6 @@
 import Archives
 import Linux
+import Logging
 import TestSupport
 import Testing
 
@@ -14,6 +15,15 @@ import Testing
         try body(path)
     }
 
+    private var workers: ImageWorkers { ImageWorkers(logger: Logger(label: "test")) }
+
+    /// Unpacks a layer as a pull does, in a confined worker.
+    private func extract(archive: String, to directory: String) throws -> LayerExtractor.Content {
+        let file = try Descriptor(path: archive, .readOnly)
+        let unpacking = WorkerJob.Unpacking(kind: .layer, name: archive, directory: directory)
+        return try self.workers.unpack(unpacking, returning: LayerExtractor.Content.self) { try file.read(into: $0) }
+    }
+
     private func shell(_ script: String) throws { try BusyboxImage.run("/bin/sh", ["-ec", script]) }
 
     private func output(_ program: String, _ arguments: [String]) throws -> String {
@@ -21,7 +31,7 @@ import Testing
         return String(decoding: try child.run(silenceMilliseconds: 5000).output, as: UTF8.self)
     }
 
-    @Test(arguments: ["", "| gzip", "| zstd -q"])
+    @Test(arguments: ["", "| gzip", "| zstd -q", "| xz -0"])
     func everythingInALayerIsKept(_ compression: String) throws {
         try self.withScratch { path in
             try self.shell(
@@ -32,7 +42,7 @@ import Testing
                 tar --numeric-owner -cf - . \(compression) >\(path)/layer
                 """
             )
-            let content = try LayerExtractor.extract(archive: path + "/layer", to: path + "/out")
+            let content = try self.extract(archive: path + "/layer", to: path + "/out")
             let list = #"find d | LC_ALL=C sort | xargs stat -c '%n %F %a %u:%g %h %Y %t:%T %N'"#
             let (left, right) = (try self.list(path + "/in", list), try self.list(path + "/out", list))
             #expect(left == right)
@@ -46,6 +56,44 @@ import Testing
     private func list(_ directory: String, _ command: String) throws -> String {
         // Times of links and devices' directories are those of the archive; access times are not compared.
         try self.output("/bin/sh", ["-c", "cd \(directory) && \(command)"])
+    }
+
+    @Test func aFileMayReplaceATreeAndHaveAnyName() throws {
+        try self.withScratch { path in
+            try self.shell(
+                """
+                cd \(path)/in; mkdir -p d/e other; touch d/e/f größe; ln größe other/link
+                LC_ALL=C.UTF-8 tar --format=pax -cf ../layer d größe other
+                rm -r d; echo text >d; tar --format=pax -rf ../layer d
+                """
+            )
+            _ = try self.extract(archive: path + "/layer", to: path + "/out")
+            #expect(try Files.names(in: path + "/out") == ["d", "größe", "other"])
+            #expect(Files.line(path + "/out/d") == "text")
+            #expect(Files.exists(path + "/out/other/link"))
+        }
+    }
+
+    @Test func aWorkerIsConfined() async throws {
+        let path = "/tmp/martlet-layer-\(RandomID.make().prefix(12))"
+        try Files.makeDirectories(path + "/marker")
+        defer { try? Files.removeTree(path) }
+        let job = WorkerJob.unpack(WorkerJob.Unpacking(kind: .layer, name: "layer", directory: path))
+        let running = try ImageWorker.start(job, among: self.workers)
+        defer { withExtendedLifetime(running) {} }
+        let process = "/proc/\(running.worker.pid)"
+        // The harness may have a filter of its own, but the worker drops its capabilities just before it adds one.
+        try await eventually {
+            let status = Files.line(process + "/status") ?? ""
+            return status.contains("CapEff:\t000000028820001b") && status.contains("Seccomp:\t2")
+        }
+        #expect(try Files.names(in: process + "/root") == ["proc", "tree"])
+        #expect(try Files.names(in: process + "/root/tree") == ["marker"])
+        let limits = try #require(Files.line(process + "/limits"))
+        #expect(limits.contains(/Max data size +1073741824\s/) && limits.contains(/Max cpu time +3600\s/))
+        try self.shell("mknod \(path)/null c 1 3")
+        #expect(Files.exists(process + "/root/tree/null"))
+        #expect(throws: SyscallError.self) { try Descriptor(path: process + "/root/tree/null", .readOnly) }
     }
 
     @Test func whiteoutsBecomeOverlays() throws {
@@ -67,7 +115,7 @@ import Testing
 
     /// Unpacks the layer and shows it on top of `low`.
     private func withOverlay(_ path: String, _ body: (String) throws -> Void) throws {
-        _ = try LayerExtractor.extract(archive: path + "/layer", to: path + "/out")
+        _ = try self.extract(archive: path + "/layer", to: path + "/out")
         let system = LinuxSystemCalls()
         for name in ["upper", "work", "merged"] { try Files.makeDirectories("\(path)/\(name)") }
         let data = "lowerdir=\(path)/out:\(path)/low,upperdir=\(path)/upper,workdir=\(path)/work"
@@ -144,7 +192,7 @@ import Testing
         try self.withScratch { path in
             try Files.makeDirectories(path + "/outside")
             try self.shell("OUT=\(path)/outside; cd \(path)/in; \(script)")
-            _ = try? LayerExtractor.extract(archive: path + "/layer", to: path + "/out")
+            _ = try? self.extract(archive: path + "/layer", to: path + "/out")
             #expect(try Files.names(in: path + "/outside").isEmpty)
             #expect(!Files.exists(path + "/evil"))
             #expect(try Files.names(in: path) == ["in", "layer", "out", "outside"])
@@ -162,7 +210,7 @@ import Testing
                 received += count
                 return count
             }
-            _ = try LayerExtractor.extract(reader, to: path + "/out")
+            _ = try LayerExtractor.extract(reader, into: DiskRoom(directory: path + "/out"))
             #expect(Files.line(path + "/out/f") == "text")
             let size = try file.size()
             #expect(Int64(received) == size, "all of it is there before it counts as durable")
@@ -174,8 +222,8 @@ import Testing
             try self.shell(
                 "cd \(path)/in; head -c 300000 /dev/urandom >f; tar -czf ../layer f; truncate -s 100000 ../layer"
             )
-            #expect(throws: ArchiveError.self) {
-                _ = try LayerExtractor.extract(archive: path + "/layer", to: path + "/out")
+            #expect(throws: RuntimeError.self) {
+                _ = try self.extract(archive: path + "/layer", to: path + "/out")
             }
         }
     }
@@ -189,15 +237,19 @@ import Testing
                 cd \(path)/in; cp /bin/true ping
                 python3 -c "import os; os.setxattr('ping', 'security.capability', \(capability))"
                 python3 -c "import os; os.setxattr('ping', 'user.note', b'hello')"
-                tar --xattrs --xattrs-include='*' -cf ../layer ping
+                ln -s ping link
+                python3 -c "import os; os.setxattr('link', 'trusted.note', b'hi', follow_symlinks=False)"
+                tar --xattrs --xattrs-include='*' -cf ../layer ping link
                 """
             )
-            _ = try LayerExtractor.extract(archive: path + "/layer", to: path + "/out")
+            _ = try self.extract(archive: path + "/layer", to: path + "/out")
             let command =
                 "python3 -c \"import os; print([(n, os.getxattr('ping', n)) for n in sorted(os.listxattr('ping'))])\""
             let (left, right) = (try self.list(path + "/in", command), try self.list(path + "/out", command))
             #expect(left == right)
             #expect(left.contains("security.capability"))
+            let note = "python3 -c \"import os; print(os.getxattr('link', 'trusted.note', follow_symlinks=False))\""
+            #expect(try self.list(path + "/out", note) == "b'hi'\n")
         }
     }
 
@@ -247,7 +299,7 @@ import Testing
             try self.shell(
                 "cd \(path)/in; echo 1 >a; tar --format=ustar -cf ../layer a; truncate -s \(length) ../layer"
             )
-            let content = try? LayerExtractor.extract(archive: path + "/layer", to: path + "/out")
+            let content = try? self.extract(archive: path + "/layer", to: path + "/out")
             let digest = ImageDigest(of: try Files.read(path + "/layer"))
             #expect(content?.diffID == (isWhole ? digest : nil))
             if isWhole, length > 0 { #expect(Files.line(path + "/out/a") == "1") }
@@ -263,11 +315,11 @@ import Testing
                 cp ../layer ../looping; tar -rf ../looping loop/f; mkdir ../other
                 """
             )
-            _ = try LayerExtractor.extract(archive: path + "/layer", to: path + "/out")
+            _ = try self.extract(archive: path + "/layer", to: path + "/out")
             #expect(Files.linkTarget(path + "/out/sbin") == "usr/bin")
             #expect(try Files.names(in: path + "/out/usr/bin") == ["new"])
             #expect(throws: SyscallError.self) {
-                try LayerExtractor.extract(archive: path + "/looping", to: path + "/other")
+                try self.extract(archive: path + "/looping", to: path + "/other")
             }
         }
     }

@@ -26,7 +26,7 @@ import Wire
     }
 
     @Test func layersHaveBounds() throws {
-        var bounds = LayerBounds(directory: "/x", system: RecordingSystemCalls())
+        var bounds = LayerBounds(DiskRoom(directory: "/x", system: RecordingSystemCalls()))
         try bounds.add(bytes: 5)
         try bounds.add(bytes: -5)
         let large = #expect(throws: RuntimeError.self) { try bounds.add(bytes: .max) }

@@ -23,6 +23,7 @@ import Testing
 
     @Test(arguments: [
         "", "UPPER", "a:", "a:-x", "a//b", "a@sha256:12", "/a", "a/", "-a", "a b", "localhost:5000/", "a@md5:00",
+        "a\0.test/b",
     ])
     func brokenNamesAreRefused(_ text: String) {
         #expect(ImageReference(text) == nil)
@@ -89,6 +90,19 @@ import Testing
             #expect(index.find(text) != nil, "\(text)")
         }
         for text in ["x", "x:2", "y:1", "aaaa", ""] { #expect(index.find(text) == nil, "\(text)") }
+    }
+
+    @Test func theOldestAndTheNewestNamesAreKept() throws {
+        var index = ImageIndex()
+        let tags = (0..<300).map { "docker.io/library/x:\($0)" }
+        for tag in tags { index.insert(try self.record("a", tags: [tag])) }
+        #expect(index.images.map(\.tags) == [Array(tags.prefix(128) + tags.suffix(128))])
+    }
+
+    @Test func aTagThatACrashLeftToTwoImagesMeansOne() throws {
+        let tag = "docker.io/library/x:1"
+        let index = ImageIndex([try self.record("a", tags: [tag]), try self.record("b", tags: [tag])])
+        #expect(index.images.map(\.tags) == [[tag], []])
     }
 
     @Test func removingOneOfTwoNamesKeepsTheImage() throws {

@@ -88,7 +88,7 @@ import Transport
                 let error = await #expect(throws: RuntimeError.self) {
                     try await scene.pull(name, on: node, beside: [other], credentials: credentials)
                 }
-                #expect(error?.message.contains("(401)") == true)
+                #expect(error?.message.contains("(401 Unauthorized)") == true)
             }
         }
         // A node that asks by itself gets only what it knows the secret digest of, and only under its own key.
@@ -162,7 +162,7 @@ import Transport
         #expect(scene.takeSent() == ["layer"])
     }
 
-    /// File systems give a new file the inode of one that was just removed, such as the index before the last.
+    /// File systems give a new file the inode of one that was just removed, such as the stamp before the last.
     @Test func anotherProcesssImportsAreSeen() async throws {
         let scene = try await ImageScene()
         let node = try await scene.node("own")

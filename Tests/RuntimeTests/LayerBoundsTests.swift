@@ -5,7 +5,7 @@ import Testing
 
 struct LayerBoundsTests {
     @Test func thePathsOfDirectoriesAreLimited() throws {
-        var bounds = LayerBounds(directory: "/none")
+        var bounds = LayerBounds(DiskRoom(directory: "/none"))
         bounds.pathBytesMax = 6000
         let implied = TextSet((1000..<2000).map { "a/\($0)" })
         try bounds.addDirectories(listed: nil, implied: implied)

@@ -95,13 +95,13 @@ import Transport
         #expect(
             try await self.message(basic) == """
                 HOST/app:v1: the image does not exist, or the registry wants credentials: name a Secret with them in \
-                the pod's imagePullSecrets (401)
+                the pod's imagePullSecrets (401 Unauthorized)
                 """
         )
         #expect(
             try await self.message(basic, credentials: .basic(user: "ann", password: "secret")) == """
                 HOST/app:v1: the registry refuses the credentials of the pull secret, or they are not for this image \
-                (401)
+                (401 Unauthorized)
                 """
         )
     }
@@ -159,7 +159,26 @@ import Transport
         let answer = Answer(status: 412, body: #"{"errors":[{"code":"DENIED","message":"not\nsigned"}]}"#)
         #expect(
             try await self.message(answer)
-                == "HOST/app:v1: the registry returned status 412 for tag v1; the registry says: not signed"
+                == "HOST/app:v1: failed to fetch tag v1: unexpected status from GET request to "
+                + "http://HOST/v2/app/manifests/v1: 412 Precondition Failed; the registry says: not signed"
         )
+    }
+
+    @Test(arguments: [
+        "403 Forbidden", "429 Too Many Requests", "500 Internal Server Error", "502 Bad Gateway",
+        "503 Service Unavailable", "504 Gateway Timeout",
+    ])
+    func aStatusIsGivenInWords(_ words: String) async throws {
+        let status = try #require(Int(words.prefix(3)))
+        #expect(try await self.message(Answer(status: status)).contains(words))
+    }
+
+    @Test func tooManyLayersAreRefusedBeforeAnyIsFetched() async throws {
+        let part = #"{"size":1,"digest":"\#(ImageDigest(of: []))"}"#
+        let layers = Array(repeating: part, count: 257).joined(separator: ",")
+        let message = try await self.message(
+            Answer(body: #"{"schemaVersion":2,"config":\#(part),"layers":[\#(layers)]}"#)
+        )
+        #expect(message.hasSuffix(" has 257 layers, and at most 256 are supported"))
     }
 }

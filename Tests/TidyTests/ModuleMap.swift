@@ -13,7 +13,7 @@ enum ModuleMap {
         [
             "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CRPCMessages",
             "CLinux", "CTOML",
-            "CDeviceFilter",
+            "CDeviceFilter", "CJail",
             "CCommit", "CCrash", "CSystemd", "CDashboard",
         ],
         ["Core", "Documents", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules"],

@@ -25,7 +25,7 @@ final class RuntimeEngine: Sendable {
         let records = try RecordStore(paths: context.paths)
         try context.paths.restrict()
         (self.context, self.records) = (context, records)
-        self.images = try ImageStore(directory: context.paths.images, clock: context.clock)
+        self.images = try ImageStore(directory: context.paths.images, clock: context.clock, logger: logger)
         self.handlers = RuntimeHandlers(try OCIRuntimeChoice(configuration), others: configuration.handlers)
         let shims = ShimTable(
             program: try configuration.foreignShimPath ?? configuration.findShim(),

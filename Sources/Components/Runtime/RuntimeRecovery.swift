@@ -124,7 +124,7 @@ struct RuntimeRecovery: Sendable {
     }
 
     /// Removes incomplete sandboxes, incomplete and orphaned containers, the tasks of exited containers, and the
-    /// leftovers of image pulls.
+    /// leftovers of image pulls. Repairs damaged images.
     private func removeRemains() async {
         // Until an exit is written to disk, the shim must keep the task so that a restarted runtime can learn of it.
         let isWritten = (try? await BlockingWork.run { try self.records.catchUp() }) != nil
@@ -141,6 +141,11 @@ struct RuntimeRecovery: Sendable {
                 guard self.records.sandboxes[id]?.isComplete == false else { return }
                 try await self.sandboxes.forget(sandbox: id)
             }
+        }
+        do {
+            try await BlockingWork.run { try self.images.repair() }
+        } catch {
+            self.context.logger.warning("failed to repair images", metadata: ["\(LogKey.error)": "\(error)"])
         }
         do {
             try await BlockingWork.run { _ = try self.images.sweep(layersInUse: self.records.layersInUse) }

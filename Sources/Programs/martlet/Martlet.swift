@@ -2,14 +2,16 @@ internal import CCommit
 internal import Cluster
 internal import CommandLineTool
 internal import MartletCommands
+internal import Runtime
 
 /// The program `martlet`: all it does is in `MartletCommands`. Linked as `mctl` or `kubectl`, or with one of these as
 /// its first argument, it is the client.
 @main
 struct Martlet {
     static func main() {
-        ProgramVersion.record(commit: String(cString: martlet_commit()))
         let words = CommandLine.arguments
+        WorkerProgram.runIfAsked(by: words)
+        ProgramVersion.record(commit: String(cString: martlet_commit()))
         if MctlCommand.names.contains(String(words.first?.split(separator: "/").last ?? "")) {
             AsyncMain.run { await MctlCommand.run(commandLine: words) }
         } else if MctlCommand.names.contains(words.dropFirst().first ?? "") {

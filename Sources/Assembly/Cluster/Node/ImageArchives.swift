@@ -60,7 +60,7 @@ struct ImageArchives: Sendable {
                 if let externalRuntime {
                     throw BootstrapError(.badOption, "the runtime at \(externalRuntime) has this node's images")
                 }
-                outcomes[name] = try await self.import(path, after: former[name])
+                outcomes[name] = try await self.import(path, after: former[name], logger: logger)
             } catch {
                 try Task.checkCancellation()
                 outcomes[name] = Outcome(failure: "\(error)")
@@ -73,11 +73,10 @@ struct ImageArchives: Sendable {
         if outcomes != former { try JSONFile.write(outcomes, to: self.recordPath) }
     }
 
-    private func `import`(_ path: String, after former: Outcome?) async throws -> Outcome {
-        let (version, store) = (try FileStamp(path), try ImageStore(directory: self.directory))
-        if let former, former.version == version, try former.images.allSatisfy({ try store.find($0) != nil }) {
-            return former
-        }
+    private func `import`(_ path: String, after former: Outcome?, logger: Logger) async throws -> Outcome {
+        let (version, store) = (try FileStamp(path), try ImageStore(directory: self.directory, logger: logger))
+        func isPresent(_ id: String) throws -> Bool { try store.find(id)?.hasLostItsNames == false }
+        if let former, former.version == version, try former.images.allSatisfy(isPresent) { return former }
         return Outcome(version: version, images: try await store.importImages(from: path).map { "\($0.id)" })
     }
 }

@@ -280,7 +280,8 @@ struct NodeComponents: Sendable {
         if self.options.externalRuntime != nil { try await self.keepNetworkConfiguration() }
         var configuration = try self.options.kubeletConfiguration()
         if self.options.sharesImages {
-            let server = ImageServer(try ImageStore(directory: self.layout.images), logger: self.logger.of("runtime"))
+            let logger = self.logger.of("runtime")
+            let server = ImageServer(try ImageStore(directory: self.layout.images, logger: logger), logger: logger)
             configuration.imageServer = { try await server.answer($0, from: $1, to: $2) }
         }
         configuration.stuckPodsObserver = { try StuckPodRecord(self.layout).write($0) }

@@ -5,8 +5,6 @@ internal import Linux
 ///
 /// They stay for as long as the container runs, which also shows layer garbage collection that the layers are in use.
 struct HostMounts {
-    /// The number of layers that fit into the options of one overlay.
-    private static let layersMax = 256
     /// The length of layers' paths that leaves room for an overlay's other options.
     private static let pathBytesMax = 3000
 
@@ -43,10 +41,7 @@ struct HostMounts {
 
     /// Returns the directories from which an overlay of an image's layers is to be made. Blocks.
     mutating func stack(_ layers: [String]) throws -> [String] {
-        guard layers.count <= Self.layersMax else {
-            let text = "the image has \(layers.count) layers, and at most \(Self.layersMax) can be mounted"
-            throw RuntimeError(.failedPrecondition, "\(text): build it with fewer")
-        }
+        try ImageLimits.check(layers.count, atMost: ImageLimits.layersMax, of: "layers in the image")
         guard self.users == nil, layers.joined(separator: ":").utf8.count > Self.pathBytesMax else {
             return try layers.map { try self.seen($0) }
         }

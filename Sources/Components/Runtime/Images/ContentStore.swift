@@ -7,18 +7,36 @@ struct ContentStore: Sendable {
 
     func contains(_ digest: ImageDigest) -> Bool { Files.exists(self.paths.blob(digest)) }
 
-    /// A small blob's bytes.
-    func read(_ digest: ImageDigest) throws -> [UInt8] {
-        do {
-            return try Files.read(self.paths.blob(digest))
+    /// Opens a blob; throws `notFound` if it is missing.
+    func open(_ digest: ImageDigest) throws -> Descriptor {
+        do throws(SyscallError) {
+            return try Descriptor(path: self.paths.blob(digest), .readOnly)
         } catch {
+            guard error.isNotFound else { throw error }
             throw RuntimeError(.notFound, "content \(digest) is missing", cause: error)
+        }
+    }
+
+    /// The bytes of a manifest, an index or a configuration.
+    func read(_ digest: ImageDigest) throws -> [UInt8] { try Self.readDocument(try self.open(digest), "\(digest)") }
+
+    /// Reads an open file, unless it is too large for a document.
+    static func readDocument(_ file: Descriptor, _ name: String) throws -> [UInt8] {
+        let limit = ImageLimits.documentBytesMax
+        try ImageLimits.check(Int(try file.size()), atMost: limit, of: "bytes in \(name)")
+        return try Files.read(file, name, upTo: limit)
+    }
+
+    /// The blobs that begin like a JSON object.
+    func documents() throws -> [ImageDigest] {
+        try Files.names(in: self.paths.blobs).compactMap { ImageDigest("sha256:\($0)") }.filter { digest in
+            try self.open(digest).read(upTo: 256).first { $0 > UInt8(ascii: " ") } == UInt8(ascii: "{")
         }
     }
 
     /// Returns a blob's actual size on disk, whatever a manifest claims.
     func size(of digest: ImageDigest) throws -> Int64 {
-        try Descriptor(path: self.paths.blob(digest), .readOnly).size()
+        try self.open(digest).size()
     }
 
     /// Stores a blob from memory and returns its digest.

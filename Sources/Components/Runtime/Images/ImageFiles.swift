@@ -25,5 +25,5 @@ struct ImageFiles {
     }
 
     /// A document's bytes.
-    func read(_ name: String) throws -> [UInt8] { try Files.read(try self.open(name), name) }
+    func read(_ name: String) throws -> [UInt8] { try ContentStore.readDocument(try self.open(name), name) }
 }

@@ -8,14 +8,27 @@ struct ImagePaths: Sendable {
     /// The directory of unpacked layers. Their names are short, because overlayfs options must fit in one page.
     var layers: String { self.root + "/layers" }
     static func name(_ chainID: ImageDigest) -> String { String(chainID.hex.prefix(24)) }
+    static func isLayerName(_ name: String) -> Bool {
+        name.utf8.count == 24 && name.utf8.allSatisfy { (0x30...0x39).contains($0) || (0x61...0x66).contains($0) }
+    }
     /// The ingest directory for content being downloaded or unpacked; empty when idle.
     var ingest: String { self.root + "/ingest" }
     /// The lock file on which every pull or import in progress holds a shared lock.
     var ingestLock: String { self.root + "/ingest.lock" }
-    /// The index file, which lists the images and their names.
-    var index: String { self.root + "/images.json" }
-    /// A file that reserves space for rewriting the index when the disk is full.
+    /// The directory of the images' records.
+    var records: String { self.root + "/records" }
+    /// The directory of their spare copies.
+    var spares: String { self.root + "/spares" }
+    static func recordName(_ id: ImageDigest) -> String { id.hex + ".json" }
+    static func id(ofRecord name: String) -> ImageDigest? {
+        name.hasSuffix(".json") ? ImageDigest("sha256:\(name.dropLast(5))") : nil
+    }
+    /// An empty file that readers make and that every change of the records removes, which needs no space.
+    var stamp: String { self.root + "/stamp" }
+    /// The file in which earlier versions listed all images.
+    var formerIndex: String { self.root + "/images.json" }
+    /// A file that reserves space for rewriting a record when the disk is full.
     var reserve: String { self.root + "/reserve" }
-    /// The lock file that any process holds while it changes the index.
+    /// The lock file that any process holds while it changes the records.
     var lock: String { self.root + "/lock" }
 }

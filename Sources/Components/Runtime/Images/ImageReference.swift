@@ -32,6 +32,7 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
         if self.registry == "docker.io", !self.repository.contains("/") {
             self.repository = "library/" + self.repository
         }
+        guard Self.isRegistry(self.registry) else { return nil }
         guard Self.isRepository(self.repository), !self.repository.hasPrefix("library/library/") else { return nil }
         if self.tag == nil && self.digest == nil { self.tag = "latest" }
     }
@@ -53,6 +54,13 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
         return text.utf8.allSatisfy {
             Self.isAlphanumeric($0) || $0 == 0x5f || $0 == 0x2e || $0 == 0x2d || (0x41...0x5a).contains($0)
         }
+    }
+
+    private static func isRegistry(_ text: String) -> Bool {
+        text.utf8.count <= 255
+            && text.utf8.allSatisfy {
+                Self.isAlphanumeric($0) || (0x41...0x5a).contains($0) || ".-_:[]".utf8.contains($0)
+            }
     }
 
     private static func isRepository(_ text: String) -> Bool {

@@ -1,24 +1,7 @@
-internal import Archives
 internal import Core
 package import Linux
 
 extension ImageStore {
-    /// An entry of the manifest in a `docker save` archive.
-    private struct DockerArchiveEntry: Codable {
-        var config: String
-        var tags: [String]?
-        var layers: [String]
-
-        enum CodingKeys: String, CodingKey {
-            case config = "Config"
-            case tags = "RepoTags"
-            case layers = "Layers"
-        }
-    }
-
-    /// The limit on nested image indexes.
-    static let indexesMax = 4
-
     /// The source of an import's image files.
     private struct Source {
         let files: ImageFiles
@@ -26,6 +9,7 @@ extension ImageStore {
         let isOwn: Bool
         /// For images that the source does not name.
         let name: String?
+        let inspector: ImageInspector
     }
 
     /// Imports the images of an OCI layout (a directory, or an archive of one) or of a `docker save` archive, and
@@ -41,14 +25,18 @@ extension ImageStore {
         try await self.ingest {
             try await BlockingWork.run {
                 guard let kind = Files.kind(of: path) else { throw RuntimeError(.notFound, "\(path) does not exist") }
+                let inspector = ImageInspector(self.workers)
+                try inspector.prepare()
                 guard kind != .directory else {
-                    return try self.importAll(Source(files: try ImageFiles(path), isOwn: false, name: name))
+                    let files = try ImageFiles(path)
+                    return try self.importAll(Source(files: files, isOwn: false, name: name, inspector: inspector))
                 }
                 let temporary = "\(self.paths.ingest)/import-\(RandomID.make())"
                 try Files.makeDirectories(temporary, mode: 0o700)
                 defer { try? Files.removeTree(temporary) }
-                try Self.unpackPlain(path, to: temporary, didRead: didRead)
-                return try self.importAll(Source(files: try ImageFiles(temporary), isOwn: true, name: name))
+                try self.unpackArchive(path, to: temporary, didRead: didRead)
+                let files = try ImageFiles(temporary)
+                return try self.importAll(Source(files: files, isOwn: true, name: name, inspector: inspector))
             }
         }
     }
@@ -74,7 +62,7 @@ extension ImageStore {
             throw RuntimeError(.invalidArgument, "neither an OCI layout nor a docker archive: index.json is missing")
         }
         let bytes = try source.files.read("manifest.json")
-        let entries = try JSONFile.decode([DockerArchiveEntry].self, from: bytes, "manifest.json")
+        let entries = try source.inspector.read(DockerArchiveManifest.self, from: bytes, "manifest.json").entries
         guard !entries.isEmpty else { throw RuntimeError(.notFound, "manifest.json lists no image") }
         return try entries.map { try self.importDocker($0, from: source) }
     }
@@ -83,14 +71,12 @@ extension ImageStore {
 
     private func importLayout(_ source: Source) throws -> [ImageRecord] {
         let bytes = try source.files.read("index.json")
-        let index = try JSONFile.decode(ImageManifest.self, from: bytes, "index.json")
-        let wanted = (index.manifests ?? []).filter { descriptor in
-            descriptor.platform.map { $0.runs(on: .current) } ?? true
-        }
+        let index = try source.inspector.read(ImageManifest.self, from: bytes, "index.json")
+        let today = String(TimeText.encode(seconds: SystemWallClock().now().secondsSinceEpoch).prefix { $0 != "T" })
+        let wanted = Self.bestVariants(in: index) { $0.imageName(given: source.name, today: today) }
         guard !wanted.isEmpty else {
             throw RuntimeError(.notFound, "no image for \(ImagePlatform.current.architecture) in the layout")
         }
-        let today = String(TimeText.encode(seconds: SystemWallClock().now().secondsSinceEpoch).prefix { $0 != "T" })
         return try wanted.map { descriptor in
             var references: [ImageReference] = []
             if let given = descriptor.imageName(given: source.name, today: today) {
@@ -102,7 +88,7 @@ extension ImageStore {
             let digest = try self.take(descriptor.digest, from: source)
             let manifest = try self.resolve(digest, from: source)
             return try self.register(
-                ImageParts(manifest: manifest, in: self.content),
+                ImageParts(manifest: manifest, in: self.content, inspector: source.inspector),
                 tags: references.compactMap(\.tagged),
                 digests: references.map { "\($0.name)@\(digest)" },
                 indexDigest: digest == manifest ? nil : digest,
@@ -111,11 +97,21 @@ extension ImageStore {
         }
     }
 
+    /// Returns the entries of a layout that run on this machine, except those that share their name with a better one.
+    private static func bestVariants(in index: ImageManifest, name: (ImageDescriptor) -> String?) -> [ImageDescriptor] {
+        let candidates = (index.manifests ?? []).compactMap { descriptor in
+            let rank: Int? = if let platform = descriptor.platform { platform.rank(on: .current) } else { 0 }
+            return rank.map { (descriptor: descriptor, name: name(descriptor) ?? "", rank: $0) }
+        }
+        let best = Dictionary(candidates.map { ($0.name, $0.rank) }, uniquingKeysWith: min)
+        return candidates.filter { best[$0.name] == $0.rank }.map { $0.descriptor }
+    }
+
     /// Resolves an index or manifest to the manifest for this machine, and stores all that it refers to.
     private func resolve(_ outer: ImageDigest, from source: Source) throws -> ImageDigest {
         var digest = outer
-        for _ in 0..<Self.indexesMax {
-            let manifest = try self.manifest(digest)
+        for _ in 0..<ImageLimits.indexesMax {
+            let manifest = try source.inspector.manifest(digest, in: self.content)
             guard manifest.manifests != nil else {
                 for part in [manifest.config].compactMap({ $0 }) + (manifest.layers ?? []) {
                     _ = try self.take(part.digest, from: source)
@@ -145,7 +141,7 @@ extension ImageStore {
 
     // MARK: docker archive
 
-    private func importDocker(_ entry: DockerArchiveEntry, from source: Source) throws -> ImageRecord {
+    private func importDocker(_ entry: DockerArchiveManifest.Entry, from source: Source) throws -> ImageRecord {
         let config = try self.content.store(try source.files.read(entry.config))
         let layers = try entry.layers.map { layer -> ImageDescriptor in
             let file = try source.files.open(layer)
@@ -177,7 +173,7 @@ extension ImageStore {
             return reference
         }
         return try self.register(
-            ImageParts(manifest: digest, in: self.content),
+            ImageParts(manifest: digest, in: self.content, inspector: source.inspector),
             tags: references.compactMap(\.tagged),
             digests: Set(references.map(\.name)).sorted().map { "\($0)@\(digest)" },
             origin: .archive
@@ -186,36 +182,15 @@ extension ImageStore {
 
     // MARK: files
 
-    private static func unpackPlain(_ archive: String, to directory: String, didRead: @escaping (Int) -> Void) throws {
-        let input = try Descriptor(path: archive, [.readOnly])
+    private func unpackArchive(_ path: String, to directory: String, didRead: (Int) -> Void) throws {
+        let input = try Descriptor(path: path, [.readOnly])
+        let unpacking = WorkerJob.Unpacking(kind: .imageArchive, name: path, directory: directory)
         var total = 0
-        let reader = try ArchiveReader(archive) { buffer in
+        _ = try self.workers.unpack(unpacking, returning: Int.self) { buffer in
             let count = try input.read(into: buffer)
             total += count
             didRead(total)
             return count
-        }
-        var writer = try TreeWriter(root: directory)
-        var bounds = LayerBounds(directory: directory, subject: "image archive")
-        let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 256 << 10, alignment: 16)
-        defer { buffer.deallocate() }
-        while let entry = try reader.next() {
-            try bounds.add(bytes: entry.size)
-            switch entry.kind {
-            case .directory: try writer.directory(entry.path, TreeWriter.Attributes(mode: 0o700))
-            case .hardLink(let target): try writer.hardLink(entry.path, to: target)
-            case .symbolicLink(let target):
-                try writer.symbolicLink(entry.path, to: target, TreeWriter.Attributes(mode: 0o777))
-            case .file:
-                let file = try writer.file(entry.path)
-                while true {
-                    let count = try reader.read(into: buffer)
-                    if count == 0 { break }
-                    try file.writeAll(UnsafeRawBufferPointer(rebasing: buffer[..<count]))
-                }
-            case .characterDevice, .blockDevice, .fifo, .socket:
-                throw RuntimeError(.corrupt, "\(entry.path) is not allowed in an image archive")
-            }
         }
     }
 

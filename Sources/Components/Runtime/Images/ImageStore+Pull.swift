@@ -1,4 +1,3 @@
-internal import Archives
 internal import Linux
 package import Logging
 
@@ -9,6 +8,8 @@ extension ImageStore {
     private struct Sources {
         let registry: RegistryClient
         let peers: PeerClient?
+        /// Reads the documents that come from them.
+        let inspector: ImageInspector
 
         func blob(_ blob: ImageDescriptor, to file: ArrivingFile) async throws {
             if try await self.peers?.blob(blob, to: file) == true { return }
@@ -46,19 +47,26 @@ extension ImageStore {
             clock: self.clock,
             logger: logger
         )
-        let sources = Sources(registry: client, peers: peers)
+        let sources = Sources(registry: client, peers: peers, inspector: ImageInspector(self.workers))
         let result: Result<ImageRecord, any Error>
         do {
             result = .success(try await self.ingest { try await self.pullAgainIfSwept(reference, sources) })
         } catch {
             result = .failure(peers?.explain(error) ?? error)
         }
+        await Self.stop(sources.inspector)
         await client.shutdown()
         await peers?.shutdown()
         return try result.get()
     }
 
+    private static func stop(_ inspector: ImageInspector) async {
+        try? await BlockingWork.run { inspector.stop() }
+    }
+
     private func pullAgainIfSwept(_ reference: ImageReference, _ sources: Sources) async throws -> ImageRecord {
+        // The worker starts while the registry is asked.
+        try await BlockingWork.run { try sources.inspector.prepare() }
         do {
             return try await self.pull(reference, sources)
         } catch let error as RuntimeError where error.code == .aborted {
@@ -124,11 +132,11 @@ extension ImageStore {
     ) async throws -> ImageRecord {
         let outer = try await self.storeManifest(document)
         var digest = outer
-        var manifest = try self.manifest(digest)
-        for _ in 0..<Self.indexesMax where manifest.manifests != nil {
+        var manifest = try await self.manifest(digest, sources)
+        for _ in 0..<ImageLimits.indexesMax where manifest.manifests != nil {
             let variant = try manifest.variantForThisMachine(of: "\(reference)")
             digest = try await self.storeManifest(try await fetchManifest(variant.digest))
-            manifest = try self.manifest(digest)
+            manifest = try await self.manifest(digest, sources)
         }
         try manifest.checkIsImage("\(reference)")
         guard let config = manifest.config, let layers = manifest.layers else {
@@ -138,7 +146,10 @@ extension ImageStore {
         await sources.peers?.locate(Set(([config] + layers).map(\.digest).filter { !self.content.contains($0) }))
         _ = try await self.fetch(config, sources)
         let (inner, tags) = (digest, reference.tagged.map { [$0] } ?? [])
-        let parts = try ImageParts(manifest: inner, in: self.content)
+        let parts = try await BlockingWork.run { [manifest] in
+            try ImageParts(manifest: inner, known: manifest, in: self.content, inspector: sources.inspector)
+        }
+        async let _ = Self.stop(sources.inspector)
         let wanted = Array(zip(layers, parts.layers))
         try await withThrowingTaskGroup(of: Void.self) { group in
             for position in wanted.indices {
@@ -158,8 +169,8 @@ extension ImageStore {
         }
     }
 
-    func manifest(_ digest: ImageDigest) throws -> ImageManifest {
-        try JSONFile.decode(ImageManifest.self, from: try self.content.read(digest), "manifest \(digest)")
+    private func manifest(_ digest: ImageDigest, _ sources: Sources) async throws -> ImageManifest {
+        try await BlockingWork.run { try sources.inspector.manifest(digest, in: self.content) }
     }
 
     private func storeManifest(_ bytes: [UInt8]) async throws -> ImageDigest {
@@ -182,8 +193,7 @@ extension ImageStore {
     private func checkRoom(for descriptors: [ImageDescriptor]) throws {
         var seen: Set<ImageDigest> = []
         let missing = descriptors.filter { seen.insert($0.digest).inserted && !self.content.contains($0.digest) }
-        // The sizes are clamped, because they come from the manifest and may be any number.
-        let bytes = missing.reduce(0) { $0 + min(max(0, $1.size), 1 << 40) }
+        let bytes = missing.reduce(0) { $0 + $1.size }
         if bytes > 0 { try self.room.check(bytes: bytes, for: "the image") }
     }
 
@@ -204,11 +214,11 @@ extension ImageStore {
                 if let unpacked { self.layers.discard(unpacked) }
                 throw error
             }
-            try await BlockingWork.run {
+            guard let unpacked else {
                 // The content was there before, or could not be unpacked while it came.
-                guard let unpacked else { return try self.layers.unpack(layer) }
-                try self.layers.place(unpacked, as: layer)
+                return try await ImageWorkers.run { try self.layers.unpack(layer, cancellation: $0) }
             }
+            try await BlockingWork.run { try self.layers.place(unpacked, as: layer) }
         }
     }
 
@@ -249,8 +259,6 @@ extension ImageStore {
     /// Unpacks a layer during its download; nil on failure. A bad layer is diagnosed once the download is complete.
     private func unpack(_ layer: LayerStore.Layer?, from file: ArrivingFile) async -> LayerStore.Unpacked? {
         guard let layer else { return nil }
-        return try? await BlockingWork.run(.arrivals) {
-            try self.layers.extract(layer) { try ArchiveReader("layer \(layer.blob)", read: file.read) }
-        }
+        return try? await ImageWorkers.run { try self.layers.extract(layer, cancellation: $0, read: file.read) }
     }
 }

@@ -1,39 +1,60 @@
 package import Core
 internal import Linux
+package import Logging
 internal import Synchronization
 
 /// The images of a node, on disk. Several processes may use one store: changes happen under a file lock, and every
-/// lookup rereads the index if it has changed.
+/// lookup rereads the records if they have changed.
 ///
 /// An image is visible only when it is complete: its content is verified and its layers are unpacked before its names
-/// are written.
+/// are written. Its documents and layers are read by `ImageWorker`s.
 package final class ImageStore: Sendable {
     let paths: ImagePaths
     let content: ContentStore
     let layers: LayerStore
+    let records: ImageRecordFiles
+    let workers: ImageWorkers
     let clock: any WallClock
+    let logger: Logger
     var room: DiskRoom { DiskRoom(directory: self.paths.root) }
     /// Serializes the work that concurrent pulls share: on blobs by digest, and on layers by name.
     let turns = KeyedLock()
 
     private struct Cache {
         var index = ImageIndex()
-        /// The file that was read. It is kept open, or a later index could get its inode and be taken for it.
-        var file: Descriptor?
+        /// The stamp from before the reading. It is kept open, or a later one could get its inode and be taken for it.
+        var stamp: Descriptor?
     }
     private let cache = Mutex(Cache())
     /// True if a failed pull or import left data behind.
     private let hasRemains = Atomic(false)
 
     /// Opens the store in a directory, creating it if missing. Only root may enter, as layers hold setuid programs.
-    package init(directory: String, clock: any WallClock = SystemWallClock()) throws {
+    /// Damaged records are repaired. Blocks.
+    /// - Parameter logger: is told of repairs; by default only warnings go to the process's log.
+    package init(directory: String, clock: any WallClock = SystemWallClock(), logger: Logger? = nil) throws {
+        self.logger = logger ?? Self.makeQuietLogger()
         self.paths = ImagePaths(root: directory)
         self.content = ContentStore(paths: self.paths)
-        self.layers = LayerStore(paths: self.paths)
+        self.records = ImageRecordFiles(paths: self.paths)
+        self.workers = ImageWorkers(logger: self.logger)
+        self.layers = LayerStore(paths: self.paths, workers: self.workers)
         self.clock = clock
         try Files.makeRestricted(directory)
         for path in [self.paths.blobs, self.paths.layers, self.paths.ingest] { try Files.makeDirectories(path) }
         self.takeReserve()
+        do {
+            try self.change { _ in }
+        } catch {
+            // The sound images can still be used, and the next change tries again.
+            self.logger.warning("failed to repair the records of images", metadata: [LogKey.error: "\(error)"])
+        }
+    }
+
+    private static func makeQuietLogger() -> Logger {
+        var logger = Logger(label: "runtime")
+        logger.logLevel = .warning
+        return logger
     }
 
     /// The unpacked layers of an image, lowest first, as directories.
@@ -53,9 +74,9 @@ package final class ImageStore: Sendable {
         return image
     }
 
-    /// An image's configuration.
+    /// An image's configuration, which a worker has accepted when the image came.
     package func configuration(_ image: ImageRecord) throws -> ImageConfiguration {
-        try JSONFile.decode(ImageConfiguration.self, from: try self.content.read(image.id), "configuration \(image.id)")
+        try ImageConfiguration(checking: try self.content.read(image.id), "configuration \(image.id)")
     }
 
     /// Removes a name, and the content that no other image or container needs. An unknown name is not an error. Blocks.
@@ -71,7 +92,7 @@ package final class ImageStore: Sendable {
         self.takeReserve()
     }
 
-    /// Reserves the disk space that is needed to rewrite the index when an image is removed from a full disk.
+    /// Reserves the disk space that is needed to rewrite a record when an image is removed from a full disk.
     private func takeReserve() {
         guard !Files.exists(self.paths.reserve) else { return }
         // If there is no space now, there will be after the next removal.
@@ -88,22 +109,12 @@ package final class ImageStore: Sendable {
 
     func index() throws -> ImageIndex {
         try self.cache.withLock { cache in
-            let (known, identity) = (cache.file.flatMap(Files.identity(of:)), Files.identity(of: self.paths.index))
-            // Every change makes a new file.
+            let (known, identity) = (cache.stamp.flatMap(Files.identity(of:)), Files.identity(of: self.paths.stamp))
             if let known, let identity, known == identity { return cache.index }
-            let file = try? Descriptor(path: self.paths.index, .readOnly)
-            cache.index = try JSONFile.read(ImageIndex.self, at: self.paths.index) ?? ImageIndex()
-            cache.file = file
+            // On a disk that is too full for a stamp, every lookup reads the records.
+            let stamp = try? Descriptor(path: self.paths.stamp, [.readOnly, .create])
+            cache = Cache(index: try self.records.survey().index, stamp: stamp)
             return cache.index
-        }
-    }
-
-    /// Changes the index under the lock of all processes. Blocks.
-    func change(_ body: (inout ImageIndex) throws -> Void) throws {
-        try self.withLock {
-            var index = try JSONFile.read(ImageIndex.self, at: self.paths.index) ?? ImageIndex()
-            try body(&index)
-            try JSONFile.write(index, to: self.paths.index)
         }
     }
 
@@ -165,12 +176,6 @@ package final class ImageStore: Sendable {
         return true
     }
 
-    private func withLock<Result>(_ body: () throws -> Result) throws -> Result {
-        let file = try Descriptor(path: self.paths.lock, [.readWrite, .create])
-        try file.lockWaiting()
-        return try body()
-    }
-
     /// Returns the layers that containers have mounted now, whichever process created those containers.
     private func mountedLayers() throws -> Set<String> {
         let prefix = self.paths.layers + "/"
@@ -186,8 +191,8 @@ package final class ImageStore: Sendable {
 
     /// Removes content and layers that neither an image nor a container needs. Blocks.
     private func collectGarbage(layersInUse: Set<String>) throws {
-        try self.withLock {
-            let images = try JSONFile.read(ImageIndex.self, at: self.paths.index)?.images ?? []
+        try self.change { index in
+            let images = index.images
             let blobs = Set(images.flatMap(\.blobs).map(\.hex))
             let layers = Set(images.flatMap(\.layers)).union(layersInUse).union(try self.mountedLayers())
             for name in try Files.names(in: self.paths.blobs) where !blobs.contains(name) {

@@ -1,4 +1,3 @@
-internal import Archives
 internal import Linux
 internal import Synchronization
 
@@ -19,10 +18,14 @@ final class LayerStore: Sendable {
     }
 
     private let paths: ImagePaths
+    private let workers: ImageWorkers
     private let usages = Mutex<[String: DirectoryUsage]>([:])
     private let unclaimedNames = Mutex<Set<String>>([])
 
-    init(paths: ImagePaths) { self.paths = paths }
+    init(paths: ImagePaths, workers: ImageWorkers) {
+        self.paths = paths
+        self.workers = workers
+    }
 
     /// The layers of an image, lowest first, with the names that follow from their order.
     static func chain(_ layers: [(blob: ImageDigest, diffID: ImageDigest)]) -> [Layer] {
@@ -48,9 +51,10 @@ final class LayerStore: Sendable {
     func contains(_ layer: Layer) -> Bool { Files.exists(self.directory(layer.name)) }
 
     /// Unpacks a layer unless it is already unpacked. The layers below must be in place. Blocks.
-    func unpack(_ layer: Layer) throws {
+    func unpack(_ layer: Layer, cancellation: ImageWorkers.Cancellation? = nil) throws {
         if self.contains(layer) { return }
-        try self.place(try self.extract(layer) { try ArchiveReader(path: self.paths.blob(layer.blob)) }, as: layer)
+        let blob = try ContentStore(paths: self.paths).open(layer.blob)
+        try self.place(try self.extract(layer, cancellation: cancellation) { try blob.read(into: $0) }, as: layer)
     }
 
     /// A layer's content that is not in its place yet.
@@ -59,20 +63,30 @@ final class LayerStore: Sendable {
         fileprivate var undescribed: TextSet
     }
 
-    /// Unpacks a layer into a temporary directory. The caller must `place` or `discard` the result. Blocks.
-    func extract(_ layer: Layer, _ open: () throws -> ArchiveReader) throws -> Unpacked {
+    /// Has a worker unpack a layer into a temporary directory. The caller must `place` or `discard` the result. Blocks.
+    /// - Parameter read: fills a buffer with the layer's next bytes and returns their number, or 0 at the end.
+    func extract(
+        _ layer: Layer,
+        cancellation: ImageWorkers.Cancellation?,
+        read: (UnsafeMutableRawBufferPointer) throws -> Int
+    ) throws -> Unpacked {
         let temporary = "\(self.paths.ingest)/layer-\(RandomID.make())"
         try Files.makeDirectories(temporary)
         do {
             try Files.setMode(temporary, 0o755)
-            let content = try LayerExtractor.extract(try open(), to: temporary)
+            let content = try self.workers.unpack(
+                WorkerJob.Unpacking(kind: .layer, name: "layer \(layer.blob)", directory: temporary),
+                returning: LayerExtractor.Content.self,
+                cancellation: cancellation,
+                read: read
+            )
             guard content.diffID == layer.diffID else {
                 throw RuntimeError(
                     .corrupt,
                     "layer \(layer.blob) has the diff ID \(content.diffID) instead of \(layer.diffID)"
                 )
             }
-            return Unpacked(directory: temporary, undescribed: content.undescribed)
+            return Unpacked(directory: temporary, undescribed: TextSet(content.undescribed))
         } catch {
             try? Files.removeTree(temporary)
             throw error

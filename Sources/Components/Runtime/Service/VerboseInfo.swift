@@ -61,9 +61,10 @@ struct VerboseInfo: Sendable {
             from: try self.images.content.read(image.id),
             "configuration \(image.id)"
         )
-        let parts = try ImageParts(manifest: image.manifest, in: self.images.content)
+        let diffIDs = try self.images.configuration(image).rootfs.diffIDs
+        let layers = LayerStore.chain(diffIDs.map { (blob: $0, diffID: $0) })
         return try Self.info([
-            "chainID": .string(parts.layers.last?.chainID.description ?? ""), "imageSpec": specification,
+            "chainID": .string(layers.last?.chainID.description ?? ""), "imageSpec": specification,
         ])
     }
 

@@ -54,10 +54,8 @@ extension RegistryConnection {
         let response = try await self.send(url, headers, form: isExchange ? form : nil)
         guard response.status == 200 else {
             if response.status == 401 || response.status == 403 { throw await self.denial(response) }
-            throw RuntimeError(
-                .unavailable,
-                "\(self.reference): token service \(realm) returned status \(response.status)"
-            )
+            let status = Self.unexpected(response, method: isExchange ? "POST" : "GET", from: url)
+            throw RuntimeError(.unavailable, "\(self.reference): failed to authorize: \(status)")
         }
         let bytes = Array(try await response.body.collect(upTo: 1 << 20).readableBytesView)
         let answer = try JSONFile.decode(TokenAnswer.self, from: bytes, "token")

@@ -49,7 +49,7 @@ extension RegistryConnection {
         }
         let text =
             switch transport.code {
-            case .timedOut: "\(place) timed out"
+            case .timedOut: "\(place) does not answer: i/o timeout"
             case .connectionLost, .streamReset: "\(place) broke off: \(transport)"
             case .bodyTooLarge, .malformed: "\(place) sent an unusable response: \(transport)"
             default: "cannot reach \(place): \(transport)"
@@ -62,7 +62,7 @@ extension RegistryConnection {
     ///   - subject: what was asked for, such as `tag v1` or `blob sha256:…`.
     ///   - url: the address that answered, after any redirects.
     func refusal(_ response: HTTPClientResponse, of subject: String, at url: HTTPURL) async -> RuntimeError {
-        let (name, status) = ("\(self.reference)", response.status)
+        let (name, status, words) = ("\(self.reference)", response.status, response.statusLine)
         if status == 401 || status == 403, url.origin == self.host.root.origin { return await self.denial(response) }
         let refusal = await Refusal(response)
         switch status {
@@ -71,21 +71,22 @@ extension RegistryConnection {
             let what = isRepositoryUnknown ? "repository \(self.reference.repository)" : subject
             return RuntimeError(.notFound, "\(name): not found: \(self.reference.registry) has no \(what)")
         case 400 where !url.isSecure && refusal.errors == nil:
-            return RuntimeError(.failedPrecondition, "\(name): \(url.origin) returned status 400; it may require HTTPS")
+            return RuntimeError(.failedPrecondition, "\(name): \(url.origin) returned \(words); it may require HTTPS")
         case 407:
             let remedy = "put the right ones into HTTP_PROXY, as http://USER:PASSWORD@HOST:PORT"
-            return RuntimeError(.failedPrecondition, "\(name): the proxy wants credentials (407): \(remedy)")
+            return RuntimeError(.failedPrecondition, "\(name): the proxy wants credentials (\(words)): \(remedy)")
         case 429:
-            let text = "\(name): rate limited by the registry (429); try again later"
+            let text = "\(name): rate limited by the registry (\(words)); try again later"
             return RuntimeError(.unavailable, text + refusal.reason)
         default:
-            let isOwn = url.origin == self.host.root.origin
-            let who = isOwn ? "the registry" : "\(url.origin), to which the registry redirects,"
-            return RuntimeError(
-                .unavailable,
-                "\(name): \(who) returned status \(status) for \(subject)\(refusal.reason)"
-            )
+            let text = "\(name): failed to fetch \(subject): \(Self.unexpected(response, from: url))"
+            return RuntimeError(.unavailable, text + refusal.reason)
         }
+    }
+
+    /// Describes a status in containerd's words. The query is left out, since after a redirect it may grant access.
+    static func unexpected(_ response: HTTPClientResponse, method: String = "GET", from url: HTTPURL) -> String {
+        "unexpected status from \(method) request to \(url.origin)\(url.path.cut(at: "?").head): \(response.statusLine)"
     }
 
     /// Returns the error for a 401 or 403. Some registries also answer that for an image that does not exist.
@@ -96,6 +97,6 @@ extension RegistryConnection {
                 + "imagePullSecrets"
             : "the registry refuses the credentials of the pull secret, or they are not for this image"
         let reason = await Refusal(response).reason
-        return RuntimeError(.failedPrecondition, "\(self.reference): \(text) (\(response.status))\(reason)")
+        return RuntimeError(.failedPrecondition, "\(self.reference): \(text) (\(response.statusLine))\(reason)")
     }
 }

@@ -40,7 +40,7 @@ final class RegistryConnection: BlobSource {
         let response = try await self.get(path, for: subject, accept: types, timeout: Self.requestTimeout)
         let bytes: [UInt8]
         do {
-            bytes = Array(try await response.body.collect(upTo: 4 << 20).readableBytesView)
+            bytes = Array(try await response.body.collect(upTo: ImageLimits.documentBytesMax).readableBytesView)
         } catch {
             throw self.failure(at: self.host.root, error)
         }

@@ -16,14 +16,14 @@ struct LayerBounds {
     private let room: DiskRoom
     private let subject: String
     private var bytes: Int64 = 0
-    private var entries = 0
+    private(set) var entries = 0
     private var listedBytes = 0
     private var implied = (count: 0, bytes: 0)
     private var unchecked: (bytes: Int64, entries: Int) = (0, 0)
 
     /// - Parameter subject: the name of the archive in error messages.
-    init(directory: String, subject: String = "layer", system: any SystemCalls = LinuxSystemCalls()) {
-        self.room = DiskRoom(directory: directory, system: system)
+    init(_ room: DiskRoom, subject: String = "layer") {
+        self.room = room
         self.subject = subject
     }
 

@@ -2,28 +2,28 @@ internal import Archives
 internal import Linux
 
 /// Unpacks one layer into a directory of its own, in the form that overlayfs stacks.
-enum LayerExtractor {
+package enum LayerExtractor {
     private static let whiteoutPrefix = ".wh."
     private static let opaqueName = ".wh..wh..opq"
 
     /// The result of extracting a layer.
-    struct Content: Sendable {
+    package struct Content: Codable, Sendable {
         /// The digest of the uncompressed layer.
-        var diffID: ImageDigest
+        package var diffID: ImageDigest
         /// The directories that the layer needs but does not list. They take their attributes from the layers below.
-        var undescribed: TextSet
+        package var undescribed: [String]
     }
 
-    /// Blocks until done. The directory must exist and be empty.
-    static func extract(archive: String, to directory: String) throws -> Content {
-        try self.extract(try ArchiveReader(path: archive), to: directory)
+    /// Extracts a layer in this process, for the fuzzer. The directory must exist and be empty.
+    package static func extract(archive: String, to directory: String) throws -> Content {
+        try self.extract(try ArchiveReader(path: archive), into: DiskRoom(directory: directory))
     }
 
     /// Extracts a layer, and blocks until done. Afterwards, all earlier writes to the file system are durable.
-    static func extract(_ reader: ArchiveReader, to directory: String) throws -> Content {
+    static func extract(_ reader: ArchiveReader, into room: DiskRoom) throws -> Content {
         reader.acceptMissingPadding()
-        var writer = try TreeWriter(root: directory)
-        var bounds = LayerBounds(directory: directory)
+        var writer = try TreeWriter(root: room.directory)
+        var bounds = LayerBounds(room)
         let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 256 << 10, alignment: 16)
         defer { buffer.deallocate() }
         while let entry = try reader.next() {
@@ -34,7 +34,7 @@ enum LayerExtractor {
         }
         let digest = ImageDigest(try reader.finish())
         try writer.finishAll()
-        return Content(diffID: digest, undescribed: writer.undescribed)
+        return Content(diffID: digest, undescribed: Array(writer.undescribed))
     }
 
     private static func write(

@@ -1,11 +1,23 @@
-/// The index of all images in a store. Its file on disk is authoritative.
+/// All images of a store, in memory. Pure.
 struct ImageIndex: Codable, Sendable {
-    var images: [ImageRecord] = []
+    private(set) var images: [ImageRecord] = []
+
+    /// Makes an index of records with different IDs. If a crash has left a tag to two images, the first keeps it.
+    init(_ records: [ImageRecord] = []) {
+        var taken: Set<String> = []
+        for var record in records {
+            record.tags = record.tags.distinct
+            record.untag(record.tags.filter { !taken.insert($0).inserted })
+            self.images.append(record)
+        }
+    }
+
+    subscript(id: ImageDigest) -> ImageRecord? { self.images.first { $0.id == id } }
 
     /// The image that a CRI client means: an id, a name with tag or digest, or the hexadecimal start of an id.
     func find(_ text: String) -> ImageRecord? {
         if let digest = ImageDigest(text) {
-            return self.images.first { $0.id == digest } ?? self.images.first { $0.manifest == digest }
+            return self[digest] ?? self.images.first { $0.manifest == digest }
         }
         if let reference = ImageReference(text), let found = self.find(reference) { return found }
         let isHex = text.utf8.allSatisfy { (0x30...0x39).contains($0) || (0x61...0x66).contains($0) }
@@ -35,7 +47,8 @@ struct ImageIndex: Codable, Sendable {
             var merged = record
             merged.tags = Self.union(self.images[index].tags, record.tags)
             merged.digests = Self.union(self.images[index].digests, record.digests)
-            merged.blobs = Self.union(self.images[index].blobs, record.blobs)
+            // The blobs of the manifest in use come last, where they are never dropped.
+            merged.blobs = self.images[index].blobs.filter { !record.blobs.contains($0) } + record.blobs
             merged.isPinned = self.images[index].isPinned || record.isPinned
             if let shared = self.images[index].sharedNames {
                 merged.sharedNames = shared.merging(record.sharedNames ?? [:]) { $1 }
@@ -43,6 +56,7 @@ struct ImageIndex: Codable, Sendable {
                 // A pull takes the configuration from the store, so it does not prove that the image is public.
                 merged.sharedNames = nil
             }
+            merged.dropExcessNames()
             self.images[index] = merged
         } else {
             self.images.append(record)
@@ -63,7 +77,7 @@ struct ImageIndex: Codable, Sendable {
         }
     }
 
-    private static func union<Element: Equatable>(_ left: [Element], _ right: [Element]) -> [Element] {
+    private static func union(_ left: [String], _ right: [String]) -> [String] {
         left + right.filter { !left.contains($0) }
     }
 }

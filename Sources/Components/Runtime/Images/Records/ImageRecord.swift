@@ -1,0 +1,75 @@
+/// An image that is complete: content, unpacked layers and names.
+package struct ImageRecord: Codable, Sendable, Hashable {
+    /// The digest of the configuration, which CRI calls the image's id.
+    package var id: ImageDigest
+    /// The digest of the manifest.
+    package var manifest: ImageDigest
+    /// `docker.io/library/nginx:latest`
+    package var tags: [String]
+    /// `docker.io/library/nginx@sha256:…`
+    package var digests: [String]
+    /// Bytes of configuration and compressed layers.
+    package var size: Int64
+    /// The names of the unpacked layers, lowest first.
+    package var layers: [String]
+    /// Digests of everything the image needs.
+    package var blobs: [ImageDigest]
+    /// The user that the image names, if it names one.
+    package var user: String
+    /// True if garbage collection keeps the image. It can still be removed explicitly.
+    package var isPinned: Bool
+    /// The tags and digests that other nodes may resolve; nil if the image has never had any.
+    var sharedNames: [String: SharedImageName]?
+
+    /// The blobs that no other node may fetch: a private image's documents, whose digests the API shows, and which
+    /// lead to all the rest.
+    var privateBlobs: [ImageDigest] {
+        guard self.sharedNames == nil else { return [] }
+        return [self.id, self.manifest] + self.digests.compactMap { ImageReference($0)?.digest }
+    }
+
+    /// True if the record was rebuilt from the image's content, which does not tell its names.
+    package var hasLostItsNames: Bool { self.tags.isEmpty && self.digests.isEmpty && !self.isPinned }
+
+    /// The number of blobs that are kept for an image, whose layers can be compressed in any number of ways.
+    private static let blobsMax = 4 * ImageLimits.layersMax
+
+    /// Throws unless the record is small and well-formed.
+    func check() throws {
+        try ImageLimits.check(line: self.user, in: "User")
+        try ImageLimits.check(self.layers.count, atMost: ImageLimits.layersMax, of: "layers")
+        try ImageLimits.check(self.blobs.count, atMost: Self.blobsMax, of: "blobs")
+        try ImageLimits.check(max(self.tags.count, self.digests.count), atMost: ImageLimits.namesMax, of: "names")
+        for name in self.tags + self.digests { try ImageLimits.check(line: name, in: "a name") }
+        guard self.layers.allSatisfy(ImagePaths.isLayerName) else {
+            throw RuntimeError(.corrupt, "an invalid name of a layer")
+        }
+    }
+
+    /// Keeps the oldest and the newest names and blobs. Whoever pulls an image under ever new names can then neither
+    /// displace those of an import, nor keep others from pulling it.
+    mutating func dropExcessNames() {
+        func excess<Element>(_ all: [Element], over limit: Int) -> Range<Int> {
+            all.count > limit ? (limit / 2)..<(all.count - limit / 2) : 0..<0
+        }
+        let (tags, digests) = (
+            excess(self.tags, over: ImageLimits.namesMax), excess(self.digests, over: ImageLimits.namesMax)
+        )
+        self.untag(Array(self.tags[tags]))
+        for name in self.digests[digests] { self.sharedNames?[name] = nil }
+        // Without its name, a private image's manifest would no longer be withheld from other nodes.
+        let unnamed = Set(self.digests[digests].compactMap { ImageReference($0)?.digest })
+        self.digests.removeSubrange(digests)
+        if !unnamed.isEmpty {
+            let named = [self.manifest] + self.digests.compactMap { ImageReference($0)?.digest }
+            self.blobs.removeAll(where: unnamed.subtracting(named).contains)
+        }
+        self.blobs.removeSubrange(excess(self.blobs, over: Self.blobsMax))
+    }
+
+    /// Removes tags from the image.
+    mutating func untag(_ tags: [String]) {
+        self.tags.removeAll(where: tags.contains)
+        for tag in tags { self.sharedNames?[tag] = nil }
+    }
+}

@@ -1,0 +1,152 @@
+internal import Linux
+
+/// The files of the images' records: one for each image, and a spare copy of it, since nothing else knows its names.
+///
+/// Earlier versions had a single index. It stays for as long as one of its images does, so that a node that is rolled
+/// back finds them. It never gains an image.
+struct ImageRecordFiles: Sendable {
+    /// The state of all files.
+    struct Survey {
+        var index = ImageIndex()
+        /// The records whose two files are sound.
+        var sound: [ImageDigest: ImageRecord] = [:]
+        /// The images that have files, but none that can be read.
+        var lost: Set<ImageDigest> = []
+        /// The images in the former index; nil if there is none, or if it cannot be read.
+        var former: [ImageRecord]?
+        var isFormerLost = false
+        /// The files that cannot be used, each with the reason.
+        var damage: [(path: String, reason: String)] = []
+    }
+
+    private static let recordBytesMax = 1 << 20
+    private static let formerBytesMax = 64 << 20
+
+    let paths: ImagePaths
+
+    /// The spares come last, since they count only for a record that is missing or damaged.
+    private var directories: [String] { [self.paths.records, self.paths.spares] }
+
+    // MARK: reading
+
+    /// Reads all records, and changes nothing. Damage is reported in the result, and is no error.
+    func survey() throws -> Survey {
+        var survey = Survey()
+        let names = try self.directories.flatMap(Self.names)
+        let ids = Set(names.compactMap(ImagePaths.id(ofRecord:))).sorted { $0.hex < $1.hex }
+        survey.index = ImageIndex(try ids.compactMap { try self.read($0, into: &survey) })
+        try self.readFormer(into: &survey)
+        survey.lost.subtract(survey.index.images.map(\.id))
+        return survey
+    }
+
+    private func read(_ id: ImageDigest, into survey: inout Survey) throws -> ImageRecord? {
+        let files = self.directories.map { "\($0)/\(ImagePaths.recordName(id))" }
+        let copies = try files.map { try Self.read($0, upTo: Self.recordBytesMax) }
+        if copies[0] == nil { survey.damage.append((files[0], "the record is missing")) }
+        for case (let path, let bytes?) in zip(files, copies) {
+            do {
+                let record = try JSONFile.decode(ImageRecord.self, from: bytes, "the record")
+                try record.check()
+                try id.verify(record.id)
+                if copies[0] == copies[1] { survey.sound[id] = record }
+                return record
+            } catch {
+                survey.damage.append((path, WorkerJob.Failure.printable("\(error)")))
+                survey.lost.insert(id)
+            }
+        }
+        return nil
+    }
+
+    private func readFormer(into survey: inout Survey) throws {
+        let path = self.paths.formerIndex
+        guard let bytes = try Self.read(path, upTo: Self.formerBytesMax) else { return }
+        guard let former = try? JSONFile.decode(ImageIndex.self, from: bytes, path) else {
+            survey.isFormerLost = true
+            return survey.damage.append((path, "the index is not valid"))
+        }
+        survey.former = former.images
+        // An entry differs from its record only if an earlier version has written it.
+        for var record in former.images where survey.index[record.id] != record {
+            record.dropExcessNames()
+            do {
+                try record.check()
+                survey.index.insert(record)
+            } catch {
+                survey.damage.append((path, "image \(record.id) is dropped, since it has \(error)"))
+            }
+        }
+    }
+
+    /// Returns nil if a file is missing, and no bytes if it is damaged. An error that may pass, such as a lack of
+    /// descriptors, is thrown.
+    private static func read(_ path: String, upTo limit: Int) throws -> [UInt8]? {
+        do throws(SyscallError) {
+            let status = try FileStatus(path)
+            return status.kind == .file && status.size <= limit ? try Files.read(path, upTo: limit) : []
+        } catch {
+            if error.isNotFound { return nil }
+            guard error.errno == ErrorNumber.inputOutput else { throw error }
+            return []
+        }
+    }
+
+    private static func names(in directory: String) throws -> [String] {
+        Files.exists(directory) ? try Files.names(in: directory) : []
+    }
+
+    // MARK: writing
+
+    /// Makes the files say what an index does, and repairs them. The caller holds the store's lock.
+    ///
+    /// A repair that finds no space is left for later, so that an image can be removed from a full disk.
+    func save(_ index: ImageIndex, over survey: Survey) throws {
+        var hasChanged = false
+        defer { if hasChanged { try? Files.remove(self.paths.stamp) } }
+        let former = survey.former?.compactMap { index[$0.id] }
+        if let former, former != survey.former {
+            hasChanged = true
+            try JSONFile.write(ImageIndex(former), to: self.paths.formerIndex)
+        }
+        let wanted = Set(index.images.map { ImagePaths.recordName($0.id) })
+        for directory in self.directories.reversed() {
+            let unwanted = try Self.names(in: directory).filter { !wanted.contains($0) }
+            guard !unwanted.isEmpty else { continue }
+            hasChanged = true
+            for name in unwanted { try Files.removeTree("\(directory)/\(name)") }
+            try Descriptor(path: directory, [.directory]).sync()
+        }
+        let outdated = index.images.filter { survey.sound[$0.id] != $0 }
+        if !outdated.isEmpty || survey.isFormerLost { hasChanged = true }
+        guard try self.write(outdated, after: survey.index) else { return }
+        if survey.isFormerLost || former?.isEmpty == true { try Files.removeTree(self.paths.formerIndex) }
+    }
+
+    /// Returns false if a mere repair has found no space.
+    private func write(_ records: [ImageRecord], after old: ImageIndex) throws -> Bool {
+        let changed = records.filter { old[$0.id] != $0 }
+        // An image gains a tag before another loses it, so that no crash leaves the tag to none.
+        func losesTags(_ record: ImageRecord) -> Bool { record.tags.count < old[record.id]?.tags.count ?? 0 }
+        for record in changed.filter({ !losesTags($0) }) + changed.filter(losesTags) { try self.write(record) }
+        do {
+            for record in records where old[record.id] == record { try self.write(record) }
+        } catch let error as SyscallError where error.isForLackOfSpace {
+            return false
+        }
+        return true
+    }
+
+    private func write(_ record: ImageRecord) throws {
+        try record.check()
+        let bytes = try JSONFile.encode(record)
+        try ImageLimits.check(bytes.count, atMost: Self.recordBytesMax, of: "bytes in the record of \(record.id)")
+        for directory in self.directories {
+            let path = "\(directory)/\(ImagePaths.recordName(record.id))"
+            try Files.makeDirectories(directory)
+            if Files.kind(of: path) == .directory { try Files.removeTree(path) }
+            // A spare that a power loss damages is made again from the record.
+            try Files.replace(path, with: bytes, durable: directory == self.paths.records)
+        }
+    }
+}

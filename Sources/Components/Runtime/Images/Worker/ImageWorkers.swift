@@ -1,0 +1,67 @@
+internal import Linux
+internal import Logging
+internal import Synchronization
+
+/// Starts the `ImageWorker`s of one store.
+final class ImageWorkers: Sendable {
+    /// Tells a blocked thread that its task was cancelled.
+    final class Cancellation: Sendable {
+        fileprivate let isCancelled = Atomic(false)
+    }
+
+    let program: String
+    private let logger: Logger
+    private let hasReportedGaps = Atomic(false)
+
+    init(program: String = WorkerProgram.path, logger: Logger) {
+        self.program = program
+        self.logger = logger
+    }
+
+    /// Runs blocking work that unpacks layers. If the task is cancelled, its worker is killed within a second.
+    static func run<Result: Sendable>(
+        _ body: @escaping @Sendable (Cancellation) throws -> Result
+    ) async throws -> Result {
+        let cancellation = Cancellation()
+        return try await withTaskCancellationHandler {
+            try await BlockingWork.run(.arrivals) { try body(cancellation) }
+        } onCancel: {
+            cancellation.isCancelled.store(true, ordering: .relaxed)
+        }
+    }
+
+    /// Unpacks an archive in a new worker, which has ended when this returns or throws. Blocks.
+    /// - Parameter read: fills a buffer with the archive's next bytes and returns their number, or 0 at the end.
+    func unpack<Value: Codable>(
+        _ unpacking: WorkerJob.Unpacking,
+        returning type: Value.Type,
+        cancellation: Cancellation? = nil,
+        read: (UnsafeMutableRawBufferPointer) throws -> Int
+    ) throws -> Value {
+        let check: () throws -> Void = {
+            if cancellation?.isCancelled.load(ordering: .relaxed) == true { throw CancellationError() }
+            // The worker watches the disk more closely, but only as long as no image has taken it over.
+            try DiskRoom(directory: unpacking.directory).check(bytes: 0, for: "unpacking \(unpacking.name)")
+        }
+        let worker = try self.feed(.unpack(unpacking), from: read, check: check)
+        return try worker.receive(type, about: unpacking.name, check: check)
+    }
+
+    /// Starts a worker and gives it all of its input, which is closed on return.
+    private func feed(
+        _ job: WorkerJob,
+        from read: (UnsafeMutableRawBufferPointer) throws -> Int,
+        check: @escaping () throws -> Void
+    ) throws -> ImageWorker {
+        let (worker, input) = try ImageWorker.start(job, among: self)
+        try worker.stream(from: read, to: input, check: check)
+        return worker
+    }
+
+    /// Logs once what the workers' confinement lacks on this machine.
+    func report(gaps: [String]) {
+        guard !gaps.isEmpty, !self.hasReportedGaps.exchange(true, ordering: .relaxed) else { return }
+        let reason = WorkerJob.Failure.printable(gaps.joined(separator: "; "))
+        self.logger.notice("images are read with less confinement", metadata: ["missing": "\(reason)"])
+    }
+}

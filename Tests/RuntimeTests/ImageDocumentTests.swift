@@ -1,0 +1,87 @@
+import Core
+import Linux
+import Testing
+
+@testable import Runtime
+
+/// Manifests and configurations, and the workers that read them.
+@Suite struct ImageDocumentTests {
+    private static func text(_ count: Int) -> String { "\"\(String(repeating: "a", count: count))\"" }
+
+    @Test func everyTextAndCountOfAConfigurationHasALimit() throws {
+        let volumes = (0...256).map { #""/\#($0)":{}"# }.joined(separator: ",")
+        let words = Array(repeating: #""""#, count: 4097).joined(separator: ",")
+        let refusals = [
+            (#""User":\#(Self.text(1025))"#, "1025 bytes in User"),
+            (#""User":"a\u0000""#, "a control character in User"),
+            (#""WorkingDir":\#(Self.text(4097))"#, "4097 bytes in WorkingDir"),
+            (#""StopSignal":\#(Self.text(1025))"#, "1025 bytes in StopSignal"),
+            (#""Env":[\#(Self.text(131_073))]"#, "131073 bytes in an entry of Env"),
+            (#""Entrypoint":["\u0000"]"#, "a NUL in Entrypoint"),
+            (#""Cmd":[\#(words)]"#, "4097 entries in Cmd"),
+            (#""Volumes":{\#(volumes)}"#, "257 volumes"),
+            (#""Volumes":{\#(Self.text(4097)):{}}"#, "4097 bytes in Volumes"),
+        ]
+        for (field, reason) in refusals {
+            let bytes = Array(#"{"config":{\#(field)},"rootfs":{"diff_ids":[]}}"#.utf8)
+            let error = #expect(throws: RuntimeError.self) { try ImageConfiguration(checking: bytes, "it") }
+            #expect(error?.message.hasPrefix("it has \(reason)") == true, "\(reason)")
+        }
+    }
+
+    @Test(arguments: [
+        ("amd64", "amd64/v4 amd64/v1", "amd64/v1"), ("amd64", "386 amd64/v2 x86_64", "x86_64"),
+        ("amd64", "amd64/v3 386", "386"), ("amd64", "amd64/v2 arm64", nil),
+        ("arm64", "arm/v7 arm64/v9 arm64/8", "arm64/8"), ("arm64", "arm/v6 arm", "arm"),
+    ])
+    func theVariantIsChosenAsByContainerd(machine: String, offered: String, chosen: String?) {
+        let descriptors = offered.parts(" ").map { text in
+            let (architecture, variant) = text.cut(at: "/")
+            let platform = ImagePlatform(architecture: architecture, os: "linux", variant: variant)
+            return ImageDescriptor(digest: ImageDigest(of: []), size: 0, platform: platform)
+        }
+        let index = ImageManifest(schemaVersion: 2, manifests: descriptors)
+        let variant = index.variant(for: ImagePlatform(architecture: machine, os: "linux"))
+        #expect(variant?.platform?.description == chosen.map { "linux/\($0)" })
+    }
+
+    @Test func aWorkerAnswersWithLittle() throws {
+        let inspector = ImageInspector(ImageWorkers(logger: ImageScene.logger))
+        let bytes = Array(#"{"config":{"User":"7","Env":[\#(Self.text(100_000))]},"rootfs":{"diff_ids":[]}}"#.utf8)
+        let process = try inspector.read(ImageConfiguration.self, from: bytes, "it").config
+        #expect(process?.user == "7" && process?.environment == nil)
+        let malformed = Array(#"{"rootfs":{"diff_ids":[\#(Self.text(100_000))]}}"#.utf8)
+        let error = #expect(throws: RuntimeError.self) {
+            try inspector.read(ImageConfiguration.self, from: malformed, "it")
+        }
+        #expect(error?.message.hasPrefix("it is not valid") == true && error?.message.utf8.count == 1000)
+    }
+
+    @Test func aWorkerThatDiesIsAnError() {
+        let inspector = ImageInspector(ImageWorkers(program: "/bin/false", logger: ImageScene.logger))
+        let error = #expect(throws: RuntimeError.self) { try inspector.read(ImageManifest.self, from: [], "it") }
+        #expect(error?.message.hasPrefix("it: the process that reads it has died") == true)
+    }
+
+    @Test func aCancelledPullEndsItsWorker() async throws {
+        let path = "/tmp/martlet-worker-\(RandomID.make().prefix(12))"
+        try Files.makeDirectories(path)
+        defer { try? Files.removeTree(path) }
+        let (reads, door) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
+        let unpacking = WorkerJob.Unpacking(kind: .layer, name: "layer", directory: path)
+        let task = Task {
+            try await ImageWorkers.run { cancellation in
+                let workers = ImageWorkers(logger: ImageScene.logger)
+                // An empty layer whose padding never ends.
+                return try workers.unpack(unpacking, returning: Int.self, cancellation: cancellation) { buffer in
+                    door.yield()
+                    buffer.initializeMemory(as: UInt8.self, repeating: 0)
+                    return buffer.count
+                }
+            }
+        }
+        for await _ in reads { break }
+        task.cancel()
+        await #expect(throws: CancellationError.self) { try await task.value }
+    }
+}

@@ -1,0 +1,111 @@
+import Core
+import Linux
+import Testing
+
+@testable import Runtime
+
+/// The records of images on disk, and their repair.
+@Suite struct ImageRecordTests {
+    enum Damage: CaseIterable {
+        case empty, missing, directory, climbingLayer
+
+        func apply(to path: String) throws {
+            let text = Files.line(path) ?? ""
+            try Files.remove(path)
+            switch self {
+            case .empty: try Files.write([], to: path)
+            case .missing: break
+            case .directory: try Files.makeDirectories(path)
+            case .climbingLayer:
+                try Files.write(Array(text.replacing(#""layers":[""#, with: #""layers":["../"#).utf8), to: path)
+            }
+        }
+    }
+
+    private struct Scene {
+        let paths: ImagePaths
+        /// Two imported images, by ID.
+        let images: [ImageRecord]
+
+        var record: String { "\(self.paths.records)/\(ImagePaths.recordName(self.images[0].id))" }
+        var spare: String { "\(self.paths.spares)/\(ImagePaths.recordName(self.images[0].id))" }
+
+        /// Opens the store as a node does that starts.
+        func restart() throws -> ImageStore {
+            let store = try ImageStore(directory: self.paths.root, logger: ImageScene.logger)
+            try store.repair()
+            try store.sweep(layersInUse: [])
+            return store
+        }
+
+        func removeRecords() throws {
+            for path in [self.paths.records, self.paths.spares] { try Files.removeTree(path) }
+        }
+    }
+
+    private func withScene(_ body: (Scene) throws -> Void) async throws {
+        let scene = try await ImageScene()
+        defer { withExtendedLifetime(scene) {} }
+        let node = try await scene.node("own")
+        for version in 1...2 { try await scene.add(ImageScene.Image(version: version), as: "app:\(version)", to: node) }
+        try body(Scene(paths: node.store.paths, images: try node.store.list()))
+    }
+
+    @Test func oneDamagedFileIsMadeAgainFromTheOther() async throws {
+        try await self.withScene { scene in
+            let sound = try Files.read(scene.record)
+            for damage in Damage.allCases {
+                for path in [scene.record, scene.spare] {
+                    try damage.apply(to: path)
+                    #expect(try scene.restart().list() == scene.images, "\(damage)")
+                    #expect(try Files.read(path) == sound, "\(damage)")
+                }
+            }
+        }
+    }
+
+    @Test func aRecordIsRebuiltFromTheContentWithoutItsNames() async throws {
+        try await self.withScene { scene in
+            for path in [scene.record, scene.spare] { try Damage.empty.apply(to: path) }
+            let images = try scene.restart().list()
+            #expect(images.map(\.layers) == scene.images.map(\.layers))
+            #expect(images.map(\.hasLostItsNames) == [true, false])
+            #expect(images.first?.privateBlobs.isEmpty == false, "it may have been pulled with credentials")
+        }
+    }
+
+    @Test func theFormerIndexIsTakenOverAndStaysForARollback() async throws {
+        try await self.withScene { scene in
+            try scene.removeRecords()
+            try JSONFile.write(ImageIndex(scene.images), to: scene.paths.formerIndex)
+            let store = try scene.restart()
+            #expect(try store.list() == scene.images)
+            #expect(try Files.names(in: scene.paths.records).count == 2)
+            try store.remove(scene.images[0].id.description, layersInUse: [])
+            #expect(try JSONFile.read(ImageIndex.self, at: scene.paths.formerIndex)?.images == [scene.images[1]])
+            #expect(try scene.restart().list() == [scene.images[1]])
+            try store.remove(scene.images[1].id.description, layersInUse: [])
+            #expect(!Files.exists(scene.paths.formerIndex))
+        }
+    }
+
+    @Test func aDamagedFormerIndexLosesNoContent() async throws {
+        try await self.withScene { scene in
+            try scene.removeRecords()
+            try Files.write([], to: scene.paths.formerIndex)
+            #expect(try scene.restart().list().map(\.id) == scene.images.map(\.id))
+            #expect(!Files.exists(scene.paths.formerIndex))
+        }
+    }
+
+    @Test func aLostLayerIsUnpackedAgainAndADamagedConfigurationIsRemoved() async throws {
+        try await self.withScene { scene in
+            let layer = "\(scene.paths.layers)/\(scene.images[0].layers[0])"
+            try Files.removeTree(layer)
+            try Damage.empty.apply(to: scene.paths.blob(scene.images[1].id))
+            #expect(try scene.restart().list() == [scene.images[0]])
+            #expect(Files.exists(layer))
+            #expect(!Files.exists(scene.paths.blob(scene.images[1].id)))
+        }
+    }
+}
