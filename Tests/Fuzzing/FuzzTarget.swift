@@ -19,6 +19,9 @@ package enum FuzzTarget: String, CaseIterable, Sendable {
     case fieldSelector
     case percent
     case grpc
+    case imageManifest
+    case imageConfiguration
+    case imageLayer
 
     /// What is wrong with how the bytes are handled; nil if nothing. A trap is found without it.
     package func violation(_ bytes: [UInt8]) -> String? {
@@ -42,6 +45,9 @@ package enum FuzzTarget: String, CaseIterable, Sendable {
         case .fieldSelector: RequestChecks.fieldSelector(bytes)
         case .percent: RequestChecks.percent(bytes)
         case .grpc: RequestChecks.grpc(bytes)
+        case .imageManifest: ImageChecks.manifest(bytes)
+        case .imageConfiguration: ImageChecks.configuration(bytes)
+        case .imageLayer: ImageChecks.layer(bytes)
         }
     }
 }
