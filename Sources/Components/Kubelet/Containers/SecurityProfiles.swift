@@ -137,11 +137,14 @@ enum SecurityProfiles {
         if let user = own?.runAsUser ?? shared?.runAsUser {
             return user == 0 ? "container's runAsUser breaks non-root policy \(suffix)" : nil
         }
-        guard let image else { return nil }
-        if image.underlying.has(5) {
-            return image.uid.value == 0 ? "container has runAsNonRoot and image will run as root \(suffix)" : nil
+        if let image, image.underlying.has(5), image.uid.value != 0 {
+            guard !(0...Int64(Int32.max)).contains(image.uid.value) else { return nil }
+            return "container has runAsNonRoot and image has an invalid user id (\(image.uid.value)). "
+                + "(Must be 1-(\(Int32.max))): must be between 0 and \(Int32.max), inclusive \(suffix)"
         }
-        if image.username.isEmpty { return "container has runAsNonRoot and image will run as root \(suffix)" }
+        guard let image, !image.underlying.has(5), !image.username.isEmpty else {
+            return "container has runAsNonRoot and image will run as root \(suffix)"
+        }
         let user = image.username
         return "container has runAsNonRoot and image has non-numeric user (\(user)), "
             + "cannot verify user is non-root \(suffix)"

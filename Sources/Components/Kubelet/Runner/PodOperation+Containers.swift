@@ -55,7 +55,7 @@ extension PodOperation {
 
     private func create(_ container: CoreV1.Container, _ request: StartRequest) async throws -> String {
         for id in request.replacing { try? await self.cri.removeContainer(id) }
-        try await self.checkUser(of: container)
+        try await self.checkUser(of: container, image: request.imageReference)
         let environment = try await self.environment(of: container)
         let work = GuardedWork(pod: self.pod)
         let files = ContainerFiles(
@@ -144,10 +144,11 @@ extension PodOperation {
         return found.id
     }
 
-    private func checkUser(of container: CoreV1.Container) async throws {
+    /// - Parameter reference: the image that the container is made of. Its tag may mean another one by now.
+    private func checkUser(of container: CoreV1.Container, image reference: String) async throws {
         let pod = self.pod
         guard container.securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot ?? false else { return }
-        let image = try await self.cri.imageStatus(container.image)
+        let image = try await self.cri.imageStatus(reference)
         if let objection = SecurityProfiles.rootObjection(container, in: pod, image: image) {
             throw StartFailure(.config, objection)
         }
