@@ -38,7 +38,7 @@ struct SimulatedPod {
     var resizeFailures: [String] = []
     /// Volumes that cannot be mounted or refreshed, and why.
     var brokenVolumes: [String: String] = [:]
-    /// Volumes whose mounts last until they are aborted.
+    /// Volumes whose mounts last until the pod ends.
     var hungVolumes: Set<String> = []
     var unmountFailure: String?
     /// The volumes that the node has mounted.
@@ -96,6 +96,9 @@ struct SimulatedPod {
                 self.timeline.append((self.now, .status(self.status)))
             }
             for action in actions { inputs += self.perform(action) }
+            guard !self.machine.phase.isRunning else { continue }
+            inputs += self.hungVolumes.sorted().map { .volumeMounted(name: $0, .failure(OperationError("aborted"))) }
+            self.hungVolumes = []
         }
     }
 
@@ -154,11 +157,6 @@ struct SimulatedPod {
             return [.observed(.success(self.runtime))]
         case .prepareVolumes: return self.note("mount", [.volumesPrepared(.success(self.mounted.sorted()))])
         case .mountVolume(let volume): return self.mount(volume)
-        case .abortMounts:
-            let failures = self.hungVolumes.sorted().map {
-                PodInput.volumeMounted(name: $0, .failure(OperationError("aborted")))
-            }
-            return self.note("abort-mounts", failures)
         case .unmountVolumes:
             let result: Result<Void, OperationError> =
                 self.unmountFailure.map { .failure(OperationError($0)) } ?? .success(())

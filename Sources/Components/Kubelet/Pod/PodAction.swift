@@ -10,8 +10,6 @@ enum PodAction: Sendable, Equatable {
     case prepareVolumes
     /// Mounts a volume, or brings it up to date. Answered by `.volumeMounted`.
     case mountVolume(PodVolume)
-    /// Lets the mounts fail that wait for a server.
-    case abortMounts
     /// Answered by `.volumesUnmounted`.
     case unmountVolumes
     /// Answered by `.sandboxStarted`.

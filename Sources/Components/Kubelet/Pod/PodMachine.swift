@@ -120,8 +120,9 @@ struct PodMachine: Sendable {
         switch input {
         case .volumesPrepared(let result): self.volumes.didPrepare(result, now: now, into: &actions)
         case .volumeMounted(let name, let result):
-            guard let end = self.volumes.didMount(name, with: result, now: now, into: &actions) else { return }
-            self.fail(with: end, into: &actions)
+            let isWanted = self.phase.isRunning
+            let end = self.volumes.didMount(name, with: result, isWanted: isWanted, now: now, into: &actions)
+            if let end { self.fail(with: end, into: &actions) }
         case .volumesUnmounted(let result):
             self.volumes.didUnmount(result, now: now)
             self.finishCleanup(.unmounting, with: result, now: now, into: &actions)
@@ -226,7 +227,6 @@ struct PodMachine: Sendable {
         // Each step may lead to the next phase, whose step then follows at once.
         if self.phase.isRunning { self.planRunning(for: observation, now: now, into: &actions) }
         guard !self.phase.isRunning else { return }
-        self.volumes.abort(into: &actions)
         guard self.stopContainers(in: observation, now: now, into: &actions) else {
             return self.containers.runProbes(given: self.facts, now: now, into: &actions)
         }

@@ -50,7 +50,6 @@ struct PodVolumes: Sendable {
     private var tracks: [String: Track] = [:]
     /// The unmounting of the volumes of a pod that has ended but is not deleted.
     private var teardown = Track()
-    private var isAborted = false
     /// The downward API values that the volumes show, or will when they are made.
     private var texts: [String?] = []
 
@@ -110,14 +109,16 @@ struct PodVolumes: Sendable {
 
     /// Returns the pod's end if the mount keeps failing for the node's attachment limit, so that its controller can
     /// replace it on another node (KEP-4876).
+    /// - Parameter isWanted: false if the pod is ending, which makes the mounts fail that wait for a server.
     mutating func didMount(
         _ name: String,
         with result: Result<Instant?, OperationError>,
+        isWanted: Bool,
         now: Instant,
         into actions: inout [PodAction]
     ) -> PodEnd? {
         self.tracks[name]?.finish(with: result, now: now)
-        guard case .failure(let error) = result, !self.isAborted else { return nil }
+        guard case .failure(let error) = result, isWanted else { return nil }
         actions.append(.event(.warning("FailedMount", error.description)))
         guard let since = self.tracks[name]?.limitedSince, now - since >= Self.limitPatience else { return nil }
         let message = "Node has reached its volume attachment limit, rejecting pod. \(error)"
@@ -125,13 +126,6 @@ struct PodVolumes: Sendable {
     }
 
     // MARK: Unmounting
-
-    /// Gives up the first mounts that are under way, for which a pod that terminates would otherwise wait.
-    mutating func abort(into actions: inout [PodAction]) {
-        guard !self.isAborted else { return }
-        self.isAborted = true
-        if self.tracks.values.contains(where: { $0.isUnderWay && !$0.isMounted }) { actions.append(.abortMounts) }
-    }
 
     mutating func unmount(for desired: DesiredPod, now: Instant, into actions: inout [PodAction]) {
         // An earlier kubelet may have mounted the volumes, and ended before it could unmount them.

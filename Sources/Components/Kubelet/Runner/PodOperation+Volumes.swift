@@ -86,7 +86,7 @@ extension PodOperation {
     private var hostMounter: HostMounter {
         var mounter = HostMounter(pod: self.pod, context: self.context, lock: self.tools.volumeLock)
         mounter.isFirst = self.isFirst
-        mounter.programs.isWanted = { [shared = self.shared] in shared.wantsVolumes.withLock { $0 } }
+        mounter.programs.isWanted = { [shared = self.shared] in shared.needsSetUp.withLock { $0 } }
         return mounter
     }
 

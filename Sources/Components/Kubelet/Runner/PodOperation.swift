@@ -13,8 +13,8 @@ struct PodOperation: Sendable {
         let tokens = PodTokens()
         /// The pod's mounted volumes, by name.
         let volumes = Mutex<[String: MountedVolume]>([:])
-        /// False once the pod has given up the mounts that are under way.
-        let wantsVolumes = Mutex(true)
+        /// False once the pod is to be stopped, so that no step of its set-up is waited for any more.
+        let needsSetUp = Mutex(true)
         /// The handler that the pod's RuntimeClass had when it was last read.
         let runtimeHandler = Mutex<String?>(nil)
         /// The ID of the image that each container was last allowed to use, so that its restart needs no Secret.
@@ -45,9 +45,6 @@ struct PodOperation: Sendable {
         case .observe: return await self.observe()
         case .prepareVolumes: return .volumesPrepared(await self.prepareVolumes())
         case .mountVolume(let volume): return .volumeMounted(name: volume.name, await self.mount(volume))
-        case .abortMounts:
-            self.shared.wantsVolumes.withLock { $0 = false }
-            return nil
         case .unmountVolumes: return .volumesUnmounted(await self.unmountVolumes())
         case .runSandbox(let attempt): return .sandboxStarted(await self.runSandbox(attempt))
         case .stopSandbox(let id): return .sandboxStopped(id: id, await self.stopSandbox(id))

@@ -27,8 +27,6 @@ final class PodRunner: Sendable {
     private let shown: Mutex<CoreV1.Pod>
     /// True if the Pod object is gone, so that it cannot be written and the node may no longer ask for it.
     private let isGone = Mutex(false)
-    /// True once the pod is to be stopped, so that nothing has to be set up for it any more.
-    private let isEnding = Mutex(false)
     private let report: @Sendable (Change) -> Void
     /// The last known health of each container's devices, which stays in the status after they are given back.
     private let deviceHealth = Mutex<[String: [CoreV1.ResourceStatus]]>([:])
@@ -94,7 +92,7 @@ final class PodRunner: Sendable {
                     return machine.handle(input, now: self.context.clock.steady(), wall: self.context.clock.now())
                 }
                 failures.note(input, actions)
-                if !machine.phase.isRunning { self.isEnding.withLock { $0 = true } }
+                if !machine.phase.isRunning { self.shared.needsSetUp.withLock { $0 = false } }
                 let snapshot = PodSnapshot(machine)
                 self.shown.withLock { $0 = snapshot.shown }
                 self.context.counters.lifecycle.countExits(from: before, to: snapshot.status)
@@ -151,7 +149,7 @@ final class PodRunner: Sendable {
     private func answer(to action: PodAction, _ snapshot: PodSnapshot) async -> PodInput? {
         let operation = PodOperation(tools: self.tools, shared: self.shared, snapshot: snapshot)
         let (activity, isSetUp) = action.blockingActivity
-        let isNeeded: @Sendable () -> Bool = { !isSetUp || !self.isEnding.withLock { $0 } }
+        let isNeeded: @Sendable () -> Bool = { !isSetUp || self.shared.needsSetUp.withLock { $0 } }
         return await BlockingWork.perform(activity, for: BlockingWork.Pod(snapshot.pod), while: isNeeded) {
             await operation.perform(action)
         }
