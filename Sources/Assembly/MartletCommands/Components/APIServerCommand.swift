@@ -88,7 +88,12 @@ struct APIServerCommand: AsyncParsableCommand {
         _ body: @escaping @Sendable (any KeyValueStore) async throws -> Void
     ) async throws {
         if let etcd = try self.etcd.store() {
-            return try await etcd.run(files, logger: logger) { store, _ in try await body(store) }
+            return try await etcd.run(files, logger: logger) { client in
+                // After a power cut, etcd may come up later than the API server.
+                _ = try await StoreError.retrying(clock: SystemWallClock(), logger: logger, client.currentRevision)
+            } _: { store, _ in
+                try await body(store)
+            }
         }
         var configuration = StoreMemberConfiguration(dataDirectory: self.dataDir ?? "")
         if let quotaBackendBytes { configuration.quotaBytes = quotaBackendBytes }
