@@ -60,7 +60,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance lint format compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape soak pause simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape soak pause outage simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -202,6 +202,11 @@ conformance: build ## Run Kubernetes' conformance suite, whose e2e.test is E2E, 
 	$(SUDO) env FOCUS='$(FOCUS)' JOBS='$(JOBS)' MIRROR='$(MIRROR)' LOGS='$(LOGS)' \
 	    Tests/Release/conformance.sh $(CURRENT_PROGRAM) '$(E2E)'
 
+critest: build ## Run the CRI validation suite of cri-tools, whose program is CRITEST, on the runtime alone.
+	@[ -x "$(CRITEST)" ] || { echo "name the critest of cri-tools with CRITEST=FILE" >&2; exit 2; }
+	$(call install,jq)
+	$(SUDO) env FOCUS='$(FOCUS)' MIRROR='$(MIRROR)' LOGS='$(LOGS)' Tests/Release/critest.sh $(CURRENT_PROGRAM) '$(CRITEST)'
+
 compare-node: test-deps build ## Disturb generated pods on Martlet and on the kubelet in KUBERNETES=directory, and print the differences; SEEDS=0-149.
 	$(SUDO) Tests/NodeComparison/compare.py --martlet $(CURRENT_PROGRAM) $(if $(KUBERNETES),--kubernetes '$(KUBERNETES)') \
 	    $(if $(filter command,$(origin SEEDS)),$(SEEDS),0-149)
@@ -302,6 +307,9 @@ soak: release-bench ## Create and delete RATE pods a second and APPLICATIONS a m
 
 pause: release-bench ## Stop a cluster for PAUSE minutes, starve it for STARVE: Services must answer as before, and no pod have restarted.
 	$(SUDO) .build/release/martlet-bench pause --pause-minutes $(or $(PAUSE),10) --starve-minutes $(or $(STARVE),10)
+
+outage: test-deps build ## Leave two workers without their control plane for MINUTES: containers must restart, and Services, DNS and an Ingress answer.
+	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" Tests/Release/outage.sh $(CURRENT_PROGRAM) $(or $(MINUTES),120)
 
 # sudo drops KUBECONFIG, which says where the user wants the cluster's context.
 START = up --detach --sample $(UP_FLAGS)

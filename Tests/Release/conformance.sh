@@ -35,11 +35,6 @@ ginkgo --procs "${JOBS:-8}" --timeout 6h --no-color --silence-skips --focus "${F
     --kubeconfig "$KUBECONFIG" --provider skeleton --disable-log-dump > "$logs/e2e.log" 2>&1 || status=$?
 [ -e "$logs/report.json" ] || { tail "$logs/e2e.log" >&2; exit 1; }
 
-# A test that was selected and did not run counts as skipped, and fails the run.
-jq -r '.[0] | .SpecReports //= [] | .PreRunStats.SpecsThatWillRun as $selected
-    | (.SpecReports | map(select(.State == "passed" and .LeafNodeType == "It")) | length) as $passed
-    | (.SpecReports | map(select(.State | IN("passed", "skipped", "pending") | not))) as $failed
-    | ($failed[] | "failed: \(.ContainerHierarchyTexts + [.LeafNodeText] | join(" "))"),
-      "\($passed) passed, \($failed | length) failed, \($selected - $passed - ($failed | length)) skipped"' \
-    "$logs/report.json" | tee "$logs/summary"
+# A test that was selected and did not run fails the run.
+jq -r -f "$(dirname "$0")/ginkgo-summary.jq" "$logs/report.json" | tee "$logs/summary"
 [ $status = 0 ] && grep -qx '[1-9][0-9]* passed, 0 failed, 0 skipped' "$logs/summary"

@@ -6,16 +6,9 @@
 set -uo pipefail
 export PATH=$PATH:/usr/sbin:/sbin
 [ $$ = 1 ] || exec unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
-former=$(realpath "$1") M=$(realpath "$2") here=$(dirname "$0") D=$(mktemp -d)
-F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
-export KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D/cache
-# shellcheck source=../ClusterTests/Functions/local-cluster.sh
-. "$here/../ClusterTests/Functions/local-cluster.sh"
-until_true() { local end=$((SECONDS + 180)); until "$@" > $D/tried 2>&1; do ((SECONDS < end)) || return; sleep 0.5; done; }
-must() { "$@" > $D/output 2>&1 || { echo "failed: $*"; tail -n 40 $D/output $D/tried; exit 1; }; }
-trap '$M reset --force --delete-volumes $F >/dev/null; rm -rf $D' EXIT
-trap 'exit 130' INT TERM
-ip link set lo up
+former=$(realpath "$1") M=$(realpath "$2")
+# shellcheck source=functions.sh
+. "$(dirname "$0")/functions.sh"
 
 # What users wrote into the objects, and which ReplicaSets, revisions, pods and containers exist.
 state() {
