@@ -23,6 +23,7 @@ import Wire
         #expect(try self.capabilities(["cap_sys_time"], ["ALL"]) == ["CAP_SYS_TIME"])
         #expect(try self.capabilities(["ALL"], ["NET_RAW"]).count == 40)
         #expect(try self.capabilities([], [], isPrivileged: true).count == 41)
+        #expect(try self.capabilities([], ["ALL"], isPrivileged: true).count == 41)
         #expect(throws: RuntimeError.self) { try self.capabilities(["NO_SUCH"], []) }
     }
 

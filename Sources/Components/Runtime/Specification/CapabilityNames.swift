@@ -38,9 +38,10 @@ enum CapabilityNames {
         isPrivileged: Bool,
         known: [String]
     ) throws -> OCISpecification.Capabilities {
-        var names = isPrivileged ? Set(known) : self.usual
-        let adding = wanted.addCapabilities.map(self.plain)
-        let dropping = wanted.dropCapabilities.map(self.plain)
+        var names = self.usual
+        // As in containerd, a privileged container has all capabilities, whatever it adds or drops.
+        let adding = isPrivileged ? ["ALL"] : wanted.addCapabilities.map(self.plain)
+        let dropping = isPrivileged ? [] : wanted.dropCapabilities.map(self.plain)
         let ambient = wanted.addAmbientCapabilities.map(self.plain)
         for name in adding + dropping + ambient where name != "ALL" && !self.all.contains(name) {
             throw RuntimeError(.invalidArgument, "unknown capability \(name)")
