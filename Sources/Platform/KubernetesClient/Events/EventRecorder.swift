@@ -8,6 +8,8 @@ internal import Synchronization
 package final class EventRecorder: Sendable {
     /// The maximum number of events that wait to be written.
     static let queuedMax = 1000
+    /// An event waits this long for an API server that is away, as in client-go.
+    private static let retries = (countMax: 12, pause: Duration.seconds(10))
 
     private struct State {
         var correlator: EventCorrelator
@@ -82,6 +84,13 @@ package final class EventRecorder: Sendable {
     }
 
     private func write(_ event: CoreV1.Event) async {
+        for _ in 0..<Self.retries.countMax {
+            guard await !self.send(event), (try? await self.clock.sleep(for: Self.retries.pause)) != nil else { return }
+        }
+    }
+
+    /// - Returns: false if the API server has not answered.
+    private func send(_ event: CoreV1.Event) async -> Bool {
         do {
             if event.occurrences == 1 {
                 try await self.client.create(event)
@@ -90,11 +99,13 @@ package final class EventRecorder: Sendable {
             }
             self.logger.succeeded(to: "write event")
         } catch let error as StatusError where error.isNamespaceTerminating {
-            return
+            return true
         } catch let error as StatusError where error.isAlreadyExists || error.isNotFound {
             self.state.withLock { $0.correlator.forget(event) }
         } catch {
             self.logger.failed(to: "write event", cause: error)
+            return ![.unreachable, .interrupted].contains((error as? ClientError)?.code)
         }
+        return true
     }
 }
