@@ -26,6 +26,8 @@ final class ProcessStreams {
         self.loop = loop
         self.plan = plan
         if plan.terminal {
+            // A container that cannot be created has an empty log, with a terminal too.
+            if case .log(let path, _) = plan.output { _ = try LogFile(path: path) }
             self.console = try ConsoleSocket(path: consolePath)
             return
         }

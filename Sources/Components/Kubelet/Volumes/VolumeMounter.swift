@@ -84,8 +84,7 @@ struct VolumeMounter {
 
     private func mountMemory(at path: String, options: String) throws(SyscallError) {
         guard !Self.isMountPoint(path) else { return }
-        let flags: MountFlags = [.noSetUserID, .noDevices]
-        try self.system.mount(Mount(source: "tmpfs", target: path, type: "tmpfs", flags: flags, data: options))
+        try self.system.mount(Mount(source: "tmpfs", target: path, type: "tmpfs", data: options))
     }
 
     private func mountPages(at path: String, _ option: String) throws(SyscallError) {
