@@ -36,6 +36,27 @@ struct CRIClientTests {
         }
     }
 
+    /// The source is `pullImageV1` in k8s.io/cri-client 1.36.
+    @Test func aFailedPullNamesItsCodeUnlessThatIsUnknown() async throws {
+        let router = GRPCRouter()
+        router.register(CRI.ImageService.pullImage) { request, _ in
+            throw GRPCStatus(request.image.image == "absent" ? .notFound : .unknown, "it failed")
+        }
+        try await TestRuntime.run(router) { tools in
+            for (image, text) in ["absent": "rpc error: code = NotFound desc = it failed", "other": "it failed"] {
+                let complaint = await Self.complaint {
+                    _ = try await tools.context.cri.pullImage(
+                        image,
+                        auth: nil,
+                        acceptsCached: false,
+                        sandboxConfig: CRI.PodSandboxConfig()
+                    )
+                }
+                #expect(complaint == text)
+            }
+        }
+    }
+
     @Test func whatIsMadeHasAName() async throws {
         let router = GRPCRouter()
         router.register(CRI.RuntimeService.runPodSandbox) { _, _ in CRI.RunPodSandboxResponse() }

@@ -83,13 +83,15 @@ struct SubPathTests {
             try Scratch.link(root + "/volume/a/out", to: "../../secret")
             try Scratch.link(root + "/volume/up", to: "../secret")
             let calls = RecordingSystemCalls()
-            #expect(throws: OperationError.self) {
+            let error = #expect(throws: (any Error).self) {
                 try SubPath(volume: root + "/volume", path: path).bind(
                     at: root + "/parts/0",
                     in: .init(creating: root),
                     calls
                 )
             }
+            #expect(error.map { "\($0)".contains("is outside of") } == true)
+            #expect((error is SubPath.CreationError) == path.hasSuffix("/x"))
             #expect(calls.calls.isEmpty)
             #expect(!Files.exists(root + "/secret/x"))
         }

@@ -63,7 +63,7 @@ struct VolumeTests {
                 }
             ]
         }
-        let key = OperationError("references non-existent config key: zz")
+        let key = OperationError("configmap references non-existent config key: zz")
         #expect(throws: key) { try Self.builder(["cm": Self.configMap]).payload(of: source) }
     }
 

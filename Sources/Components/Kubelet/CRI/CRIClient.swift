@@ -35,7 +35,7 @@ struct CRIClient: Sendable {
         let version = try await self.call(CRI.RuntimeService.version, CRI.VersionRequest { $0.version = "0.1.0" })
         let fields = [version.version, version.runtimeName, version.runtimeVersion, version.runtimeApiVersion]
         guard !fields.contains("") else {
-            throw CRIError(incomplete: "not all fields are set in VersionResponse (\(fields))")
+            throw CRIError(message: "not all fields are set in VersionResponse (\(fields))")
         }
         return version
     }
@@ -43,7 +43,7 @@ struct CRIClient: Sendable {
     func status() async throws(CRIError) -> CRI.StatusResponse {
         let status = try await self.call(CRI.RuntimeService.status, CRI.StatusRequest())
         guard status.status.conditions.count >= 2 else {
-            throw CRIError(incomplete: "RuntimeReady or NetworkReady condition are not set")
+            throw CRIError(message: "RuntimeReady or NetworkReady condition are not set")
         }
         return status
     }
@@ -51,7 +51,7 @@ struct CRIClient: Sendable {
     /// Returns `id`, or throws if the runtime left it empty in its response.
     private static func named(_ id: String, _ complaint: @autoclosure () -> String) throws(CRIError) -> String {
         guard id.isEmpty else { return id }
-        throw CRIError(incomplete: complaint())
+        throw CRIError(message: complaint())
     }
 
     /// The runtime's cgroup driver; nil when it is too old to report one.
@@ -254,8 +254,13 @@ struct CRIClient: Sendable {
         request.image.annotations[KubernetesLabel.imagePullPolicy] = acceptsCached ? "IfNotPresent" : "Always"
         if let auth { request.auth = auth }
         request.sandboxConfig = sandboxConfig
-        let response = try await self.call(CRI.ImageService.pullImage, request, timeout: .seconds(3600))
-        return try Self.named(response.imageRef, "imageRef of image \"\(name)\" is not set")
+        do {
+            let response = try await self.call(CRI.ImageService.pullImage, request, timeout: .seconds(3600))
+            return try Self.named(response.imageRef, "imageRef of image \"\(name)\" is not set")
+        } catch  where error.code == .unknown {
+            // Kubernetes' kubelet leaves out this code, which containerd gives to most failed pulls.
+            throw CRIError(message: error.message)
+        }
     }
 
     func listImages() async throws(CRIError) -> [CRI.Image] {

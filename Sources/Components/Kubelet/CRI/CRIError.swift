@@ -2,7 +2,7 @@ internal import RPC
 
 /// A call to the runtime that failed.
 struct CRIError: Error, Sendable, CustomStringConvertible {
-    /// The gRPC status code; nil if the runtime answered, but with an incomplete response.
+    /// The gRPC status code; nil if there is none to show.
     var code: GRPCCode?
     /// The runtime's error message, or a description of its fault.
     var message: String
@@ -21,8 +21,8 @@ struct CRIError: Error, Sendable, CustomStringConvertible {
         }
     }
 
-    /// Creates the error for a response that lacks a required field.
-    init(incomplete message: String) {
+    /// Creates an error without a code, as for a response that lacks a required field.
+    init(message: String) {
         self.code = nil
         self.message = message
     }

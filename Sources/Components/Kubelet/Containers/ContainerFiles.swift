@@ -162,7 +162,8 @@ struct ContainerFiles {
             // The details are only logged, so that the pod's status does not reveal the host's layout.
             self.logger.warning("failed to bind-mount subPath", metadata: [LogKey.error: "\(error)"])
             let place = "volumeMount \"\(volume)\" of container \"\(self.container.name)\""
-            throw StartFailure(.config, "failed to prepare subPath for \(place)")
+            let step = error is SubPath.CreationError ? "create subPath directory" : "prepare subPath"
+            throw StartFailure(.config, "failed to \(step) for \(place)")
         }
     }
 

@@ -5,6 +5,11 @@ internal import Linux
 /// looked up again: the file is held open, and its descriptor is bind-mounted to a path that the kubelet owns.
 /// Blocking.
 struct SubPath {
+    /// A failure to create a missing subpath, for which Kubernetes has a message of its own.
+    struct CreationError: Error, CustomStringConvertible {
+        let description: String
+    }
+
     /// The volume's host path.
     let volume: String
     /// The path within the volume, without `..`.
@@ -31,7 +36,11 @@ struct SubPath {
     func open() throws -> Descriptor {
         let root = try Self.realPath(self.volume)
         let whole = "\(self.volume)/\(self.path)"
-        if !Files.exists(whole) { try self.make(below: root) }
+        do {
+            if !Files.exists(whole) { try self.make(below: root) }
+        } catch {
+            throw CreationError(description: "\(error)")
+        }
         return try Self.open(Self.realPath(whole), below: root)
     }
 

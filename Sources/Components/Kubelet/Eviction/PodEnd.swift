@@ -2,6 +2,7 @@
 struct PodEnd: Hashable, Sendable {
     /// The reason for pods that are evicted for node pressure or for exceeding their own limits.
     static let evicted = "Evicted"
+    private static let rejected = "Pod was rejected: "
 
     let reason: String
     let message: String
@@ -12,9 +13,11 @@ struct PodEnd: Hashable, Sendable {
     /// True if the pod was rejected at admission.
     var isRejection = false
 
+    /// The message of the event, which lacks the first words of a rejected pod's status.
+    var eventMessage: String { self.isRejection ? String(self.message.dropFirst(Self.rejected.count)) : self.message }
+
     /// Returns the end of a pod that is rejected at admission.
     static func rejection(_ reason: String, _ message: String) -> PodEnd {
-        let message = "Pod was rejected: \(message)"
-        return PodEnd(reason: reason, message: message, grace: .zero, isDisruption: false, isRejection: true)
+        PodEnd(reason: reason, message: Self.rejected + message, grace: .zero, isDisruption: false, isRejection: true)
     }
 }

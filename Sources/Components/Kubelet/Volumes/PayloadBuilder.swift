@@ -143,7 +143,8 @@ struct PayloadBuilder {
         for item in items {
             guard let bytes = data[item.key] else {
                 if optional == true { continue }
-                throw OperationError("references non-existent \(kind) key: \(item.key)")
+                let subject = kind == "config" ? "configmap " : ""
+                throw OperationError("\(subject)references non-existent \(kind) key: \(item.key)")
             }
             try Self.add(bytes, at: item.path, item.mode ?? mode, to: &payload)
         }
