@@ -79,7 +79,8 @@ struct ProbeTests {
         #expect(pod.container("a")?.ready == false)
         pod.probeOutcomes["a/Startup"] = .success
         pod.advance(by: .seconds(3))
-        #expect(pod.container("a")?.restartCount == 1)
+        // The back-off begins with the second kill.
+        #expect(pod.container("a")?.restartCount == 2)
     }
 
     @Test func onlyAFewLateTimeoutsAreExcused() {

@@ -181,7 +181,7 @@ struct PodContainers: Sendable {
         self.tracks[name]?.isStarting = true
         self.tracks[name]?.retryAt = nil
         self.tracks[name]?.size = ContainerSize(container, in: facts.desired.pod.spec)
-        if let latest, latest.state == .exited {
+        if let latest, latest.state == .exited, self.countsForBackOff(latest, given: facts) {
             self.tracks[name]?.crashBackOff.advance(failure: self.exitTimes[latest.id] ?? now, now: now)
         }
         let known = facts.observation.containers.filter { $0.name == name }
@@ -197,6 +197,11 @@ struct PodContainers: Sendable {
         )
         actions.append(.startContainer(request))
         return .hold
+    }
+
+    /// False for a first run that the kubelet has killed. Kubernetes' kubelet replaces it before it sees it exit.
+    private func countsForBackOff(_ run: ObservedContainer, given facts: Facts) -> Bool {
+        run.id != self.tracks[run.name]?.stoppedForRestart || facts.observation.previous(to: run) != nil
     }
 
     /// The restart count of the next container of a name.
@@ -342,17 +347,19 @@ struct PodContainers: Sendable {
             guard let (latest, track) = self.running(container.name, given: facts), track.role != .initial else {
                 return nil
             }
+            func message(_ cause: String, restarts: Bool) -> String {
+                if track.role == .sidecar { return "Init container \(container.name) \(cause)" }
+                return "Container \(container.name) \(cause)" + (restarts ? ", will be restarted" : "")
+            }
             if let kind = track.probes?.deadly, track.probes?.containerID == latest.id {
                 let restarts = container.restartPolicy ?? facts.desired.restartPolicy != .never
-                var text = "Container \(container.name) failed \(kind.rawValue.lowercased()) probe"
-                if restarts { text += ", will be restarted" }
+                let text = message("failed \(kind.rawValue.lowercased()) probe", restarts: restarts)
                 let probe = kind == .startup ? container.startupProbe : container.livenessProbe
                 let grace = probe?.terminationGracePeriodSeconds.map { Duration.wished(seconds: $0) }
                 return Kill(container: latest, message: text, grace: grace, restarts: restarts)
             }
             guard !latest.hash.isEmpty, latest.hash != ContainerHash.of(container) else { return nil }
-            let text = "Container \(container.name) definition changed, will be restarted"
-            return Kill(container: latest, message: text)
+            return Kill(container: latest, message: message("definition changed", restarts: true))
         }
     }
 
