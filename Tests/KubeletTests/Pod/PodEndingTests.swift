@@ -23,12 +23,26 @@ struct PodEndingTests {
         #expect(pod.statuses.allSatisfy { $0.phase != "Failed" || $0.containerStatuses[0].state.running == nil })
     }
 
+    /// Kubernetes 1.34.3 gave these answers.
+    @Test func aPodThatIsDeletedWhilePendingKeepsTheReasonsOfItsConditions() {
+        var desired = makePod("a", initial: ["first", "second"], image: "absent")
+        desired.spec.initContainers[0].imagePullPolicy = .never
+        var pod = SimulatedPod(desired)
+        desired.metadata.deletionTimestamp = MetaV1.Time(pod.wall)
+        pod.feed(.desired(desired))
+        #expect(pod.status.phase == "Failed")
+        #expect(pod.condition("Ready")?.reason == "ContainersNotReady")
+        #expect(pod.container("first")?.state.terminated?.reason == "ContainerStatusUnknown")
+        #expect(pod.container("second")?.state.waiting?.reason == "PodInitializing")
+    }
+
     /// Its containers wait for nothing, so kubectl shows the reason.
     @Test func aPodThatIsNotLetInSaysOnlyWhy() {
         let now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
         var machine = PodMachine(pod: makePod("a"), node: SimulatedPod.node, now: now)
         let facts: [PodInput] = [.ended(.rejection("OutOfpods", "full")), .observed(.success(PodObservation()))]
-        for fact in facts { _ = machine.handle(fact, now: now, wall: now) }
+        let actions = facts.flatMap { machine.handle($0, now: now, wall: now) }
+        #expect(actions.compactMap { if case .event(let event) = $0 { event.message } else { nil } } == ["full"])
         let expected = CoreV1.PodStatus {
             $0.phase = "Failed"
             $0.reason = "OutOfpods"

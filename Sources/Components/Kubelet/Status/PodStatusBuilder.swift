@@ -52,8 +52,12 @@ struct PodStatusBuilder {
             old: self.previous.ephemeralContainerStatuses
         )
         status.phase = self.phase(status, isInitialized: isInitialized)
+        let conditionsPhase = self.isDeletedWhilePending(status) ? .pending : status.phase
         let wasInitialized = isInitialized || status.containerStatuses.contains(where: \.hasRun)
-        if self.isOver, wasInitialized { status.containerStatuses = status.containerStatuses.map(Self.ended) }
+        if self.isOver, wasInitialized || self.hasRunLastSidecar(status) {
+            status.containerStatuses = status.containerStatuses.map(Self.ended)
+        }
+        if self.isOver { status.initContainerStatuses = Self.ended(initContainers: status.initContainerStatuses) }
         if let failure = self.failure, Self.terminalPhases.contains(status.phase) {
             status.reason = failure.reason
             status.message = failure.message
@@ -66,7 +70,7 @@ struct PodStatusBuilder {
             now: self.now
         )
         status.conditions = conditions.make(
-            phase: status.phase,
+            phase: conditionsPhase,
             isSandboxReady: self.sandbox != nil && !self.isOver,
             isInitialized: wasInitialized,
             initContainers: status.initContainerStatuses,
@@ -100,10 +104,25 @@ struct PodStatusBuilder {
         return isInitialized && status.containerStatuses.allSatisfy(\.hasRun) ? .running : .pending
     }
 
+    /// True if the pod fails only because it is deleted before all of its containers have run. Kubernetes' kubelet sets
+    /// that phase last (`TerminatePod`), so that the conditions keep the reasons of a pending pod.
+    private func isDeletedWhilePending(_ status: CoreV1.PodStatus) -> Bool {
+        guard self.isLeaving, self.failure == nil, !Self.terminalPhases.contains(self.previous.phase) else {
+            return false
+        }
+        return self.lifecycle.terminalPhase == nil && !status.containerStatuses.allSatisfy(\.hasRun)
+    }
+
+    /// True if the last init container is a sidecar that has run, so that it was the main containers' turn.
+    private func hasRunLastSidecar(_ status: CoreV1.PodStatus) -> Bool {
+        self.initContainers.last.map(PodLifecycle.isSidecar) == true
+            && status.initContainerStatuses.last?.hasRun == true
+    }
+
     private func fillAddresses(_ status: inout CoreV1.PodStatus) {
         status.hostIP = self.node.ips.first ?? ""
         status.hostIPs = self.node.ips.map { ip in CoreV1.HostIP { $0.ip = ip } }
-        let ips = self.pod.spec.hostNetwork ? (self.sandbox == nil ? [] : self.node.ips) : self.sandbox?.ips ?? []
+        let ips = self.pod.spec.hostNetwork ? self.node.ips : self.sandbox?.ips ?? []
         // The last addresses stay in the status after the sandbox is gone.
         guard !ips.isEmpty else { return }
         status.podIP = ips[0]
@@ -251,6 +270,12 @@ struct PodStatusBuilder {
         return status
     }
 
+    /// Returns the final statuses of init containers. Except for the first, those after the last run stay waiting.
+    private static func ended(initContainers statuses: [CoreV1.ContainerStatus]) -> [CoreV1.ContainerStatus] {
+        let count = (statuses.lastIndex(where: \.hasRun) ?? 0) + 1
+        return statuses.prefix(count).map(Self.ended) + statuses.dropFirst(count)
+    }
+
     private static func unknownEnd(when occasion: String) -> CoreV1.ContainerState {
         let message = "The container could not be located when \(occasion)"
         return Self.end(WaitingReason("ContainerStatusUnknown", message), exitCode: 137)
@@ -275,8 +300,9 @@ struct PodStatusBuilder {
         }
     }
 
+    /// The reason why a container does not start. In a deleted pod, none is meant to.
     private func problem(_ track: ContainerTrack) -> WaitingReason? {
-        track.image.problem ?? track.problem
+        self.isLeaving ? nil : track.image.problem ?? track.problem
     }
 
     private func terminated(_ container: ObservedContainer) -> CoreV1.ContainerStateTerminated {
