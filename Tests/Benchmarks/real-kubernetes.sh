@@ -9,7 +9,7 @@ start_kubernetes() {
     local file tree; cgroup=martlet-bench-$RANDOM
     trap stop_kubernetes EXIT
     # The kubelet and containerd write to fixed paths, and the kubelet would change the machine's kernel settings.
-    for file in $D/root /run /var/log /var/lib; do mkdir -p $file; mount -t tmpfs tmpfs $file; done
+    for file in $D/root /run /var/log /var/lib; do mkdir -p $file; mount -t tmpfs -o size=100g tmpfs $file; done
     for file in vm/{overcommit_memory,panic_on_oom} kernel/{panic,panic_on_oops,keys/root_max{keys,bytes}}; do
         cat /proc/sys/$file > $D/root/${file##*/}; mount --bind $D/root/${file##*/} /proc/sys/$file
     done
@@ -65,8 +65,7 @@ start_controllers() {
 stop_kubernetes() {
     set +e
     # This shell is the first process of its PID namespace, so that these are all of its own making.
-    # shellcheck disable=SC2046 # One argument for each process.
-    kill -9 $(pgrep '' | grep -vx 1) 2>/dev/null; wait 2>/dev/null
+    [ $$ = 1 ] && kill -KILL -1 2>/dev/null; wait 2>/dev/null
     for tree in $(findmnt -ln -t cgroup,cgroup2 -o TARGET); do until_true find $tree/$cgroup -type d -delete; done
     umount --all-targets --recursive --lazy $D/root; rm -rf $D
 }

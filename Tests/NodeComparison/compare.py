@@ -16,7 +16,7 @@ import time
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "Tests/Harness"))
 
-from differences import differences
+from differences import RightAnswers
 from machine import PATIENCE_SECONDS, MachineError
 from node import Node, path_of
 from observation import Snapshot
@@ -25,6 +25,8 @@ from scenario import STEPS, Scenario, batch_of, outage_of, wait_for
 # This is longer than the kubelet's first back-off, than its period between two looks at a pod, and than a probe takes
 # to fail.
 QUIET_SECONDS = 14
+# Later differences of a scenario mostly follow from its first ones.
+REPORTED_KEYS_MAX = 12
 
 
 def parse_options():
@@ -33,6 +35,8 @@ def parse_options():
     parser.add_argument("--kubernetes", metavar="DIRECTORY", help="the programs whose answers are right")
     parser.add_argument("--answers", metavar="DIRECTORY", type=pathlib.Path, default=ROOT / ".build/node-answers",
                         help="where Kubernetes' answers are kept; seeds that have some there need no programs")
+    parser.add_argument("--from-elsewhere", action="store_true",
+                        help="the answers are from another machine, so leave out what depends on that")
     parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/debug/martlet"))
     parser.add_argument("--record", action="store_true", help="only collect Kubernetes' answers")
     parser.add_argument("--show", action="store_true", help="only print the scenarios and their pods")
@@ -69,6 +73,11 @@ def is_under_way(scenario, step, seen):
     reasons = [value for key, value in seen.items() if key.endswith(".state.waiting.reason")]
     if step == "release":
         return seen.get("pod") != "gone"
+    if step == "deletion":
+        return bool(seen["running"])
+    # Without its registry, a container would back off for ever.
+    if step == "fault" and any("Failed to pull image" in key for key in seen):
+        return False
     return "CrashLoopBackOff" in reasons or (scenario.is_healing(step) and bool(reasons))
 
 
@@ -109,7 +118,7 @@ def ask_martlet(node, scenarios, answers):
         def look():
             snapshot = Snapshot(node, scenarios[0].namespace)
             seen.update({scenario: snapshot.observe(scenario) for scenario in wrong})
-            wrong.difference_update([each for each in wrong if not differences(answers[each], step, seen[each])])
+            wrong.difference_update([each for each in wrong if not answers[each].differences(step, seen[each])])
             return {scenario: seen[scenario] for scenario in wrong}
 
         await_rest(step, 2 * QUIET_SECONDS, look)
@@ -157,25 +166,28 @@ def record(scenarios, answers, programs):
             answers.add(scenario, life)
 
 
-def faults(lives, life):
-    """The differences of a whole life as lines of a report. Each key is named only at the step at which it goes wrong."""
+def faults(answers, life):
+    """The first differences of a life as lines of a report. Each key is named only at the step at which it goes wrong."""
     found = {}
     for step, seen in life.items():
-        for key, (right, wrong) in differences(lives, step, seen).items():
+        for key, (right, wrong) in answers.differences(step, seen).items():
             found.setdefault(key, f"  {step}: {key}\n    Kubernetes: {right!r}\n    Martlet:    {wrong!r}")
-    return list(found.values())
+    return list(found.values())[:REPORTED_KEYS_MAX]
 
 
 def compare(scenarios, answers, options):
     """Prints the differences of a batch, and returns the number of scenarios that have some."""
-    right = {scenario: answers.load(scenario) for scenario in scenarios}
+    def load(scenario):
+        return RightAnswers(answers.load(scenario), options.from_elsewhere)
+
+    right = {scenario: load(scenario) for scenario in scenarios}
     with running_node("martlet") as node:
         lives = node.submit(ask_martlet, node, scenarios, right).result()
     # Kubernetes has races too, so it gets a second try at what differs.
-    doubtful = [each for each in scenarios if len(right[each]) == 1 and faults(right[each], lives[each])]
+    doubtful = [each for each in scenarios if len(right[each].lives) == 1 and faults(right[each], lives[each])]
     if doubtful and options.kubernetes:
         record(doubtful, answers, options.kubernetes)
-    reports = {scenario: faults(answers.load(scenario), lives[scenario]) for scenario in scenarios}
+    reports = {scenario: faults(load(scenario), lives[scenario]) for scenario in scenarios}
     for scenario, lines in reports.items():
         if lines:
             print(scenario, *lines, sep="\n", flush=True)

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Starts and disturbs the two nodes of the comparison. These functions run in the first process of a machine of
 # Tests/Harness, where $side is `kubernetes` or `martlet`. Both nodes have the same names, addresses and paths for pods.
-# shellcheck disable=SC1091,SC2016,SC2034,SC2086,SC2154 # The harness and real-kubernetes.sh share these variables.
+# shellcheck disable=SC1091,SC2016,SC2034,SC2086,SC2153,SC2154 # The harness and real-kubernetes.sh share these variables.
 . "$ROOT/Tests/Benchmarks/real-kubernetes.sh"
 here=$ROOT/Tests/NodeComparison address=192.0.2.1 image=martlet.local/actor:1
 CONTROLLERS=garbagecollector,root-ca-cert-publisher,persistentvolume-binder,pvc-protection,pv-protection
@@ -69,7 +69,13 @@ unblock_api_server() { nft delete table inet away; }
 restart_kubelet() {
     if [ $side = martlet ]; then pkill -KILL -x martlet-node; return; fi
     pkill -KILL -x 'kubelet|containerd' && until_true eval '! pgrep -x "kubelet|containerd"' &&
-        start_containerd && until_true ctr version && start_kubelet
+        start_containerd && until_true revive_kubelet
+}
+
+# The kubelet exits while containerd still recovers its containers. On a real node, systemd starts it again.
+revive_kubelet() {
+    pgrep -x kubelet || start_kubelet
+    kubectl get --raw /api/v1/nodes/node/proxy/pods | jq -e '.items[0]'
 }
 
 # A FUSE mount that nobody serves stands for a share whose server is away. The background job keeps it from failing.

@@ -156,10 +156,12 @@ class PodGenerator:
 
     def resources(self):
         amounts = {"cpu": "500m", "memory": "64Mi"}
-        return self.pick(
+        chosen = self.pick(
             {}, {}, {"limits": amounts}, {"requests": {"cpu": "10m", "memory": "16Mi"}},
             {"requests": {"cpu": "20m", "memory": "32Mi"}, "limits": amounts | {"ephemeral-storage": "1Gi"}},
-        ) | ({"requests": {"cpu": "5m", "memory": "8Mi"}} if self.chance(0.5) else {})
+        ) | self.fields(0.5, requests={"cpu": "5m", "memory": "8Mi"})
+        # A limit without a request is also the request, and all pods of a batch must fit on two cores.
+        return {"limits": amounts | {"cpu": "80m"}} if chosen.keys() == {"limits"} else chosen
 
     def security(self):
         capabilities = self.pick({"drop": ["ALL"]}, {"add": ["NET_ADMIN"], "drop": ["CHOWN"]}, {"add": ["ALL"]},

@@ -73,6 +73,9 @@ class Scenario:
             self.victim |= {"image": "martlet.local/absent:1", "imagePullPolicy": dice.choice(["Never", "IfNotPresent"])}
         if self.obstacle == "command is missing":
             self.victim |= {"command": ["/bin/absent"], "restartPolicy": None}
+            # A sidecar has become an ordinary init container.
+            if self.victim in self.spec["initContainers"]:
+                self.victim |= dict.fromkeys(["lifecycle", "startupProbe", "readinessProbe", "livenessProbe"])
             self.spec["restartPolicy"] = "Never"
 
     def can_suffer(self, fault):

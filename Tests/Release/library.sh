@@ -73,6 +73,7 @@ if [ $SIDE = martlet ]; then
     until_true "${import[@]}"
 else
     start_kubernetes --enable-admission-plugins OwnerReferencesPermissionEnforcement
+    # shellcheck disable=SC2119 # It needs no flags.
     start_controllers
     $peers/kube-scheduler --kubeconfig $KUBECONFIG --leader-elect=false > $D/scheduler.log 2>&1 &
     # This stands in for kube-proxy, which would change the machine's kernel settings.
