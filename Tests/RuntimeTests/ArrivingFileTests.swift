@@ -9,7 +9,7 @@ import Testing
         let file = try ArrivingFile(path: "/tmp/martlet-arriving-\(RandomID.make().prefix(12))")
         defer { try? Files.remove(file.path) }
         let writer = try Descriptor(path: file.path, [.writeOnly, .append])
-        async let received = BlockingWork.run(.arrivals) { try Self.readAll(file) }
+        async let received = BlockingWork.run(.layers) { try Self.readAll(file) }
         var failure: SyscallError?
         for byte in bytes where failure == nil {
             do throws(SyscallError) { try writer.writeAll([byte]) } catch { failure = error }

@@ -1,4 +1,5 @@
 import Core
+import Dispatch
 import Linux
 import Testing
 
@@ -63,7 +64,25 @@ import Testing
         #expect(error?.message.hasPrefix("it: the process that reads it has died") == true)
     }
 
-    @Test func aCancelledPullEndsItsWorker() async throws {
+    @Test func slowDownloadsHoldUpNoCompleteLayer() async throws {
+        let (count, door) = (4 * ImageWorkers.arrivalsMax, DispatchSemaphore(value: 0))
+        try await withThrowingTaskGroup(of: Bool?.self) { group in
+            defer { for _ in 0..<count { door.signal() } }
+            for _ in 0..<count {
+                group.addTask {
+                    try await ImageWorkers.runDuringDownload { _ in door.wait(timeout: .distantFuture) == .success }
+                }
+            }
+            // All but a few are told at once to unpack later.
+            for _ in 0..<(count - ImageWorkers.arrivalsMax) {
+                let result = try await group.next()
+                #expect(result == .some(nil))
+            }
+            try await ImageWorkers.run { _ in }
+        }
+    }
+
+    @Test func aCancelledUnpackingThrows() async throws {
         let path = "/tmp/martlet-worker-\(RandomID.make().prefix(12))"
         try Files.makeDirectories(path)
         defer { try? Files.removeTree(path) }

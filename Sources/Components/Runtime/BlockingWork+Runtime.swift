@@ -1,8 +1,8 @@
 extension BlockingWork.Pool {
     /// The pool for CNI plugins, which are third-party programs and may hang for a minute.
     static let plugins = Self("plugins", threadsMax: 16)
-    /// The pool that unpacks layers during their download. Each waits for its download, which uses other threads.
-    static let arrivals = Self("arrivals", threadsMax: 8)
+    /// The pool that unpacks layers. Half of it is for those that are complete, which never wait for a registry.
+    static let layers = Self("layers", threadsMax: 2 * ImageWorkers.arrivalsMax)
 }
 
 extension BlockingWork.Pod {

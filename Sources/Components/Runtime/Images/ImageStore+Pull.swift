@@ -256,9 +256,11 @@ extension ImageStore {
         }
     }
 
-    /// Unpacks a layer during its download; nil on failure. A bad layer is diagnosed once the download is complete.
+    /// Unpacks a layer during its download; nil if that fails or must wait, which is left for afterwards.
     private func unpack(_ layer: LayerStore.Layer?, from file: ArrivingFile) async -> LayerStore.Unpacked? {
         guard let layer else { return nil }
-        return try? await ImageWorkers.run { try self.layers.extract(layer, cancellation: $0, read: file.read) }
+        return try? await ImageWorkers.runDuringDownload {
+            try self.layers.extract(layer, cancellation: $0, read: file.read)
+        }
     }
 }

@@ -9,6 +9,10 @@ final class ImageWorkers: Sendable {
         fileprivate let isCancelled = Atomic(false)
     }
 
+    /// The most layers that are unpacked during their download.
+    static let arrivalsMax = 8
+    private static let arrivals = Atomic(0)
+
     let program: String
     private let logger: Logger
     private let hasReportedGaps = Atomic(false)
@@ -24,10 +28,19 @@ final class ImageWorkers: Sendable {
     ) async throws -> Result {
         let cancellation = Cancellation()
         return try await withTaskCancellationHandler {
-            try await BlockingWork.run(.arrivals) { try body(cancellation) }
+            try await BlockingWork.run(.layers) { try body(cancellation) }
         } onCancel: {
             cancellation.isCancelled.store(true, ordering: .relaxed)
         }
+    }
+
+    /// The same for a layer that is still being downloaded. Returns nil if too many others are, which may be slow.
+    static func runDuringDownload<Result: Sendable>(
+        _ body: @escaping @Sendable (Cancellation) throws -> Result
+    ) async throws -> Result? {
+        defer { Self.arrivals.subtract(1, ordering: .relaxed) }
+        guard Self.arrivals.add(1, ordering: .relaxed).oldValue < Self.arrivalsMax else { return nil }
+        return try await Self.run(body)
     }
 
     /// Unpacks an archive in a new worker, which has ended when this returns or throws. Blocks.
