@@ -1,3 +1,4 @@
+internal import Blocking
 internal import Core
 internal import Linux
 internal import Logging
@@ -74,7 +75,8 @@ struct ImageArchives: Sendable {
     }
 
     private func `import`(_ path: String, after former: Outcome?, logger: Logger) async throws -> Outcome {
-        let (version, store) = (try FileStamp(path), try ImageStore(directory: self.directory, logger: logger))
+        let version = try FileStamp(path)
+        let store = try await BlockingWork.run { [directory] in try ImageStore(directory: directory, logger: logger) }
         func isPresent(_ id: String) throws -> Bool { try store.find(id)?.hasLostItsNames == false }
         if let former, former.version == version, try former.images.allSatisfy(isPresent) { return former }
         return Outcome(version: version, images: try await store.importImages(from: path).map { "\($0.id)" })

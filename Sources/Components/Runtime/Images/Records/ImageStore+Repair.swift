@@ -29,8 +29,8 @@ extension ImageStore {
             let parts: ImageParts
             do {
                 parts = try ImageParts(manifest: digest, in: self.content, inspector: inspector)
-            } catch is RuntimeError {
-                // Configurations and indexes are documents, too.
+            } catch let error as RuntimeError where [.corrupt, .notFound, .failedPrecondition].contains(error.code) {
+                // Configurations and indexes are documents, too. After other errors the damaged record must stay.
                 continue
             }
             guard survey.isFormerLost || survey.lost.contains(parts.config), survey.index[parts.config] == nil,
