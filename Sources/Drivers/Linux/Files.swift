@@ -104,6 +104,16 @@ package enum Files {
         try FileName.all(in: directory).map(\.text).sorted()
     }
 
+    /// The same for a directory that may be missing, which then has no names.
+    package static func names(inOptional directory: String) throws(SyscallError) -> [String] {
+        do {
+            return try Self.names(in: directory)
+        } catch {
+            guard error.isNotFound || error.errno == ENOTDIR else { throw error }
+            return []
+        }
+    }
+
     /// Returns the sorted names of a directory's subdirectories. Links to directories are left out.
     package static func subdirectories(of directory: String) throws(SyscallError) -> [String] {
         // Most file systems tell the type in the listing, which spares an lstat for each of a cgroup's many files.

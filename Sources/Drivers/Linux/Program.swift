@@ -6,12 +6,21 @@ internal import Glibc
 /// Each run has a thread of its own. It ends when the program exits, even if that leaves processes behind. Cancelling
 /// the task kills the program and throws `CancellationError`, which is also how a caller sets a timeout.
 package struct Program: Sendable {
+    /// Calls a function that blocks on another thread, and returns its result.
+    package typealias Runner = @Sendable (@escaping @Sendable () throws -> Child.Outcome) async throws -> Child.Outcome
+
     private static let directories = ["/usr/sbin", "/usr/bin", "/sbin", "/bin", "/usr/local/sbin", "/usr/local/bin"]
     private static let lineBytesMax = 128 << 10
     private static let graceMilliseconds: Int32 = 5000
 
     private let name: String
     private let path: String
+    /// The source of the threads. The default has 255 for the whole process, so it is not for programs that may hang.
+    package var runner: Runner = { body in
+        try await withCheckedThrowingContinuation { continuation in
+            DispatchQueue(label: "program").async { continuation.resume(with: Result { try body() }) }
+        }
+    }
 
     /// Finds the program in the standard system directories; nil if it is not installed.
     package init?(_ name: String) {
@@ -29,7 +38,7 @@ package struct Program: Sendable {
     /// Runs the program and discards its stdout.
     /// - Throws: `ProgramError` if it fails.
     package func run(_ arguments: [String], input: String = "") async throws {
-        try self.check(await Self.complete(ChildRun(child: self.child(arguments), input: Array(input.utf8))))
+        try self.check(await self.complete(ChildRun(child: self.child(arguments), input: Array(input.utf8))))
     }
 
     /// Runs the program and returns its stdout, which may have `bytesMax` bytes at most.
@@ -45,7 +54,7 @@ package struct Program: Sendable {
         -> Child.Outcome
     {
         let run = ChildRun(child: self.child(arguments), input: Array(input.utf8), outputBytesMax: outputBytesMax)
-        return try await Self.complete(run)
+        return try await self.complete(run)
     }
 
     /// Runs the program in a session of its own and passes each line of its stdout to `onLine`. On cancellation its
@@ -55,7 +64,7 @@ package struct Program: Sendable {
         var run = ChildRun(child: self.child(arguments), outputBytesMax: Self.lineBytesMax, onLine: onLine)
         run.child.newSession = true
         run.graceMilliseconds = Self.graceMilliseconds
-        try self.check(await Self.complete(run))
+        try self.check(await self.complete(run))
     }
 
     private func child(_ arguments: [String]) -> Child {
@@ -68,22 +77,20 @@ package struct Program: Sendable {
         throw ProgramError(program: self.name, status: outcome.status, complaint: lines.joined(separator: "; "))
     }
 
-    private static func complete(_ run: ChildRun) async throws -> Child.Outcome {
+    private func complete(_ run: ChildRun) async throws -> Child.Outcome {
         try Task.checkCancellation()
         let stop = try Descriptor.pipe()
         // A write to a pipe whose other end is closed would raise SIGPIPE.
         defer { withExtendedLifetime(stop) {} }
-        let result: Result<Child.Outcome, any Error> = await withTaskCancellationHandler {
-            await withCheckedContinuation { continuation in
-                // A serial queue has a thread of its own for as long as it works, however many others are blocked.
-                DispatchQueue(label: "program").async {
-                    continuation.resume(returning: Result { try run.complete(at: .exit(stop: stop.reading)) })
-                }
+        do {
+            return try await withTaskCancellationHandler {
+                try await self.runner { [reading = stop.reading] in try run.complete(at: .exit(stop: reading)) }
+            } onCancel: {
+                try? stop.writing.writeAll([0])
             }
-        } onCancel: {
-            try? stop.writing.writeAll([0])
+        } catch {
+            try Task.checkCancellation()
+            throw error
         }
-        if case .failure = result { try Task.checkCancellation() }
-        return try result.get()
     }
 }

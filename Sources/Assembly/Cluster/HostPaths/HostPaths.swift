@@ -176,9 +176,7 @@ struct HostPaths: Sendable {
         let system = LinuxSystemCalls()
         if self.hasKubelet, let place = Self.realPath(self.kubelet) {
             let isOwn = self.record.has(.mount, self.kubelet)
-            for entry in try system.mountTable().entries(below: place).reversed() where isOwn || entry.target != place {
-                try system.unmount(entry.target)
-            }
+            try system.unmount(all: system.mountTable().entries(below: place).filter { isOwn || $0.target != place })
         }
         let namespaces = (try? Files.names(in: self.networkNamespaces)) ?? []
         let own = namespaces.filter(Self.isPodNamespace)

@@ -156,9 +156,7 @@ package struct ClusterTeardown {
         let data = OwnedDirectory.data(self.options).place
         let places = ["kubelet", "sandboxes", "containers"].map { "\(data)/\($0)" }
         for place in [OwnedDirectory.state(self.options).place] + places {
-            for entry in try system.mountTable().entries(below: place).reversed() where entry.target != place {
-                try system.unmount(entry.target)
-            }
+            try system.unmount(all: system.mountTable().entries(below: place).filter { $0.target != place })
         }
         try self.options.hostPaths?.release()
     }

@@ -119,10 +119,7 @@ extension PodOperation {
         let source = volume.volumeSource
         if let csi = source.csi { return try await self.mount(CSIVolume(csi, named: volume.name, of: self.pod)) }
         if let share = source.nfs {
-            let settings = HostVolume(named: volume.name, isReadOnly: share.readOnly)
-            return try await self.timed("kubernetes.io/nfs") {
-                (try await self.hostMounter.mount(share, settings), nil)
-            }
+            return try await self.mount(share, HostVolume(named: volume.name, isReadOnly: share.readOnly))
         }
         if let disk = source.iscsi {
             let secret = disk.secretRef.map {
@@ -140,14 +137,9 @@ extension PodOperation {
             throw MountStepError(.affinity, "no matching NodeSelectorTerms")
         }
         if let volume = CSIVolume(persistent, isReadOnly: isReadOnly) { return try await self.mount(volume) }
-        let (source, settings) = (
-            persistent.spec.persistentVolumeSource, HostVolume(persistent, isReadOnly: isReadOnly)
-        )
-        if let share = source.nfs {
-            return try await self.timed("kubernetes.io/nfs") {
-                (try await self.hostMounter.mount(share, settings), nil)
-            }
-        }
+        let source = persistent.spec.persistentVolumeSource
+        let settings = HostVolume(persistent, isReadOnly: isReadOnly)
+        if let share = source.nfs { return try await self.mount(share, settings) }
         if let local = source.local {
             return try await self.timed("kubernetes.io/local-volume") {
                 let (mounted, ownership) = try await self.hostMounter.mount(local, settings)
@@ -180,6 +172,10 @@ extension PodOperation {
         }
         try await FileThreads.run { try HostPathCheck.prepare(hostPath.path, type: hostPath.type ?? .unset) }
         return (MountedVolume(path: hostPath.path), nil)
+    }
+
+    private func mount(_ share: CoreV1.NFSVolumeSource, _ volume: HostVolume) async throws -> Mounting {
+        try await self.timed("kubernetes.io/nfs") { (try await self.hostMounter.mount(share, volume), nil) }
     }
 
     private func mount(_ disk: CoreV1.ISCSIVolumeSource, _ volume: HostVolume, secret: CSIVolume.SecretName?)

@@ -16,7 +16,7 @@ extension HostMounter {
     ) async throws -> (MountedVolume, VolumeOwnership.Outcome) {
         let disk = try ISCSIDisk(source, named: volume.name)
         let (target, shared) = (self.paths.volume(volume.name, plugin: Self.plugin), disk.mountPath(below: self.root))
-        return try await self.lock.with(disk.session.iqn) {
+        return try await self.lock.with(disk.session.lockKey) {
             // Nothing is ever mounted there for a block volume.
             if try await !self.isMounted(target) {
                 try await FileThreads.run { try disk.record(as: volume.name, in: self.paths) }
@@ -57,7 +57,7 @@ extension HostMounter {
     /// Unmounts the pod's iSCSI volumes, and gives up the disks and sessions that nobody else uses.
     func unmountISCSI() async throws {
         for (name, disk) in try await FileThreads.run({ try ISCSIDisk.recorded(in: self.paths) }) {
-            try await self.lock.with(disk.session.iqn) {
+            try await self.lock.with(disk.session.lockKey) {
                 let others = try await FileThreads.run { () throws -> [ISCSIDisk] in
                     try self.context.system.unmount(self.paths.volume(name, plugin: Self.plugin))
                     let own = try ISCSIDisk.recorded(in: self.paths).filter { $0.key != name }.map(\.value)

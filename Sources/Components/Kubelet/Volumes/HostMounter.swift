@@ -110,7 +110,7 @@ struct HostMounter: Sendable {
         guard try await !self.isMounted(target) else { return }
         _ = try await FileThreads.run { try ConfinedDirectory(creating: self.root).makeDirectory(target, mode: 0o750) }
         // Two volumes may name one disk, which must not be formatted twice.
-        try await self.lock.with("\(disk.major):\(disk.minor)") {
+        try await self.lock.with("device \(disk.major):\(disk.minor)") {
             try await self.programs.mount(disk: disk.path, at: target, type: type, options: volume.options)
         }
     }
@@ -147,13 +147,13 @@ struct HostMounter: Sendable {
     /// Unmounts the pod's local and iSCSI volumes, and the disks that no other pod uses. NFS needs no such step.
     func unmountAll() async throws {
         let directory = self.paths.volumes(of: Self.localPlugin)
-        for name in try await FileThreads.run({ try Self.names(in: directory) }) {
+        for name in try await FileThreads.run({ try Files.names(inOptional: directory) }) {
             let (target, disk) = ("\(directory)/\(name)", self.diskPath(of: name))
             try await self.lock.with(disk) {
                 let isShared = try await FileThreads.run { () throws -> Bool in
-                    try self.context.system.unmount(target)
+                    try self.unbind(target)
                     return try self.otherPods().contains {
-                        try Self.names(in: $0.volumes(of: Self.localPlugin)).contains(name)
+                        try Files.names(inOptional: $0.volumes(of: Self.localPlugin)).contains(name)
                     }
                 }
                 if !isShared { try await self.unmount(disk: disk) }
@@ -161,6 +161,18 @@ struct HostMounter: Sendable {
             }
         }
         try await self.unmountISCSI()
+    }
+
+    /// Unmounts a directory of the node from the pod's. As in Kubernetes, that fails while something is mounted inside
+    /// of it, since the unmount would also reach the origin. Blocking.
+    private func unbind(_ target: String) throws {
+        let table = try self.context.system.mountTable()
+        guard let own = table.entry(at: target) else { return }
+        if let inner = table.entries(below: own.target).first(where: { $0.target != own.target }) {
+            let name = inner.target.trimmingPrefix(own.target + "/")
+            throw OperationError("the local volume is busy: unmount \(name) inside of it on the node")
+        }
+        try self.context.system.unmount(target)
     }
 
     /// Unmounts a disk from the place that it has for all pods, and removes that.
@@ -171,18 +183,8 @@ struct HostMounter: Sendable {
 
     /// The directories of the node's other pods. Blocking.
     func otherPods() throws -> [PodPaths] {
-        try Self.names(in: "\(self.root)/pods").filter { $0 != self.pod.metadata.uid }.map { uid in
+        try Files.names(inOptional: "\(self.root)/pods").filter { $0 != self.pod.metadata.uid }.map { uid in
             PodPaths(self.context.configuration, MetaV1.ObjectMeta { $0.uid = uid })
-        }
-    }
-
-    /// The names in a directory, which may be missing. Blocking.
-    static func names(in directory: String) throws -> [String] {
-        do {
-            return try Files.names(in: directory)
-        } catch {
-            guard error.isNotFound || error.errno == ENOTDIR else { throw error }
-            return []
         }
     }
 }

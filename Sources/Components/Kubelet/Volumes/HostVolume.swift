@@ -17,9 +17,9 @@ struct HostVolume: Hashable, Sendable {
 
     /// - Parameter isReadOnly: true if the pod asks for its claim read-only.
     init(_ volume: CoreV1.PersistentVolume, isReadOnly: Bool) {
-        (self.name, self.isReadOnly, self.isBlock) = (
-            volume.metadata.name, isReadOnly, volume.spec.volumeMode == .block
-        )
+        self.name = volume.metadata.name
+        self.isReadOnly = isReadOnly
+        self.isBlock = volume.spec.volumeMode == .block
         // The last of two contrary options counts, and `rw` is sorted after `ro`.
         let own = volume.mountOptions.filter { !isReadOnly || $0 != "rw" }
         self.options = Set(own + (isReadOnly ? ["ro"] : [])).sorted()

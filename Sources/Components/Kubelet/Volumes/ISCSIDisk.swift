@@ -1,3 +1,4 @@
+internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import Linux
@@ -12,6 +13,9 @@ struct ISCSIDisk: Hashable, Sendable {
         var iqn: String
         /// The name of open-iscsi's interface.
         var interface: String
+
+        /// The key under which the work on a target's disks takes turns.
+        var lockKey: String { "iscsi \(self.portal) \(self.iqn)" }
     }
 
     private static let recordBytesMax = 64 << 10
@@ -24,7 +28,15 @@ struct ISCSIDisk: Hashable, Sendable {
         guard source.portals.allSatisfy({ Self.withPort($0) == Self.withPort(source.targetPortal) }) else {
             throw OperationError("iscsi: multipath is not supported; remove portals, or use a CSI driver")
         }
+        guard ["iqn", "eui", "naa"].contains(where: source.iqn.hasPrefix) else {
+            throw OperationError("iscsi: iqn \"\(source.iqn)\" must start with iqn, eui or naa")
+        }
         let portal = Self.withPort(source.targetPortal)
+        // A second spelling of a portal would name the same device, and its pod would end the session of the first.
+        let isIPv6 = portal.hasPrefix("[") && portal.cut(at: "]").head.utf8.contains(UInt8(ascii: ":"))
+        guard portal.utf8.count(where: "[]".utf8.contains) == (isIPv6 ? 2 : 0) else {
+            throw OperationError("iscsi: targetPortal \"\(portal)\" may have brackets only around an IPv6 address")
+        }
         let stated = source.iscsiInterface.isEmpty ? "default" : source.iscsiInterface
         let hasInitiator = source.initiatorName?.isEmpty == false
         guard !hasInitiator || stated == "default" else {
@@ -73,7 +85,7 @@ struct ISCSIDisk: Hashable, Sendable {
     /// Returns a pod's disks, by the names of their volumes. Blocking.
     static func recorded(in paths: PodPaths) throws -> [String: ISCSIDisk] {
         var disks: [String: ISCSIDisk] = [:]
-        for name in try HostMounter.names(in: Self.records(in: paths)) {
+        for name in try Files.names(inOptional: Self.records(in: paths)) {
             // A record is incomplete only if its kubelet has ended before it logged in.
             guard let bytes = try? Files.read("\(Self.records(in: paths))/\(name)", upTo: Self.recordBytesMax),
                 let json = try? JSONParser.parse(bytes), let portal = json["portal"]?.string,
@@ -89,11 +101,14 @@ extension CoreV1.ISCSIVolumeSource {
     /// The fields that a PersistentVolume's source has in common with a pod's. Its `secretRef` is of another type.
     init(_ source: CoreV1.ISCSIPersistentVolumeSource) {
         self.init {
-            ($0.targetPortal, $0.portals, $0.iqn, $0.lun) = (
-                source.targetPortal, source.portals, source.iqn, source.lun
-            )
-            ($0.iscsiInterface, $0.initiatorName) = (source.iscsiInterface, source.initiatorName)
-            ($0.fsType, $0.chapAuthSession) = (source.fsType, source.chapAuthSession)
+            $0.targetPortal = source.targetPortal
+            $0.portals = source.portals
+            $0.iqn = source.iqn
+            $0.lun = source.lun
+            $0.iscsiInterface = source.iscsiInterface
+            $0.initiatorName = source.initiatorName
+            $0.fsType = source.fsType
+            $0.chapAuthSession = source.chapAuthSession
         }
     }
 }

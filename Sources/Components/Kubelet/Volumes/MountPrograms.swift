@@ -9,6 +9,11 @@ struct MountPrograms: Sendable {
     private static let nothingFound: Int32 = 2
     /// The exit status of `fsck` for errors that it has left uncorrected.
     private static let uncorrected: Int32 = 4
+    /// The file systems that are made of their device. Others ignore it, and would show a pod a part of the node.
+    private static let diskTypes = [
+        "ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "bcachefs", "gfs2", "ocfs2", "vfat", "exfat", "ntfs", "ntfs3",
+        "iso9660", "udf", "squashfs", "erofs",
+    ]
     /// The Debian packages of the programs, where the names differ.
     private static let packages = [
         "umount": "mount", "blkid": "util-linux", "mkfs.ext2": "e2fsprogs", "mkfs.ext3": "e2fsprogs",
@@ -21,10 +26,11 @@ struct MountPrograms: Sendable {
     /// Returns false once the pod no longer needs its volumes, which ends a `mount` that waits for its server.
     var isWanted: @Sendable () -> Bool = { true }
 
-    /// Finds a program.
+    /// Finds a program. It runs on the threads of the calling pod, which counts as stuck while the program hangs.
     /// - Throws: an error that names the package to install.
     static func program(_ name: String) throws(OperationError) -> Program {
-        guard let program = Program(name) else { throw OperationError(Self.absence(of: name)) }
+        guard var program = Program(name) else { throw OperationError(Self.absence(of: name)) }
+        program.runner = { try await FileThreads.run($0) }
         return program
     }
 
@@ -83,7 +89,10 @@ struct MountPrograms: Sendable {
     /// - Parameter type: empty for ext4.
     func mount(disk device: String, at target: String, type: String, options: [String]) async throws {
         let (type, isReadOnly) = (type.isEmpty ? "ext4" : type, options.contains("ro"))
-        guard !type.utf8.contains(UInt8(ascii: "/")) else { throw OperationError("fsType \"\(type)\" is not valid") }
+        guard Self.diskTypes.contains(type) else {
+            let known = Self.diskTypes.joined(separator: ", ")
+            throw OperationError("fsType \"\(type)\" is not supported for disks; use one of \(known)")
+        }
         if try await Self.isBlank(device) {
             guard !isReadOnly else {
                 throw OperationError(
@@ -129,9 +138,9 @@ struct MountPrograms: Sendable {
 
     /// Makes the repairs that are safe. If there is no checker for the file system, the mount decides.
     private static func repair(_ device: String) async throws {
-        guard let outcome = try await Program("fsck")?.outcome(["-a", device], outputBytesMax: 16 << 20),
-            outcome.status == Self.uncorrected
-        else { return }
+        guard let program = try? Self.program("fsck") else { return }
+        let outcome = try await program.outcome(["-a", device], outputBytesMax: 16 << 20)
+        guard outcome.status == Self.uncorrected else { return }
         let report = String(decoding: (outcome.output + outcome.errors).suffix(1024), as: UTF8.self)
         throw OperationError("'fsck' found errors on device \(device) but could not correct them: \(report)")
     }

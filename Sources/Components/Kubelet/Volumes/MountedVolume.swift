@@ -27,10 +27,9 @@ struct MountedVolume: Hashable, Sendable {
     /// Returns the recorded volumes of a pod that are still mounted, by name. It touches none of them. Blocking.
     static func recorded(in paths: PodPaths, _ system: any SystemCalls) throws(SyscallError) -> [String: MountedVolume]
     {
-        guard Files.exists(paths.volumeRecords) else { return [:] }
         let table = try system.mountTable()
         var volumes: [String: MountedVolume] = [:]
-        for name in try Files.names(in: paths.volumeRecords) {
+        for name in try Files.names(inOptional: paths.volumeRecords) {
             // A volume whose record is damaged is mounted as if for the first time.
             guard let bytes = try? Files.read("\(paths.volumeRecords)/\(name)", upTo: Self.recordBytesMax),
                 let json = try? JSONParser.parse(bytes), let path = json["path"]?.string,

@@ -32,7 +32,7 @@ struct ImageRecordFiles: Sendable {
     /// Reads all records, and changes nothing. Damage is reported in the result, and is no error.
     func survey() throws -> Survey {
         var survey = Survey()
-        let names = try self.directories.flatMap(Self.names)
+        let names = try self.directories.flatMap(Files.names(inOptional:))
         let ids = Set(names.compactMap(ImagePaths.id(ofRecord:))).sorted { $0.hex < $1.hex }
         survey.index = ImageIndex(try ids.compactMap { try self.read($0, into: &survey) })
         try self.readFormer(into: &survey)
@@ -92,10 +92,6 @@ struct ImageRecordFiles: Sendable {
         }
     }
 
-    private static func names(in directory: String) throws -> [String] {
-        Files.exists(directory) ? try Files.names(in: directory) : []
-    }
-
     // MARK: writing
 
     /// Makes the files say what an index does, and repairs them. The caller holds the store's lock.
@@ -111,7 +107,7 @@ struct ImageRecordFiles: Sendable {
         }
         let wanted = Set(index.images.map { ImagePaths.recordName($0.id) })
         for directory in self.directories.reversed() {
-            let unwanted = try Self.names(in: directory).filter { !wanted.contains($0) }
+            let unwanted = try Files.names(inOptional: directory).filter { !wanted.contains($0) }
             guard !unwanted.isEmpty else { continue }
             hasChanged = true
             for name in unwanted { try Files.removeTree("\(directory)/\(name)") }
