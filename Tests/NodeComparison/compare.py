@@ -178,7 +178,7 @@ def faults(answers, life):
 def compare(scenarios, answers, options):
     """Prints the differences of a batch, and returns the number of scenarios that have some."""
     def load(scenario):
-        return RightAnswers(answers.load(scenario), options.from_elsewhere)
+        return RightAnswers(str(scenario), answers.load(scenario), options.from_elsewhere)
 
     right = {scenario: load(scenario) for scenario in scenarios}
     with running_node("martlet") as node:

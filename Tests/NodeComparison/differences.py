@@ -34,8 +34,8 @@ IGNORED = [
     r"deletion: log of ",
 ]
 
-# Signs in a life on Kubernetes, as patterns for the start of "STEP: KEY = VALUE". Each comes with a pattern for the start
-# of "STEP: KEY", which is then not compared.
+# Signs in a life on Kubernetes, as patterns for the start of "STEP: KEY = VALUE", or of the scenario's title, which comes
+# first. Each has a pattern for the start of "STEP: KEY", which is then not compared.
 DOUBTS = [
     # Kubernetes forgets a container's earlier run when it removes that run from the runtime, at a time of its choice.
     (r"(\w+): (status\.\w+\.([\w-]+)\.lastState) = \{\}", r"\1: (\2|log of \3&previous)"),
@@ -44,11 +44,18 @@ DOUBTS = [
      r"\1: event (Normal Killing|Warning FailedPreStopHook) of .*\2"),
     # While a container's next image cannot be pulled, Kubernetes also shows the back-off of its restarts in between.
     (rf"(\w+): event Warning Failed of {CONTAINER}: Failed to pull .*connection refused",
-     r"\1: (event Warning BackOff of .*\2|status.*\2.state.waiting)"),
+     r"\1: (event Warning BackOff of .*\2|status.*\2.state)"),
     # Kubernetes stops watching a ConfigMap or Secret that it has not read lately, which is soon at this sync frequency.
     # Without its API server, it then cannot restart the container, which Martlet does.
     (rf"recovery: event Warning Failed of {CONTAINER}: Error: failed to sync \w+ cache",
      r"fault: (running|.*\1)|.*: event Warning BackOff of .*\1"),
+    # Kubernetes' next kubelet restarts no container of a pod whose volumes it cannot make again. Martlet's does.
+    (r"seed .*((ConfigMap|Secret|ServiceAccount) is deleted|loses a key).*the kubelet restarts", r"fault|deletion"),
+    # It also forgets the addresses of a pod that has ended.
+    (r"seed .*the kubelet restarts(?s:.*)\nfault: status\.phase = (Failed|Succeeded)",
+     r"(fault|deletion): status.podIP"),
+    # A subPath that is created in a volume of API objects has the mode of that volume's top.
+    (r"(\w+: \S+ sees file /volumes/(config|secret|downward|projected)/a) = d", r"\1$"),
     # containerd may blame an ephemeral container for a kill that the pod's memory limit has caused in another one.
     (r"(\w+: status\.ephemeralContainerStatuses\S+\.reason) = OOMKilled", r"\1"),
     # Kubernetes does not look at a pod's changes during the two minutes for which it waits for a volume.
@@ -70,6 +77,8 @@ REWORDED = [
     (r"\.\.data\.\d+", "..TIME"),
     # A container whose image cannot be pulled shows the error and the back-off in turn.
     (r"trying and failing to pull image$", "image can't be pulled"),
+    # If the container that fails its probe is the pod's last, Kubernetes stops the pod and does not say why.
+    (r"Container (\S+) failed liveness probe$", r"Stopping container \1"),
     # Only runc names itself in its errors.
     (r"runc create failed: ", ""),
     # crun adds a rule for the console that allows nothing more.
@@ -102,9 +111,10 @@ def explain(step, seen):
 class RightAnswers:
     """The lives that a pod has had on Kubernetes."""
 
-    def __init__(self, lives, is_from_elsewhere):
+    def __init__(self, title, lives, is_from_elsewhere):
         self.lives = [{step: explain(step, seen) for step, seen in life.items()} for life in lives]
-        lines = "\n".join(f"{step}: {key} = {value}" for life in lives for step in life for key, value in life[step].items())
+        facts = (f"{step}: {key} = {value}" for life in lives for step in life for key, value in life[step].items())
+        lines = "\n".join([title, *facts])
         self.doubts = {found.expand(keys) for sign, keys in DOUBTS for found in re.finditer(f"(?m)^{sign}", lines)}
         if is_from_elsewhere:
             self.doubts.add(MACHINE_SPECIFIC)

@@ -75,7 +75,7 @@ restart_kubelet() {
 # The kubelet exits while containerd still recovers its containers. On a real node, systemd starts it again.
 revive_kubelet() {
     pgrep -x kubelet || start_kubelet
-    kubectl get --raw /api/v1/nodes/node/proxy/pods | jq -e '.items[0]'
+    kubectl get --raw /api/v1/nodes/node/proxy/pods | grep '"uid"'
 }
 
 # A FUSE mount that nobody serves stands for a share whose server is away. The background job keeps it from failing.

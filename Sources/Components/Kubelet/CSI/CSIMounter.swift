@@ -89,7 +89,7 @@ struct CSIMounter: Sendable {
 
     /// Applies the pod's `fsGroup`. Blocking.
     private func giveToGroup(_ record: CSIRecord, of pod: CoreV1.Pod) throws -> VolumeOwnership.Outcome {
-        // Charts expect of a small cluster's default class that modes stay. PostgreSQL does not start otherwise.
+        // On the default class, `fsGroup` is applied only once. PostgreSQL does not start if its modes are widened.
         let isOwn = record.driver == LocalCSIDriver.name
         guard let ownership = VolumeOwnership(of: pod, fallback: isOwn ? .once : .always) else { return .done }
         let others = isOwn ? record.otherUsers(below: self.root) : []
@@ -160,7 +160,7 @@ struct CSIMounter: Sendable {
         context: [String: String],
         group: Int64?
     ) async throws {
-        let secrets = try await self.secrets(volume.stageSecret)
+        let secrets = try await self.secrets(volume.stageSecret, for: "Stage")
         try await driver.client.stage(
             CSI.NodeStageVolumeRequest {
                 $0.volumeId = volume.handle
@@ -180,7 +180,8 @@ struct CSIMounter: Sendable {
         _ spec: StorageV1.CSIDriverSpec?,
         tokens: String?
     ) async throws -> CSI.NodePublishVolumeRequest {
-        var (attributes, secrets) = (volume.attributes, try await self.secrets(volume.publishSecret))
+        var attributes = volume.attributes
+        var secrets = try await self.secrets(volume.publishSecret, for: "Publish")
         if spec?.podInfoOnMount == true {
             attributes.merge(CSIVolume.podInformation(pod, isEphemeral: volume.isEphemeral)) { _, own in own }
         }
@@ -197,10 +198,15 @@ struct CSIMounter: Sendable {
         }
     }
 
-    func secrets(_ name: CSIVolume.SecretName?) async throws -> [String: String] {
+    /// - Parameter step: the driver's call that gets the Secret, without its prefix `Node`.
+    func secrets(_ name: CSIVolume.SecretName?, for step: String) async throws -> [String: String] {
         guard let name else { return [:] }
         guard let secret = try await self.cluster.secret(name.name, namespace: name.namespace) else {
-            throw OperationError("secret \"\(name.name)\" of namespace \"\(name.namespace)\" not found")
+            throw OperationError(
+                "fetching Node\(step)SecretRef \(name.namespace)/\(name.name) failed: kubernetes.io/csi: failed to "
+                    + "find the secret \(name.name) in the namespace \(name.namespace) with error: "
+                    + "secrets \"\(name.name)\" not found"
+            )
         }
         return secret.data.mapValues { String(decoding: $0, as: UTF8.self) }
     }
