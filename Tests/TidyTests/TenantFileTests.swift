@@ -37,9 +37,10 @@ struct TenantFileTests {
                 "CSIRecord", "CSIMounter", "MountedVolume", "ISCSIDisk", "SandboxNamespaces", "RuntimeService",
                 "HostLocalStore", "OutputPump",
                 "PipeChannels", "ContainerIO", "ContainerTasks", "ContainerSessions", "SeccompCache",
-                "RuntimeInventory", "RecordTable", "VerboseInfo", "Shims", "JSONFile", "Images",
+                "RuntimeInventory", "RecordTable", "VerboseInfo", "Shims", "JSONFile",
             ]
         ),
+        ("the store's files, and images that `ImageFiles` and `TreeWriter` confine", ["Images"]),
         ("the disks of volumes, which are only probed", ["MountPrograms"]),
         ("volumes that containers cannot write", ["AtomicDirectory"]),
         ("paths that the pod's author was allowed to name", ["VolumeMounter"]),
@@ -49,7 +50,10 @@ struct TenantFileTests {
                 "SubPath", "VolumeOwnership", "HostMounts", "ImageVolumes",
             ]
         ),
-        ("the user's own files, and the destination that the user has named", ["TreeSender", "TreeReceiver"]),
+        (
+            "the user's own files, and the destination that the user has named",
+            ["TreeSender", "Descriptor+Destination"]
+        ),
     ]
 
     private static func opensByPath(_ line: String) -> Bool {

@@ -2,7 +2,8 @@ internal import Core
 internal import Glibc
 package import Linux
 
-/// A directory whose content a pod or an image has made. This is the only way to open the files in such a place.
+/// A directory whose content a pod or an image has made. Apart from the import and unpacking of images, this is the
+/// only way to open the files in such a place.
 ///
 /// Whatever the tenant has put there, no path leads out of the directory, nothing but a regular file is opened, and
 /// every read has a limit. A value exists only inside of `with`, so that its calls, which block, are off the

@@ -50,7 +50,7 @@ struct TreeReceiver: Sendable {
                 isHintGiven = true
                 self.warn("skipping symlink: \"\(path)\" -> \"\(target)\"\(hint)")
             case _ where isDestination:
-                let file = try Descriptor(path: path, [.writeOnly, .create, .truncate], mode: Self.fileMode)
+                let file = try Descriptor.destination(path, mode: Self.fileMode)
                 try Self.copy(from: reader, through: buffer) { try file.writeAll($0) }
             default:
                 let file = try directory.create(below, flags: .truncate, mode: Self.fileMode)

@@ -25,7 +25,7 @@ final class ReferenceWatcher: Sendable {
         var caches: [Reference: SharedInformers] = [:]
     }
 
-    /// The time for which the API server is waited for, if a watch could answer in its place.
+    /// The time to wait for the API server before the watch's copy is used.
     private static let patience = Duration.seconds(2)
 
     private let client: KubernetesClient

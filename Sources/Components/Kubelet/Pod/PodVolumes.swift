@@ -29,9 +29,10 @@ struct PodVolumes: Sendable {
             self.isUnderWay = false
             switch result {
             case .success(let refreshAt):
-                (self.isMounted, self.dueAt, self.backOff, self.limitedSince) = (
-                    true, refreshAt, PodVolumes.backOff, nil
-                )
+                self.isMounted = true
+                self.dueAt = refreshAt
+                self.backOff = PodVolumes.backOff
+                self.limitedSince = nil
             case .failure(let error):
                 self.backOff.advance(failure: now, now: now)
                 self.dueAt = now + self.backOff.current
@@ -90,7 +91,7 @@ struct PodVolumes: Sendable {
         }
     }
 
-    /// Has the volumes refreshed that a ConfigMap, a Secret or the clock has a bearing on, and failed mounts repeated.
+    /// Marks as outdated the volumes that are made of API objects, and those with a pending retry or renewal.
     mutating func referencesChanged(of desired: DesiredPod) {
         for volume in desired.volumes where volume.isMadeOfObjects || self.tracks[volume.name]?.dueAt != nil {
             self.tracks[volume.name]?.isOutdated = true

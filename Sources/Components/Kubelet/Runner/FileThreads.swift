@@ -1,5 +1,5 @@
-/// The kubelet's `BlockingWork`. The node's part of it has a pool of its own, so that it never waits for a runtime in
-/// the same process to unpack images.
+/// Runs the kubelet's `BlockingWork`. Calls that belong to no pod use the kubelet's own pool, so that they never wait
+/// for a runtime in the same process.
 enum FileThreads {
     private static let pool = BlockingWork.Pool("kubelet", threadsMax: 8)
 

@@ -16,7 +16,7 @@ struct OrphanCleaner: Sendable {
     let pods: PodManager
 
     private static let interval = Duration.seconds(60)
-    /// The time for which a round waits for a volume that does not answer.
+    /// The time for which the cleanup of one orphan waits for a volume that does not answer.
     private static let patience = Duration.seconds(10)
 
     /// Cleans up until cancelled. Must be started only after the node's desired pods are known.

@@ -1,7 +1,7 @@
 internal import NIOCore
 internal import Synchronization
 
-/// Gives runc's words to crun's line for a command that the kernel cannot execute, which does not name the command.
+/// Rewrites crun's message for a command that the kernel cannot execute into runc's, which names the command.
 /// State: an atomic flag.
 final class ExecFailureWords: Sendable {
     private static let causes = [

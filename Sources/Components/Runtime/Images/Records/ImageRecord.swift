@@ -52,9 +52,8 @@ package struct ImageRecord: Codable, Sendable, Hashable {
         func excess<Element>(_ all: [Element], over limit: Int) -> Range<Int> {
             all.count > limit ? (limit / 2)..<(all.count - limit / 2) : 0..<0
         }
-        let (tags, digests) = (
-            excess(self.tags, over: ImageLimits.namesMax), excess(self.digests, over: ImageLimits.namesMax)
-        )
+        let tags = excess(self.tags, over: ImageLimits.namesMax)
+        let digests = excess(self.digests, over: ImageLimits.namesMax)
         self.untag(Array(self.tags[tags]))
         for name in self.digests[digests] { self.sharedNames?[name] = nil }
         // Without its name, a private image's manifest would no longer be withheld from other nodes.
