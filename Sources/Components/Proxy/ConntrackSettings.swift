@@ -2,23 +2,28 @@ internal import Glibc
 internal import Linux
 
 /// The conntrack sysctls that kube-proxy sets by default. Services work without them, too.
-enum ConntrackSettings {
-    private static let prefix = "/proc/sys/net/netfilter/nf_conntrack_"
+enum ConntrackSettings: String, CaseIterable {
+    case establishedTimeout = "tcp_timeout_established"
+    case closeWaitTimeout = "tcp_timeout_close_wait"
+    case buckets
+    case entries = "max"
 
     /// The files below `/proc/sys` that may be written.
-    static let paths = ["tcp_timeout_established", "tcp_timeout_close_wait", "buckets", "max"].map { Self.prefix + $0 }
+    static let paths = Self.allCases.map(\.path)
+
+    private var path: String { "/proc/sys/net/netfilter/nf_conntrack_\(self.rawValue)" }
 
     /// Returns the value that a setting should get; nil if it stays. A timeout that an administrator has chosen is
     /// kept, and the table is never made smaller.
-    static func wanted(_ name: String, current: Int, cores: Int) -> Int? {
+    func wanted(current: Int, cores: Int) -> Int? {
         let entries = max(32_768 * cores, 131_072)
-        switch name {
-        case "tcp_timeout_established": return current == 432_000 ? 86_400 : nil
+        switch self {
+        case .establishedTimeout: return current == 432_000 ? 86_400 : nil
         // If the entry of a half-closed connection expires, its last packets are not translated, and its port is reused
         // while the server still knows it.
-        case "tcp_timeout_close_wait": return current == 60 ? 3600 : nil
-        case "buckets": return current < entries / 4 ? entries / 4 : nil
-        default: return current < entries ? entries : nil
+        case .closeWaitTimeout: return current == 60 ? 3600 : nil
+        case .buckets: return current < entries / 4 ? entries / 4 : nil
+        case .entries: return current < entries ? entries : nil
         }
     }
 
@@ -26,11 +31,11 @@ enum ConntrackSettings {
     /// out, as the table's size is in every network namespace but the host's.
     static func apply() throws {
         let cores = sysconf(Int32(_SC_NPROCESSORS_ONLN))
-        for path in Self.paths where access(path, W_OK) == 0 {
-            guard let current = Files.line(path).flatMap({ Int($0) }),
-                let value = Self.wanted(String(path.dropFirst(Self.prefix.count)), current: current, cores: cores)
+        for setting in Self.allCases where access(setting.path, W_OK) == 0 {
+            guard let current = Files.line(setting.path).flatMap({ Int($0) }),
+                let value = setting.wanted(current: current, cores: cores)
             else { continue }
-            try Files.write(Array(String(value).utf8), to: path)
+            try Files.write(Array(String(value).utf8), to: setting.path)
         }
     }
 }

@@ -174,8 +174,8 @@ struct EvictionChoiceTests {
 
     @Test func readingsOfTheKernelAreUnderstood() {
         let text = "MemTotal:       1000 kB\nMemFree:         100 kB\nInactive(file):   50 kB\nHugePages_Total: 0\n"
-        #expect(NodeUsageReader.memory(text) == NodeUsage.Reading(available: 150 << 10, capacity: 1000 << 10))
-        #expect(NodeUsageReader.memory("nothing") == nil)
+        #expect(NodeUsageReader.Memory(text)?.reading == NodeUsage.Reading(available: 150 << 10, capacity: 1000 << 10))
+        #expect(NodeUsageReader.Memory("nothing") == nil)
         let reading = NodeUsageReader.processes(loadAverage: "0.0 0.1 0.2 3/400 12345", most: 1000)
         #expect(reading == NodeUsage.Reading(available: 600, capacity: 1000))
         #expect(NodeUsageReader.processes(loadAverage: "0.0", most: 1000) == nil)

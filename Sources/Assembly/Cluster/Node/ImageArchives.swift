@@ -55,13 +55,16 @@ struct ImageArchives: Sendable {
     func importAll(externalRuntime: String?, logger: Logger) async throws {
         let former = self.outcomes
         var outcomes: [String: Outcome] = [:]
+        var store: ImageStore?
         for name in self.names {
             let path = "\(self.directory)/\(name)"
             do {
                 if let externalRuntime {
                     throw BootstrapError(.badOption, "the runtime at \(externalRuntime) has this node's images")
                 }
-                outcomes[name] = try await self.import(path, after: former[name], logger: logger)
+                let opened = if let store { store } else { try await self.openStore(logger: logger) }
+                store = opened
+                outcomes[name] = try await self.import(path, into: opened, after: former[name])
             } catch {
                 try Task.checkCancellation()
                 outcomes[name] = Outcome(failure: "\(error)")
@@ -74,9 +77,12 @@ struct ImageArchives: Sendable {
         if outcomes != former { try JSONFile.write(outcomes, to: self.recordPath) }
     }
 
-    private func `import`(_ path: String, after former: Outcome?, logger: Logger) async throws -> Outcome {
+    private func openStore(logger: Logger) async throws -> ImageStore {
+        try await BlockingWork.run { [directory] in try ImageStore(directory: directory, logger: logger) }
+    }
+
+    private func `import`(_ path: String, into store: ImageStore, after former: Outcome?) async throws -> Outcome {
         let version = try FileStamp(path)
-        let store = try await BlockingWork.run { [directory] in try ImageStore(directory: directory, logger: logger) }
         func isPresent(_ id: String) throws -> Bool { try store.find(id)?.hasLostItsNames == false }
         if let former, former.version == version, try former.images.allSatisfy(isPresent) { return former }
         return Outcome(version: version, images: try await store.importImages(from: path).map { "\($0.id)" })

@@ -3,6 +3,33 @@ internal import Linux
 
 /// Reads the capacity and free amount of the node's memory, disks and PIDs. Blocking.
 struct NodeUsageReader: Sendable {
+    /// The numbers of proc_meminfo(5) that the kubelet uses, in bytes.
+    struct Memory {
+        let fields: [Substring: Int64]
+        /// Available is what is outside the working set: free memory plus the inactive file cache. This equals the
+        /// capacity minus the root cgroup's usage without its inactive files.
+        let reading: NodeUsage.Reading
+        /// The memory that is not free, including caches.
+        let used: Int64
+
+        static func read() -> Memory? { Files.line("/proc/meminfo").flatMap(Memory.init) }
+
+        init?(_ text: String) {
+            let prefixes = ["Mem", "Inactive", "Anon", "Swap"]
+            var fields: [Substring: Int64] = [:]
+            for line in text.utf8.split(separator: UInt8(ascii: "\n")) {
+                guard prefixes.contains(where: { line.starts(with: $0.utf8) }) else { continue }
+                let parts = Substring(line).split(separator: " ")
+                guard parts.count >= 2, let kibibytes = Int64(parts[1]) else { continue }
+                fields[parts[0].dropLast()] = kibibytes * 1024
+            }
+            guard let total = fields["MemTotal"], let free = fields["MemFree"] else { return nil }
+            self.fields = fields
+            self.reading = NodeUsage.Reading(available: free + (fields["Inactive(file)"] ?? 0), capacity: total)
+            self.used = total - free
+        }
+    }
+
     let system: any SystemCalls
     /// A directory on the file system of pods' volumes and logs.
     let nodeFS: String
@@ -11,9 +38,7 @@ struct NodeUsageReader: Sendable {
 
     func read() -> NodeUsage {
         var usage = NodeUsage()
-        if let text = try? Files.read("/proc/meminfo") {
-            usage.readings[.memoryAvailable] = Self.memory(String(decoding: text, as: UTF8.self))
-        }
+        usage.readings[.memoryAvailable] = Memory.read()?.reading
         usage.readings[.pidAvailable] = Self.processes()
         self.add(self.nodeFS, space: .nodeFSAvailable, inodes: .nodeFSInodesFree, to: &usage)
         self.add(self.imageFS ?? self.nodeFS, space: .imageFSAvailable, inodes: .imageFSInodesFree, to: &usage)
@@ -32,34 +57,6 @@ struct NodeUsageReader: Sendable {
             available: Int64(clamping: disk.inodesFree),
             capacity: Int64(clamping: disk.inodes)
         )
-    }
-
-    /// Returns the memory outside the working set, from proc_meminfo(5): free memory plus the inactive file cache. This
-    /// equals the capacity minus the root cgroup's usage without its inactive files.
-    static func memory(_ text: String) -> NodeUsage.Reading? {
-        let kibibytes = Self.memoryFields(text)
-        guard let total = kibibytes["MemTotal"], let free = kibibytes["MemFree"] else { return nil }
-        let available = free + (kibibytes["Inactive(file)"] ?? 0)
-        return NodeUsage.Reading(available: available * 1024, capacity: total * 1024)
-    }
-
-    /// Returns the memory that is not free, including caches, in bytes.
-    static func usedMemory(_ text: String) -> Int64? {
-        let kibibytes = Self.memoryFields(text)
-        guard let total = kibibytes["MemTotal"], let free = kibibytes["MemFree"] else { return nil }
-        return (total - free) * 1024
-    }
-
-    /// Returns the numbers of proc_meminfo(5) that the kubelet uses, in kibibytes.
-    static func memoryFields(_ text: String) -> [Substring: Int64] {
-        var kibibytes: [Substring: Int64] = [:]
-        for line in text.utf8.split(separator: UInt8(ascii: "\n")) {
-            guard ["Mem", "Inactive", "Anon", "Swap"].contains(where: { line.starts(with: $0.utf8) }) else { continue }
-            let parts = Substring(line).split(separator: " ")
-            guard parts.count >= 2 else { continue }
-            kibibytes[parts[0].dropLast()] = Int64(parts[1])
-        }
-        return kibibytes
     }
 
     /// Processes and threads that may still start; nil when the kernel does not tell. Blocking.

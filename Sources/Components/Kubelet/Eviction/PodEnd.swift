@@ -2,7 +2,6 @@
 struct PodEnd: Hashable, Sendable {
     /// The reason for pods that are evicted for node pressure or for exceeding their own limits.
     static let evicted = "Evicted"
-    private static let rejected = "Pod was rejected: "
 
     let reason: String
     let message: String
@@ -10,14 +9,14 @@ struct PodEnd: Hashable, Sendable {
     let grace: Duration
     /// True if the pod gets a `DisruptionTarget` condition, for the controllers that replace it.
     let isDisruption: Bool
-    /// True if the pod was rejected at admission.
-    var isRejection = false
+    /// The cause of a rejection at admission, which its event gives without the first words of `message`.
+    var rejectionCause: String?
 
-    /// The message of the event, which lacks the first words of a rejected pod's status.
-    var eventMessage: String { self.isRejection ? String(self.message.dropFirst(Self.rejected.count)) : self.message }
+    var isRejection: Bool { self.rejectionCause != nil }
 
     /// Returns the end of a pod that is rejected at admission.
-    static func rejection(_ reason: String, _ message: String) -> PodEnd {
-        PodEnd(reason: reason, message: Self.rejected + message, grace: .zero, isDisruption: false, isRejection: true)
+    static func rejection(_ reason: String, _ cause: String) -> PodEnd {
+        let message = "Pod was rejected: \(cause)"
+        return PodEnd(reason: reason, message: message, grace: .zero, isDisruption: false, rejectionCause: cause)
     }
 }

@@ -55,7 +55,7 @@ struct ResourceMetrics {
                 Self.seconds(time.nanoseconds)
             )
         }
-        if let text = Files.line("/proc/meminfo"), let memory = NodeUsageReader.memory(text) {
+        if let memory = NodeUsageReader.Memory.read()?.reading {
             writer.add(
                 "node_memory_working_set_bytes",
                 .gauge,

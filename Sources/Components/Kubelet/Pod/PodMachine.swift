@@ -196,7 +196,7 @@ struct PodMachine: Sendable {
         let reason = WaitingReason(end.reason, end.message)
         let failure = Failure(reason: reason, isRejection: end.isRejection, isDisruption: end.isDisruption)
         self.phase.terminate(failure: failure, graceMax: end.grace)
-        actions.append(.event(.warning(end.reason, end.eventMessage)))
+        actions.append(.event(.warning(end.reason, end.rejectionCause ?? end.message)))
     }
 
     /// True for a container event that an operation under way accounts for.

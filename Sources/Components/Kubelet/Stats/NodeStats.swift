@@ -26,8 +26,8 @@ struct NodeStats {
             node["cpu"] = self.fields.cpu(nanoseconds: time.nanoseconds, rate: rate, psi: Self.psi(.cpu))
             node["systemContainers"] = .array(SystemContainer.allCases.compactMap { self.stats(of: $0, boot: start) })
         }
-        let memory = Files.line("/proc/meminfo")
-        node["memory"] = memory.flatMap(self.memory)
+        let memory = NodeUsageReader.Memory.read()
+        node["memory"] = memory.map(self.memory)
         node["swap"] = memory.flatMap(self.swap)
         guard !self.isShort else { return .object(node) }
         node["io"] = self.fields.io(psi: Self.psi(.io))
@@ -59,27 +59,26 @@ struct NodeStats {
         }
     }
 
-    private func memory(_ text: String) -> JSONValue? {
-        guard let reading = NodeUsageReader.memory(text) else { return nil }
+    private func memory(_ memory: NodeUsageReader.Memory) -> JSONValue {
+        let reading = memory.reading
         var fields: JSONObject = [
             "time": StatsFields.time(self.fields.now), "availableBytes": .integer(reading.available),
-            "usageBytes": .integer(NodeUsageReader.usedMemory(text) ?? reading.capacity - reading.available),
+            "usageBytes": .integer(memory.used),
             "workingSetBytes": .integer(reading.capacity - reading.available),
         ]
         let counters = CgroupTable(path: "/proc/vmstat")
-        fields["rssBytes"] = NodeUsageReader.memoryFields(text)["AnonPages"].map { .integer($0 * 1024) }
+        fields["rssBytes"] = memory.fields["AnonPages"].map { .integer($0) }
         fields["pageFaults"] = counters["pgfault"].map(StatsFields.number)
         fields["majorPageFaults"] = counters["pgmajfault"].map(StatsFields.number)
         fields["psi"] = Self.psi(.memory)
         return .object(fields)
     }
 
-    private func swap(_ text: String) -> JSONValue? {
-        let kibibytes = NodeUsageReader.memoryFields(text)
-        guard let total = kibibytes["SwapTotal"], let free = kibibytes["SwapFree"] else { return nil }
+    private func swap(_ memory: NodeUsageReader.Memory) -> JSONValue? {
+        guard let total = memory.fields["SwapTotal"], let free = memory.fields["SwapFree"] else { return nil }
         return [
-            "time": StatsFields.time(self.fields.now), "swapAvailableBytes": .integer(free * 1024),
-            "swapUsageBytes": .integer((total - free) * 1024),
+            "time": StatsFields.time(self.fields.now), "swapAvailableBytes": .integer(free),
+            "swapUsageBytes": .integer(total - free),
         ]
     }
 

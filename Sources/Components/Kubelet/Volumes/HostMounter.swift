@@ -39,8 +39,7 @@ struct HostMounter: Sendable {
     /// Mounts an export. As in Kubernetes, `fsGroup` does not apply to it.
     func mount(_ share: CoreV1.NFSVolumeSource, _ volume: HostVolume) async throws -> MountedVolume {
         let target = self.paths.volume(volume.name, plugin: "nfs")
-        let isIPv6 = share.server.utf8.contains(UInt8(ascii: ":")) && IPAddress(share.server) != nil
-        let source = (isIPv6 ? "[\(share.server)]" : share.server) + ":" + share.path
+        let source = "\(share.server.asURLHost):\(share.path)"
         try await self.lock.with(target) {
             guard try await !self.isMounted(target) else { return }
             try await self.makeMountPoint(target)

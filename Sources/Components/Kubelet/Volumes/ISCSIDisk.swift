@@ -18,8 +18,6 @@ struct ISCSIDisk: Hashable, Sendable {
         var lockKey: String { "iscsi \(self.portal) \(self.iqn)" }
     }
 
-    private static let recordBytesMax = 64 << 10
-
     var session: Session
     var lun: Int64
 
@@ -84,16 +82,13 @@ struct ISCSIDisk: Hashable, Sendable {
 
     /// Returns a pod's disks, by the names of their volumes. Blocking.
     static func recorded(in paths: PodPaths) throws -> [String: ISCSIDisk] {
-        var disks: [String: ISCSIDisk] = [:]
-        for name in try Files.names(inOptional: Self.records(in: paths)) {
-            // A record is incomplete only if its kubelet has ended before it logged in.
-            guard let bytes = try? Files.read("\(Self.records(in: paths))/\(name)", upTo: Self.recordBytesMax),
-                let json = try? JSONParser.parse(bytes), let portal = json["portal"]?.string,
-                let iqn = json["iqn"]?.string, let interface = json["iface"]?.string, let lun = json["lun"]?.integer
-            else { continue }
-            disks[name] = ISCSIDisk(session: Session(portal: portal, iqn: iqn, interface: interface), lun: lun)
+        // A record is incomplete only if its kubelet has ended before it logged in.
+        try Files.volumeRecords(in: Self.records(in: paths)).compactMapValues { json in
+            guard let portal = json["portal"]?.string, let iqn = json["iqn"]?.string,
+                let interface = json["iface"]?.string, let lun = json["lun"]?.integer
+            else { return nil }
+            return ISCSIDisk(session: Session(portal: portal, iqn: iqn, interface: interface), lun: lun)
         }
-        return disks
     }
 }
 

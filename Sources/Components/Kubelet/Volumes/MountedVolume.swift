@@ -4,8 +4,6 @@ internal import Linux
 /// A volume that is ready for a pod's containers. It is recorded in the pod's directory, so that the next kubelet can
 /// restart the containers even if the objects that the volume was made from are gone.
 struct MountedVolume: Hashable, Sendable {
-    private static let recordBytesMax = 64 << 10
-
     /// The host path: a directory, or a device for a block volume.
     var path: String
     /// True if the volume is there only while something is mounted at the path.
@@ -27,17 +25,26 @@ struct MountedVolume: Hashable, Sendable {
     /// Returns the recorded volumes of a pod that are still mounted, by name. It touches none of them. Blocking.
     static func recorded(in paths: PodPaths, _ system: any SystemCalls) throws(SyscallError) -> [String: MountedVolume]
     {
+        let records = try Files.volumeRecords(in: paths.volumeRecords)
+        guard !records.isEmpty else { return [:] }
         let table = try system.mountTable()
-        var volumes: [String: MountedVolume] = [:]
-        for name in try Files.names(inOptional: paths.volumeRecords) {
-            // A volume whose record is damaged is mounted as if for the first time.
-            guard let bytes = try? Files.read("\(paths.volumeRecords)/\(name)", upTo: Self.recordBytesMax),
-                let json = try? JSONParser.parse(bytes), let path = json["path"]?.string,
-                let isMountPoint = json["isMountPoint"]?.bool, !isMountPoint || table.entry(at: path) != nil
-            else { continue }
-            volumes[name] = MountedVolume(path: path, isMountPoint: isMountPoint, group: json["group"]?.integer)
+        // A volume whose record is damaged is mounted as if for the first time.
+        return records.compactMapValues { json in
+            guard let path = json["path"]?.string, let isMountPoint = json["isMountPoint"]?.bool else { return nil }
+            guard !isMountPoint || table.entry(at: path) != nil else { return nil }
+            return MountedVolume(path: path, isMountPoint: isMountPoint, group: json["group"]?.integer)
         }
-        return volumes
+    }
+}
+
+extension Files {
+    /// Reads a directory that has a JSON file for each volume, and leaves out the damaged ones. Blocking.
+    static func volumeRecords(in directory: String) throws(SyscallError) -> [String: JSONValue] {
+        var records: [String: JSONValue] = [:]
+        for name in try Files.names(inOptional: directory) {
+            records[name] = try? JSONParser.parse(Files.read("\(directory)/\(name)", upTo: 64 << 10))
+        }
+        return records
     }
 }
 

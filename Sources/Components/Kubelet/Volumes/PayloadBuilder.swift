@@ -111,7 +111,8 @@ struct PayloadBuilder {
             throw OperationError("configmap \"\(name)\" not found")
         }
         let data = configMap.data.mapValues { Array($0.utf8) }.merging(configMap.binaryData) { text, _ in text }
-        try Self.add(data, items: items, mode: mode, optional: optional, kind: "config", to: &payload)
+        let complaint = "configmap references non-existent config key"
+        try Self.add(data, items: items, mode: mode, optional: optional, ifMissing: complaint, to: &payload)
     }
 
     private func addSecret(
@@ -125,7 +126,8 @@ struct PayloadBuilder {
             if optional == true { return }
             throw OperationError("secret \"\(name)\" not found")
         }
-        try Self.add(secret.data, items: items, mode: mode, optional: optional, kind: "secret", to: &payload)
+        let complaint = "references non-existent secret key"
+        try Self.add(secret.data, items: items, mode: mode, optional: optional, ifMissing: complaint, to: &payload)
     }
 
     /// Adds a file for each key that `items` names, or for every key if `items` is empty.
@@ -134,7 +136,7 @@ struct PayloadBuilder {
         items: [CoreV1.KeyToPath],
         mode: Int32,
         optional: Bool?,
-        kind: String,
+        ifMissing complaint: String,
         to payload: inout VolumePayload
     ) throws(OperationError) {
         if items.isEmpty {
@@ -143,8 +145,7 @@ struct PayloadBuilder {
         for item in items {
             guard let bytes = data[item.key] else {
                 if optional == true { continue }
-                let subject = kind == "config" ? "configmap " : ""
-                throw OperationError("\(subject)references non-existent \(kind) key: \(item.key)")
+                throw OperationError("\(complaint): \(item.key)")
             }
             try Self.add(bytes, at: item.path, item.mode ?? mode, to: &payload)
         }
