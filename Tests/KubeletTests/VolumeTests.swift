@@ -288,28 +288,46 @@ struct VolumeTests {
 
     @Test(arguments: [false, true]) func aMountIsRecursivelyReadOnlyIfPossible(isPossible: Bool) throws {
         try Scratch.with { root in
-            var pod = makePod("c")
-            pod.spec.containers[0].volumeMounts = [
-                CoreV1.VolumeMount {
-                    ($0.name, $0.mountPath, $0.readOnly) = ("v", "/v", true)
-                    $0.recursiveReadOnly = .ifPossible
-                }
-            ]
-            var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
-            configuration.rootDirectory = root
-            let files = ContainerFiles(
-                pod: pod,
-                container: pod.spec.containers[0],
-                paths: PodPaths(configuration, pod.metadata),
-                volumes: ["v": root],
-                images: [:],
-                system: RecordingSystemCalls(),
-                logger: Logger(label: "test"),
-                hasRecursiveReadOnly: isPossible
-            )
+            var files = Self.files(below: root, volume: root) {
+                $0.readOnly = true
+                $0.recursiveReadOnly = .ifPossible
+            }
+            files.hasRecursiveReadOnly = isPossible
             let mounts = try files.mounts(attempt: 0, environment: [])
             #expect(mounts.first?.recursiveReadOnly == isPossible)
         }
+    }
+
+    @Test func aSubPathOfAMissingHostPathNamesThatPath() throws {
+        try Scratch.with { root in
+            let files = Self.files(below: root, volume: root + "/absent") { $0.subPath = "part" }
+            #expect(throws: StartFailure(.config, "stat \(root)/absent: no such file or directory")) {
+                try files.mounts(attempt: 0, environment: [])
+            }
+        }
+    }
+
+    /// Returns the files of a container that mounts one volume.
+    private static func files(below root: String, volume: String, adjust: (inout CoreV1.VolumeMount) -> Void)
+        -> ContainerFiles
+    {
+        var mount = CoreV1.VolumeMount()
+        mount.name = "v"
+        mount.mountPath = "/v"
+        adjust(&mount)
+        var pod = makePod("c")
+        pod.spec.containers[0].volumeMounts = [mount]
+        var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
+        configuration.rootDirectory = root
+        return ContainerFiles(
+            pod: pod,
+            container: pod.spec.containers[0],
+            paths: PodPaths(configuration, pod.metadata),
+            volumes: ["v": volume],
+            images: [:],
+            system: RecordingSystemCalls(),
+            logger: Logger(label: "test")
+        )
     }
 
     @Test func tokensBelongToThePodsOnlyUser() throws {

@@ -154,6 +154,8 @@ struct ContainerFiles {
         at hostPath: String,
         _ index: Int
     ) throws(StartFailure) -> String {
+        // A `hostPath` without a type is not checked when it is mounted.
+        guard Files.exists(hostPath) else { throw StartFailure(.config, "stat \(hostPath): no such file or directory") }
         let target = self.paths.subPath(of: volume, container: self.container.name, index: index)
         do {
             try SubPath(volume: hostPath, path: subPath).bind(at: target, in: self.paths.openRoot(), self.system)
