@@ -65,6 +65,7 @@ private struct PodDriver {
         case "hang-mounts": self.pod.hungVolumes = Set(command.words)
         case "fail-sandboxes": self.pod.sandboxFailures = command.words
         case "ignore-sigterm": self.pod.stubborn = Set(command.words)
+        case "remove-image": self.pod.images.remove(try command.word(0))
         case "hold-pulls": self.pod.heldPulls = []
         case "end-pulls": self.pod.endPulls()
         case "hold-hooks": self.pod.slowHooks = true

@@ -257,13 +257,13 @@ struct PodContainers: Sendable {
             track.problem = nil
             track.retryAt = nil
         }
+        // By the next attempt, garbage collection may have removed the image.
+        track.image.forget()
         switch failure?.stage {
         case nil:
-            track.image.forget()
             track.image.resetBackOff()
             actions.append(.event(.normal("Started", "Container started", fieldPath: path)))
         case .postStart:
-            track.image.forget()
             actions.append(.event(.normal("Started", "Container started", fieldPath: path)))
             actions.append(.event(.warning("FailedPostStartHook", failure?.message ?? "", fieldPath: path)))
         case .config, .create, .run:
