@@ -181,9 +181,9 @@ test-long: test-deps lint test-build ## Like make test, with the tests and seeds
 test-release: test-deps test-build release-bench ## Run the cluster tests, or those of PARTS, on the optimized programs.
 	$(TEST_AS_ROOT) MARTLET_PROGRAM='$(CURDIR)/.build/release/martlet' Tests/run.py --long $(or $(PARTS),Transcripts)
 
-test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtual Debian machines with systemd.
+test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtual Debian machines with systemd; PARTS="node cluster firewalls".
 	$(call install,qemu-system-x86 qemu-utils debootstrap openssh-client e2fsprogs)
-	$(SUDO) env ACCELERATOR=$(ACCELERATOR) Tests/Machines/run.sh $(or $(DEB),.build/package/martlet_*.deb)
+	$(SUDO) env ACCELERATOR=$(ACCELERATOR) Tests/Machines/run.sh $(or $(DEB),.build/package/martlet_*.deb) $(PARTS)
 
 test-upgrade: test-deps build ## Take a busy cluster of four nodes from the martlet FORMER to this one, and back.
 	@[ -x "$(FORMER)" ] || { echo "name the martlet of an earlier build with FORMER=FILE" >&2; exit 2; }
@@ -199,7 +199,7 @@ test-library: test-deps build ## Build the example operator as another package, 
 conformance: build ## Run Kubernetes' conformance suite, whose e2e.test is E2E, on three nodes of its own.
 	@[ -x "$(E2E)" ] || { echo "name the release's e2e.test with E2E=FILE" >&2; exit 2; }
 	$(call install,jq)
-	$(SUDO) env FOCUS='$(FOCUS)' JOBS='$(JOBS)' MIRROR='$(MIRROR)' LOGS='$(LOGS)' \
+	$(SUDO) env FOCUS='$(FOCUS)' SKIP='$(SKIP)' JOBS='$(JOBS)' MIRROR='$(MIRROR)' LOGS='$(LOGS)' \
 	    Tests/Release/conformance.sh $(CURRENT_PROGRAM) '$(E2E)'
 
 critest: build ## Run the CRI validation suite of cri-tools, whose program is CRITEST, on the runtime alone.

@@ -37,7 +37,7 @@ sed -i 's/^update_initramfs=.*/update_initramfs=no/' "$root/etc/initramfs-tools/
 inside apt-get satisfy -y -q --no-install-recommends "$(grep -Ev 'haproxy|busybox' <<< "$wanted" | paste -sd ,)"
 inside apt-get clean
 inside apt-get install -y -q --no-install-recommends --download-only haproxy busybox-static network-manager ufw firewalld \
-    docker.io nfs-common nfs-kernel-server
+    docker.io nfs-common nfs-kernel-server open-iscsi tgt
 # This one comes last, as it takes resolv.conf over.
 inside apt-get install -y -q --no-install-recommends systemd-resolved
 ln -sf ../run/systemd/resolve/stub-resolv.conf "$root/etc/resolv.conf"

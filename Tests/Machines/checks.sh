@@ -316,6 +316,7 @@ ran_the_hook() {
 # Two nodes
 
 founds_a_cluster() {
+    apt_get install busybox-static
     martlet init --network-encryption
     martlet up --detach --sample
 }
@@ -349,8 +350,10 @@ END
     wg show mtunnel transfer | awk '$2 > 0 && $3 > 0 { used = 1 } END { exit !used }'
 }
 
-# Usage: runs_pod NAME NODE [VOLUME_SOURCE]
-runs_pod() {
+installs_storage_clients() { apt_get install nfs-common open-iscsi; }
+
+# Usage: creates_pod NAME NODE [VOLUME_SOURCE]
+creates_pod() {
     local image=martlet.local/hello:1
     [ "$2" = one ] || image=martlet.local/client:1
     mctl apply -f - << END
@@ -363,6 +366,10 @@ spec:
   volumes: [{name: v, ${3:-"emptyDir: {}"}}]
   containers: [{name: c, image: "$image", command: [/bin/busybox, sleep, "99999"], volumeMounts: [{name: v, mountPath: /v}]}]
 END
+}
+
+runs_pod() {
+    creates_pod "$@"
     eventually is_ready "pod/$1"
 }
 
@@ -389,6 +396,54 @@ keeps_the_export() {
     timeout 240 mctl delete pod nfs-one nfs-two
     not findmnt --types nfs,nfs4
     prints first cat /srv/export/file
+}
+
+mounts_an_iscsi_disk() {
+    apt_get install tgt
+    truncate -s 64M /srv/disk
+    printf '%s\n' '<target iqn.2026-01.example:disk>' 'backing-store /srv/disk' 'incominguser ada chap-password' \
+        '</target>' > /etc/tgt/conf.d/disk.conf
+    systemctl restart tgt
+    mctl create secret generic chap --from-literal=node.session.auth.{username=ada,password=chap-password}
+    mctl apply -f - << 'END'
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: disk}
+spec:
+  accessModes: [ReadWriteOnce]
+  capacity: {storage: 64Mi}
+  iscsi:
+    targetPortal: 192.168.77.1
+    iqn: iqn.2026-01.example:disk
+    lun: 1
+    initiatorName: iqn.2026-01.example:client
+    chapAuthSession: true
+    secretRef: {name: chap, namespace: default}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: disk}
+spec: {accessModes: [ReadWriteOnce], storageClassName: "", volumeName: disk, resources: {requests: {storage: 64Mi}}}
+END
+    runs_pod iscsi-two two 'persistentVolumeClaim: {claimName: disk}'
+    in_pod iscsi-two sh -c 'grep " /v ext4 " /proc/mounts && echo kept > /v/file'
+}
+
+has_event() { mctl events --for "$1" | grep "$2"; }
+
+moves_the_iscsi_disk() {
+    creates_pod iscsi-one one 'persistentVolumeClaim: {claimName: disk}'
+    eventually has_event pod/iscsi-one Multi-Attach
+    has_no_iscsi_session
+    timeout 240 mctl delete pod iscsi-two
+    eventually is_ready pod/iscsi-one
+    prints kept in_pod iscsi-one cat /v/file
+    timeout 240 mctl delete pod iscsi-one
+}
+
+has_no_iscsi_session() {
+    not iscsiadm -m session
+    not grep -r chap-password /etc/iscsi
 }
 
 logs_a_failed_pull() {
