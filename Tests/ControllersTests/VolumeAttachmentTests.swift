@@ -100,16 +100,76 @@ struct VolumeAttachmentTests {
         )
         #expect(attachment?.spec.attacher == "d")
         #expect(attachment?.spec.source.persistentVolumeName == "pv")
-        // A pod that is over may still be mounted.
-        simulation.change(CoreV1.Pod.self, Self.key("one")) { $0.status.phase = "Succeeded" }
-        simulation.settle()
-        #expect(self.nodes(simulation) == ["n1"])
+        #expect(simulation.events.last?.hasSuffix(#"volume "pv" Volume is already used by pod(s) one"#) == true)
         simulation.delete(CoreV1.Pod.resource, Self.key("one"))
         simulation.settle()
         #expect(self.nodes(simulation) == ["n2"])
         simulation.delete(CoreV1.PersistentVolume.resource, ObjectKey(name: "pv"))
         simulation.settle()
         #expect(self.nodes(simulation).isEmpty)
+    }
+
+    /// A cluster in which n1 has mounted the volume for the pod `one`, and n2 waits for it.
+    private func contested() -> Simulation {
+        var simulation = self.simulation()
+        var node = CoreV1.Node()
+        node.metadata.name = "n1"
+        node.status.volumesInUse = ["kubernetes.io/csi/d^h"]
+        node.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = (.ready, .true) }]
+        simulation.create(node)
+        self.run("one", on: "n1", &simulation)
+        self.run("two", on: "n2", &simulation)
+        return simulation
+    }
+
+    @Test(arguments: [true, false]) func aVolumeMovesOnceItIsUnmounted(isDeletedByForce: Bool) {
+        var simulation = self.contested()
+        if isDeletedByForce {
+            simulation.delete(CoreV1.Pod.resource, Self.key("one"))
+        } else {
+            simulation.change(CoreV1.Pod.self, Self.key("one")) { $0.status.phase = "Succeeded" }
+        }
+        simulation.advance(by: .seconds(3600))
+        simulation.settle()
+        #expect(self.nodes(simulation) == ["n1"])
+        simulation.change(CoreV1.Node.self, ObjectKey(name: "n1")) { $0.status.volumesInUse = [] }
+        simulation.settle()
+        #expect(self.nodes(simulation) == ["n2"])
+    }
+
+    @Test(arguments: [true, false]) func aFailedNodeLosesTheVolumeOfADeletedPod(isOutOfService: Bool) {
+        var simulation = self.contested()
+        simulation.delete(CoreV1.Pod.resource, Self.key("one"))
+        simulation.change(CoreV1.Node.self, ObjectKey(name: "n1")) { [now = simulation.now] node in
+            node.status.conditions[0].status = .unknown
+            node.status.conditions[0].lastTransitionTime = MetaV1.Time(now)
+            if isOutOfService { node.spec.taints = [CoreV1.Taint { $0.key = "node.kubernetes.io/out-of-service" }] }
+        }
+        simulation.advance(by: .seconds(359))
+        simulation.settle()
+        #expect(self.nodes(simulation) == [isOutOfService ? "n2" : "n1"])
+        simulation.advance(by: .seconds(1))
+        simulation.settle()
+        #expect(self.nodes(simulation) == ["n2"])
+    }
+
+    @Test func aMountedVolumeOutlastsItsObjectOnANodeThatIsNotReady() {
+        var simulation = self.contested()
+        simulation.change(CoreV1.Node.self, ObjectKey(name: "n1")) { $0.status.conditions[0].status = .false }
+        simulation.delete(CoreV1.PersistentVolume.resource, ObjectKey(name: "pv"))
+        simulation.settle()
+        #expect(self.nodes(simulation) == ["n1"])
+    }
+
+    @Test func aDriversErrorIsShownWithThePod() throws {
+        var simulation = self.simulation()
+        self.run("one", on: "n1", &simulation)
+        let attachment = try #require(simulation.world.list(StorageV1.VolumeAttachment.self).first)
+        simulation.change(StorageV1.VolumeAttachment.self, ObjectKey(attachment.metadata)) {
+            $0.status.attachError = StorageV1.VolumeError { $0.message = "no disk" }
+        }
+        simulation.settle()
+        #expect(simulation.events.last?.hasSuffix(#"AttachVolume.Attach failed for volume "pv" : no disk"#) == true)
     }
 
     @Test func sharedVolumesAreOnAllNodes() {

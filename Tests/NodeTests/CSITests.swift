@@ -227,6 +227,25 @@ import Wire
         }
     }
 
+    @Test func aVolumeThatIsBeingDetachedIsNotMounted() async throws {
+        try await Self.run { _, kubelet, driver, cluster in
+            let name = try #require(CSIVolume(Self.volume(), isReadOnly: false)).attachment(node: "node-1")
+            cluster.state.withLock { state in
+                state.drivers[TestCSIDriver.name]?.spec.attachRequired = true
+                state.attachments[name] = StorageV1.VolumeAttachment {
+                    $0.metadata.deletionTimestamp = MetaV1.Time { $0.seconds = 1 }
+                    $0.status.attached = true
+                }
+            }
+            let pod = kubelet.pod("a", "sleep 600") { Self.mount(&$0) }
+            kubelet.pods.update(pod)
+            let text = "volume attachment is being deleted"
+            try await eventually(text) { cluster.state.withLock { $0.events.contains { $0.hasSuffix(text) } } }
+            #expect(driver.calls.isEmpty)
+            try await kubelet.delete(pod)
+        }
+    }
+
     @Test func aDriverChoosesWhereItGetsTokens() async throws {
         try await Self.run { _, kubelet, driver, cluster in
             for isSecret in [false, true] {
@@ -260,7 +279,12 @@ import Wire
                     }
                 }
                 await #expect(throws: OperationError("full", isAttachmentLimit: period != nil)) {
-                    try await csi.mount(volume, for: kubelet.pod("a", "")) { _ in throw CancellationError() }
+                    try await csi.mount(
+                        volume,
+                        for: kubelet.pod("a", ""),
+                        hold: {},
+                        tokens: { _ in throw CancellationError() }
+                    )
                 }
                 #expect(try csi.drivers.driver(TestCSIDriver.name).info.maxVolumesPerNode == (period == nil ? 7 : 3))
             }

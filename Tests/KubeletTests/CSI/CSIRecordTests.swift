@@ -26,10 +26,10 @@ struct CSIRecordTests {
             try Self.write("v1", of: "b", attachment: "csi-1", below: root)
             try Self.write("v0", of: "b", attachment: "csi-0", below: root)
             try Self.write("made-here", of: "b", attachment: "", below: root)
-            let names = CSIRecord.inUse(below: root)
+            let names = try CSIRecord.inUse(below: root)
             #expect(names == ["kubernetes.io/csi/disks.example.com^v0", "kubernetes.io/csi/disks.example.com^v1"])
-            let records = CSIRecord.all(ofPod: root + "/pods/b").map(\.record)
-            #expect(records.filter { !$0.otherUsers(below: root).isEmpty }.map(\.handle) == ["v1"])
+            let records = try CSIRecord.all(ofPod: root + "/pods/b").map(\.record)
+            #expect(try records.filter { try !$0.otherUsers(below: root).isEmpty }.map(\.handle) == ["v1"])
             var builder = NodeStatusBuilder(
                 configuration: Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: ""),
                 machine: MachineFacts(),
@@ -43,6 +43,12 @@ struct CSIRecordTests {
             builder.volumesInUse = names
             let status = builder.status(previous: CoreV1.NodeStatus(), now: .init(nanosecondsSinceEpoch: 0))
             #expect(status.volumesInUse == names)
+
+            // A record that cannot be read is no sign that its volume is free.
+            try Files.makeDirectories("\(root)/pods/c/volumes/kubernetes.io~csi/v2/vol_data.json")
+            builder.volumesInUse = try? CSIRecord.inUse(below: root)
+            #expect(builder.volumesInUse == nil)
+            #expect(builder.status(previous: status, now: .init(nanosecondsSinceEpoch: 0)).volumesInUse == names)
         }
     }
 }

@@ -78,7 +78,7 @@ package struct PodGarbageController: Controller {
         return Reconciliation(Self.remove(pod))
     }
 
-    private static func isOutOfService(_ node: CoreV1.Node) -> Bool {
+    static func isOutOfService(_ node: CoreV1.Node) -> Bool {
         node.spec.taints.contains { $0.key == Self.outOfServiceTaint }
             && !node.status.conditions.contains { $0.type == .ready && $0.status == .true }
     }

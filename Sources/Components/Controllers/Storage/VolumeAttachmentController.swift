@@ -5,16 +5,23 @@ internal import KubernetesAPI
 package import KubernetesClient
 
 /// Creates VolumeAttachments for the CSI volumes that pods use, if the driver requires attaching, and deletes them when
-/// the last such pod on the node is gone. The driver's own controller does the attaching.
+/// the last such pod on the node has ended. The driver's own controller does the attaching.
 ///
 /// An iSCSI volume gets one in the name of Martlet's own driver. Nothing is attached for it, but the kubelet waits for
 /// the object, so that two nodes never mount one file system.
 ///
-/// A kubelet deletes a pod's object only after it has unmounted the pod's volumes, so that nothing is detached while it
-/// is still mounted.
+/// A kubelet lists a volume in its Node's `volumesInUse` from before it mounts it until it has unmounted it. Meanwhile
+/// the volume is not detached, unless the node has failed.
 package struct VolumeAttachmentController: Controller {
     package static let name = "attachdetach-controller"
 
+    /// The time for which an unreachable node keeps the volumes that it may still have mounted.
+    private static let unmountPatience = Duration.seconds(360)
+
+    private static let byNode = ObjectIndex("attachedNode") { message in
+        guard message.schema == StorageV1.VolumeAttachment.schema else { return [] }
+        return [StorageV1.VolumeAttachment(underlying: message).spec.nodeName]
+    }
     private static let byVolume = ObjectIndex("volume") { message in
         guard message.schema == StorageV1.VolumeAttachment.schema else { return [] }
         let source = StorageV1.VolumeAttachment(underlying: message).spec.source
@@ -31,7 +38,10 @@ package struct VolumeAttachmentController: Controller {
                 let own = world.list(StorageV1.VolumeAttachment.self).filter {
                     $0.spec.attacher == change.metadata.name
                 }
-                return Set(own.compactMap(\.spec.source.persistentVolumeName)).sorted().map { ObjectKey(name: $0) }
+                return Self.volumes(of: own)
+            },
+            Watch(CoreV1.Node.resource) { change, world in
+                Self.volumes(of: world.list(StorageV1.VolumeAttachment.self, by: Self.byNode, change.metadata.name))
             },
             Watch(CoreV1.PersistentVolumeClaim.resource) { change, _ in
                 let claims = [change.old, change.new].compactMap { $0 }.map(CoreV1.PersistentVolumeClaim.init)
@@ -46,31 +56,91 @@ package struct VolumeAttachmentController: Controller {
                     return volume.isEmpty ? nil : ObjectKey(name: volume)
                 }
             },
-            Watch(StorageV1.VolumeAttachment.resource, indexes: [Self.byVolume]) { change, _ in
-                let objects = [change.old, change.new].compactMap { $0 }.map(StorageV1.VolumeAttachment.init)
-                return Set(objects.compactMap(\.spec.source.persistentVolumeName)).sorted().map { ObjectKey(name: $0) }
+            Watch(StorageV1.VolumeAttachment.resource, indexes: [Self.byVolume, Self.byNode]) { change, _ in
+                Self.volumes(of: [change.old, change.new].compactMap { $0 }.map(StorageV1.VolumeAttachment.init))
             },
         ]
+    }
+
+    private static func volumes(of attachments: [StorageV1.VolumeAttachment]) -> [ObjectKey] {
+        Set(attachments.compactMap(\.spec.source.persistentVolumeName)).sorted().map { ObjectKey(name: $0) }
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         // Attachments that somebody else created are left alone.
         let present = world.list(StorageV1.VolumeAttachment.self, by: Self.byVolume, key.name)
             .filter { Self.isNamedByController($0.metadata) }
+        let standing = present.filter { !$0.metadata.isDeleting }.sorted { $0.metadata.name < $1.metadata.name }
+        var result = Reconciliation()
         guard let volume = world.get(CoreV1.PersistentVolume.self, key), let source = Self.attacher(of: volume, world)
-        else { return Reconciliation(Self.detach(present, but: [])) }
-        let pods = Self.users(of: volume, world)
-        let using = Set(pods.map(\.spec.nodeName))
-        var writes = Self.detach(present, but: using)
-        let running = Set(pods.filter { ![.succeeded, .failed].contains($0.status.phase) }.map(\.spec.nodeName))
-        let attached = Set(present.map(\.spec.nodeName))
-        let isShared = volume.spec.accessModes.contains { $0 == .readWriteMany || $0 == .readOnlyMany }
-        for node in running.subtracting(attached).sorted() {
-            // A volume that only one node may have goes to the next node once it is detached.
-            guard isShared || (attached.isEmpty && writes.isEmpty) else { break }
-            writes.append(.create(Self.attachment(of: volume, source, to: node)).tolerating(.alreadyExists))
+        else {
+            for attachment in standing { Self.detach(attachment, world, now: now, into: &result) }
+            return result
         }
-        return Reconciliation(writes)
+        let pods = Dictionary(grouping: Self.users(of: volume, world), by: \.spec.nodeName)
+        for attachment in standing {
+            guard let users = pods[attachment.spec.nodeName] else {
+                Self.detach(attachment, world, now: now, into: &result)
+                continue
+            }
+            guard !attachment.status.attached, let error = attachment.status.attachError else { continue }
+            let message = "AttachVolume.Attach failed for volume \"\(key.name)\" : \(error.message)"
+            result.events += Self.failures(of: users, message)
+        }
+        var attached = Set(present.map(\.spec.nodeName))
+        let isShared = volume.spec.accessModes.contains { $0 == .readWriteMany || $0 == .readOnlyMany }
+        for node in Set(pods.keys).subtracting(attached).sorted() {
+            // A volume that only one node may have goes to the next node once it is detached.
+            guard isShared || attached.isEmpty else {
+                let message = Self.multiAttachMessage(key.name, holders: attached.flatMap { pods[$0] ?? [] })
+                result.events += Self.failures(of: pods[node] ?? [], message)
+                continue
+            }
+            result.writes.append(.create(Self.attachment(of: volume, source, to: node)).tolerating(.alreadyExists))
+            attached.insert(node)
+        }
+        return result
+    }
+
+    /// Deletes an attachment that no pod needs, once its node has unmounted the volume or is given up.
+    private static func detach(
+        _ attachment: StorageV1.VolumeAttachment,
+        _ world: borrowing World,
+        now: Instant,
+        into result: inout Reconciliation
+    ) {
+        let key = ObjectKey(name: attachment.spec.nodeName)
+        let node = world.get(CoreV1.Node.self, key)
+        if let node, Self.isInUse(attachment, on: node), !PodGarbageController.isOutOfService(node) {
+            let readiness = node.status.conditions.first { $0.type == .ready }
+            guard let readiness, readiness.status == .unknown else { return }
+            let deadline = readiness.lastTransitionTime.instant + Self.unmountPatience
+            guard deadline <= now else { return result.requeue(at: deadline) }
+            result.warning = "detaching the volume by force from node \(key.name), which is unreachable"
+        }
+        // The cache may have seen a short pod end, and not yet that its node uses the volume.
+        result.writes.append(Write(.requireVersion(CoreV1.Node.resource, key, node?.metadata.resourceVersion ?? "")))
+        result.writes.append(.delete(attachment))
+    }
+
+    /// The volume's handle is matched by the attachment's name, since the PersistentVolume may be gone.
+    private static func isInUse(_ attachment: StorageV1.VolumeAttachment, on node: CoreV1.Node) -> Bool {
+        let driver = attachment.spec.attacher
+        return node.status.volumesInUse.contains { name in
+            let handle = String(name.trimmingPrefix("kubernetes.io/csi/\(driver)^"))
+            let expected = HashName.volumeAttachment(handle: handle, driver: driver, node: node.metadata.name)
+            return expected == attachment.metadata.name
+        }
+    }
+
+    private static func multiAttachMessage(_ volume: String, holders: [CoreV1.Pod]) -> String {
+        let start = "Multi-Attach error for volume \"\(volume)\" Volume is already"
+        if holders.isEmpty { return "\(start) exclusively attached to one node and can't be attached to another" }
+        return "\(start) used by pod(s) " + holders.map(\.metadata.name).sorted().joined(separator: ", ")
+    }
+
+    private static func failures(of pods: [CoreV1.Pod], _ message: String) -> [EventNote] {
+        pods.map { EventNote(object: $0, type: .warning, reason: "FailedAttachVolume", message: message) }
     }
 
     /// The driver that attaches a volume, with its ID for the volume; nil if the volume needs no attaching.
@@ -91,7 +161,7 @@ package struct VolumeAttachmentController: Controller {
         metadata.name.hasPrefix("csi-") && metadata.name.utf8.count == "csi-".utf8.count + 64
     }
 
-    /// The pods on nodes that use the claim to which a volume is bound.
+    /// The pods on nodes that use the claim to which a volume is bound, and have not ended.
     private static func users(of volume: CoreV1.PersistentVolume, _ world: borrowing World) -> [CoreV1.Pod] {
         guard let reference = volume.spec.claimRef else { return [] }
         let key = ObjectKey(namespace: reference.namespace, name: reference.name)
@@ -103,12 +173,7 @@ package struct VolumeAttachmentController: Controller {
             by: ClaimProtectionController.byClaim,
             "\(key.namespace)/\(key.name)"
         )
-        return pods.filter { !$0.spec.nodeName.isEmpty }
-    }
-
-    private static func detach(_ present: [StorageV1.VolumeAttachment], but nodes: Set<String>) -> [Write] {
-        let sorted = present.sorted { $0.metadata.name < $1.metadata.name }
-        return sorted.filter { !nodes.contains($0.spec.nodeName) && !$0.metadata.isDeleting }.map { .delete($0) }
+        return pods.filter { !$0.spec.nodeName.isEmpty && !$0.isTerminated }
     }
 
     private static func attachment(

@@ -57,7 +57,7 @@ extension CSIMounter {
         at place: String,
         ofPod directory: String
     ) async -> (record: CSIRecord, driver: CSIDrivers.Driver)? {
-        let found = try? await FileThreads.run { CSIRecord.find(at: place, ofPod: directory) }
+        let found = try? await FileThreads.run { try CSIRecord.find(at: place, ofPod: directory) }
         guard let record = found.flatMap(\.self), let driver = try? self.drivers.driver(record.driver) else {
             return nil
         }

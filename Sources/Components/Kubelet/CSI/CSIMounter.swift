@@ -32,7 +32,13 @@ struct CSIMounter: Sendable {
     }
 
     /// Mounts a volume for a pod.
-    func mount(_ volume: CSIVolume, for pod: CoreV1.Pod, tokens: TokenSource) async throws -> Place {
+    /// - Parameter hold: keeps an attached volume from being detached, once it is recorded.
+    func mount(
+        _ volume: CSIVolume,
+        for pod: CoreV1.Pod,
+        hold: () async throws -> Void,
+        tokens: TokenSource
+    ) async throws -> Place {
         let paths = CSIPaths(root: self.root)
         let target = paths.target(volume, pod: pod.metadata.uid)
         // This marker exists until the `fsGroup` is applied, so that the setup is repeated after a failure or a crash.
@@ -47,7 +53,7 @@ struct CSIMounter: Sendable {
         let driver = try self.drivers.driver(volume.driver)
         try Self.check(volume, description)
         let tokens = try await Self.tokens(description?.spec.tokenRequests ?? [], from: tokens)
-        let context = try await self.publishContext(volume, description)
+        var context = try await self.publishContext(volume, description)
         return try await self.lock.with("\(volume.driver)/\(volume.handle)") {
             let staging = driver.can(.stageUnstageVolume) && !volume.isEphemeral ? paths.staging(volume) : ""
             let record = CSIRecord(
@@ -65,6 +71,10 @@ struct CSIMounter: Sendable {
                 // The driver itself creates a block volume's target: a file that the device is mounted on.
                 if volume.isBlock { try shared.makeDirectory(Files.parent(target), mode: 0o750) }
                 if !staging.isEmpty { try shared.makeDirectory(staging, mode: 0o750) }
+            }
+            if !record.attachment.isEmpty, !isMounted {
+                try await hold()
+                context = try await self.publishContext(volume, description)
             }
             let group = pod.spec.securityContext?.fsGroup
             let takesGroup = Self.takesGroup(volume, description) && !driver.can(.volumeMountGroup)
@@ -92,7 +102,7 @@ struct CSIMounter: Sendable {
         // On the default class, `fsGroup` is applied only once. PostgreSQL does not start if its modes are widened.
         let isOwn = record.driver == LocalCSIDriver.name
         guard let ownership = VolumeOwnership(of: pod, fallback: isOwn ? .once : .always) else { return .done }
-        let others = isOwn ? record.otherUsers(below: self.root) : []
+        let others = try isOwn ? record.otherUsers(below: self.root) : []
         let table = others.isEmpty ? nil : try self.system.mountTable()
         return try ownership.apply(to: record.target, isInUse: others.contains { table?.entry(at: $0.target) != nil })
     }
@@ -137,10 +147,11 @@ struct CSIMounter: Sendable {
         _ description: StorageV1.CSIDriver?
     ) async throws -> [String: String] {
         guard Self.isAttached(volume, description) else { return [:] }
-        let name = volume.attachment(node: self.nodeName)
-        guard let attachment = try await self.cluster.volumeAttachment(name) else {
-            throw OperationError("volume attachment \(name) of volume \(volume.handle) does not exist yet")
-        }
+        let attachment = try await self.cluster.requireAttachment(
+            driver: volume.driver,
+            handle: volume.handle,
+            node: self.nodeName
+        )
         guard attachment.status.attached else {
             let message = attachment.status.attachError?.message ?? "volume \(volume.handle) is not attached yet"
             guard attachment.status.attachError?.errorCode == Self.resourceExhausted,
@@ -228,14 +239,14 @@ struct CSIMounter: Sendable {
     /// Unpublishes all volumes of a pod, and unstages those that no other pod uses.
     /// - Parameter directory: the pod's directory.
     func unmountAll(ofPod directory: String) async throws {
-        let found = try await FileThreads.run { CSIRecord.all(ofPod: directory) }
+        let found = try await FileThreads.run { try CSIRecord.all(ofPod: directory) }
         for (place, record) in found {
             let driver = try self.drivers.driver(record.driver)
             try await self.lock.with("\(record.driver)/\(record.handle)") {
                 try await driver.client.unpublish(volume: record.handle, at: record.target)
                 try await self.clear(record.target)
                 let root = self.root
-                let isShared = try await FileThreads.run { !record.otherUsers(below: root).isEmpty }
+                let isShared = try await FileThreads.run { try !record.otherUsers(below: root).isEmpty }
                 if !isShared, !record.staging.isEmpty {
                     try await driver.client.unstage(volume: record.handle, at: record.staging)
                     try await self.clear(record.staging)

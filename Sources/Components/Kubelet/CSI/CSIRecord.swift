@@ -23,8 +23,9 @@ struct CSIRecord: Hashable, Sendable {
         try Files.replace("\(directory.path)/\(Self.name)", with: json.encoded)
     }
 
-    private init?(in directory: String) {
-        guard let bytes = try? Files.read("\(directory)/\(Self.name)"), let json = try? JSONParser.parse(bytes),
+    /// Blocking.
+    init?(in directory: String) throws {
+        guard let json = try Files.volumeRecord(at: "\(directory)/\(Self.name)"),
             let driver = json["driverName"]?.string, let handle = json["volumeHandle"]?.string,
             let target = json["targetPath"]?.string
         else { return nil }
@@ -44,36 +45,44 @@ struct CSIRecord: Hashable, Sendable {
     }
 
     /// Returns the records of a pod's volumes, each with its directory. Blocking.
-    static func all(ofPod directory: String) -> [(directory: String, record: CSIRecord)] {
-        ["volumes", "volumeDevices"].flatMap { kind -> [(directory: String, record: CSIRecord)] in
+    static func all(ofPod directory: String) throws -> [(directory: String, record: CSIRecord)] {
+        try ["volumes", "volumeDevices"].flatMap { kind -> [(directory: String, record: CSIRecord)] in
             let parent = "\(directory)/\(kind)/kubernetes.io~csi"
-            return ((try? Files.names(in: parent)) ?? []).compactMap { name in
-                CSIRecord(in: "\(parent)/\(name)").map { ("\(parent)/\(name)", $0) }
+            return try Files.names(inOptional: parent).compactMap { name in
+                try CSIRecord(in: "\(parent)/\(name)").map { ("\(parent)/\(name)", $0) }
             }
         }
     }
 
     /// Returns the record of the pod's volume that is mounted at `path`. Blocking.
-    static func find(at path: String, ofPod directory: String) -> CSIRecord? {
-        Self.all(ofPod: directory).first { $0.record.target == path }?.record
+    static func find(at path: String, ofPod directory: String) throws -> CSIRecord? {
+        try Self.all(ofPod: directory).first { $0.record.target == path }?.record
     }
 
     /// The volumes of all pods. Blocking.
-    private static func all(below root: String) -> [CSIRecord] {
-        ((try? Files.names(in: "\(root)/pods")) ?? []).flatMap { Self.all(ofPod: "\(root)/pods/\($0)").map(\.record) }
+    private static func all(below root: String) throws -> [CSIRecord] {
+        try Self.pods(below: root).flatMap { try Self.all(ofPod: $0).map(\.record) }
     }
 
     /// The records of the other pods that use the volume. Blocking.
-    func otherUsers(below root: String) -> [CSIRecord] {
-        Self.all(below: root).filter {
+    func otherUsers(below root: String) throws -> [CSIRecord] {
+        try Self.all(below: root).filter {
             $0.driver == self.driver && $0.handle == self.handle && $0.target != self.target
         }
     }
 
-    /// Returns the attached volumes that pods use, named as in the Node's `volumesInUse`. They must not be detached.
-    /// Blocking.
-    static func inUse(below root: String) -> [String] {
-        let attached = Self.all(below: root).filter { !$0.attachment.isEmpty }
-        return Set(attached.map { "kubernetes.io/csi/\($0.driver)^\($0.handle)" }).sorted()
+    /// Returns the attached volumes that pods use, with those of iSCSI, named as in the Node's `volumesInUse`. They
+    /// must not be detached. Blocking.
+    static func inUse(below root: String) throws -> [String] {
+        let attached = try Self.all(below: root).filter { !$0.attachment.isEmpty }
+        let names = attached.map { Self.uniqueName(driver: $0.driver, handle: $0.handle) }
+        return try Set(names + Self.pods(below: root).flatMap(ISCSIDisk.inUse)).sorted()
+    }
+
+    /// Returns a volume's name in `volumesInUse`.
+    static func uniqueName(driver: String, handle: String) -> String { "kubernetes.io/csi/\(driver)^\(handle)" }
+
+    private static func pods(below root: String) throws -> [String] {
+        try Files.names(inOptional: "\(root)/pods").map { "\(root)/pods/\($0)" }
     }
 }

@@ -68,7 +68,12 @@ final class APICluster: PodCluster {
     }
 
     func volumeAttachment(_ name: String) async throws -> StorageV1.VolumeAttachment? {
-        try await Self.ifFound { try await self.client.get(name: name) }
+        do {
+            return try await self.client.get(name: name) as StorageV1.VolumeAttachment
+        } catch let error as StatusError where error.isNotFound || error.isForbidden {
+            // A node is forbidden to read an attachment that does not exist.
+            return nil
+        }
     }
 
     func claim(_ name: String, namespace: String) async throws -> CoreV1.PersistentVolumeClaim? {

@@ -1,3 +1,4 @@
+internal import Identity
 internal import KubernetesAPI
 
 /// The kubelet's API server calls on behalf of a pod. A protocol, so that a pod's runner can be tested without a
@@ -39,4 +40,21 @@ protocol PodCluster: Sendable {
     func delete(_ pod: CoreV1.Pod) async throws
     /// Records an event without waiting.
     func record(_ event: PodEvent, about pod: CoreV1.Pod)
+}
+
+extension PodCluster {
+    /// Returns the VolumeAttachment of a volume and a node.
+    /// - Throws: a `MountStepError` if there is none, or it is being deleted.
+    @discardableResult func requireAttachment(driver: String, handle: String, node: String) async throws
+        -> StorageV1.VolumeAttachment
+    {
+        let name = HashName.volumeAttachment(handle: handle, driver: driver, node: node)
+        guard let attachment = try await self.volumeAttachment(name) else {
+            throw MountStepError(.attachment, "volume attachment \(name) of volume \(handle) does not exist yet")
+        }
+        guard attachment.metadata.deletionTimestamp == nil else {
+            throw MountStepError(.attachment, "volume attachment is being deleted")
+        }
+        return attachment
+    }
 }

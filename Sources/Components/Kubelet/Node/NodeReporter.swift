@@ -146,7 +146,7 @@ struct NodeReporter: Sendable {
         let (root, system) = (self.configuration.rootDirectory, self.context.system)
         let disk = try? await FileThreads.run {
             try? Files.makeDirectories(root)
-            return (usage: try? system.usage(ofFileSystemAt: root), volumesInUse: CSIRecord.inUse(below: root))
+            return (usage: try? system.usage(ofFileSystemAt: root), volumesInUse: try? CSIRecord.inUse(below: root))
         }
         let runtime: Result<CRI.StatusResponse, CRIError>
         do throws(CRIError) {
@@ -165,7 +165,7 @@ struct NodeReporter: Sendable {
             runtime: try? runtime.get(),
             images: (try? await self.context.cri.listImages()) ?? [],
             port: self.port,
-            volumesInUse: disk?.volumesInUse ?? [],
+            volumesInUse: disk?.volumesInUse,
             devices: self.resources?.devices.amounts ?? [:]
         )
     }

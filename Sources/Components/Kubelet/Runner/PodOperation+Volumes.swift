@@ -1,5 +1,4 @@
 internal import Core
-internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
@@ -14,6 +13,8 @@ extension PodOperation {
 
     /// The republish interval for trust bundles, and for the volumes of CSI drivers that require it.
     private static let republishInterval = Duration.seconds(60)
+    /// The time that a mount waits for the report of the node's status.
+    private static let reportPatience = Duration.seconds(15)
 
     /// True if none of the pod's containers has run yet.
     private var isFirst: Bool { self.snapshot.observation.sandboxes.isEmpty }
@@ -148,16 +149,7 @@ extension PodOperation {
             }
         }
         if let disk = source.iscsi {
-            // The attachment says that no other node has a volume which only one may have.
-            let (driver, node) = (LocalCSIDriver.name, self.context.node.name)
-            let attachment = HashName.volumeAttachment(handle: settings.name, driver: driver, node: node)
-            // A node is forbidden to read an attachment that does not exist.
-            guard (try? await self.tools.cluster.volumeAttachment(attachment)) != nil else {
-                throw MountStepError(
-                    .attachment,
-                    "volume is not attached to this node yet; another one may still have it"
-                )
-            }
+            try await self.requireAttachment(ofISCSI: settings)
             let secret = disk.secretRef.map {
                 CSIVolume.SecretName(
                     namespace: $0.namespace.isEmpty ? self.pod.metadata.namespace : $0.namespace,
@@ -183,6 +175,9 @@ extension PodOperation {
     {
         try await self.timed("kubernetes.io/iscsi") {
             let (mounted, ownership) = try await self.hostMounter.mount(disk, volume) {
+                try await self.holdAttachment(driver: LocalCSIDriver.name, handle: volume.name)
+                try await self.requireAttachment(ofISCSI: volume)
+            } chap: {
                 guard let secret else { throw OperationError("chapAuthSession needs a secretRef") }
                 guard let found = try await self.tools.cluster.secret(secret.name, namespace: secret.namespace) else {
                     throw OperationError("secret \"\(secret.name)\" not found")
@@ -198,11 +193,11 @@ extension PodOperation {
         guard let csi = self.tools.csi else { throw OperationError("no volume plugin matched") }
         return try await self.timed(csi.drivers.metricName(of: volume.driver)) {
             let place = try await csi.mount(volume, for: self.pod) {
+                try await self.holdAttachment(driver: volume.driver, handle: volume.handle)
+            } tokens: {
                 try await self.shared.tokens.token(for: self.pod, $0, self.tools)
             }
             self.report(place.ownership, of: volume.name)
-            // The node status is reported at once, because `volumesInUse` keeps the volume from being detached.
-            self.tools.statusWakeup.signal()
             let refreshAt = place.isRepublished ? self.context.clock.steady() + Self.republishInterval : nil
             return (MountedVolume(path: place.path, isMountPoint: true), refreshAt)
         }
@@ -235,6 +230,30 @@ extension PodOperation {
                 "The requested fsGroup is \(wanted), but the volume \(volume) has GID \(found). "
                 + "The volume may not be shareable."
             self.tools.cluster.record(.warning("AlreadyMountedVolume", text), about: self.pod)
+        }
+    }
+
+    // MARK: Attachments
+
+    private func requireAttachment(ofISCSI volume: HostVolume) async throws {
+        let node = self.context.node.name
+        try await self.tools.cluster.requireAttachment(driver: LocalCSIDriver.name, handle: volume.name, node: node)
+    }
+
+    /// Waits until the Node lists a recorded volume in `volumesInUse`, after which the controller does not detach it.
+    /// The attachment must then be checked again, since its deletion may have begun before.
+    private func holdAttachment(driver: String, handle: String) async throws {
+        let name = CSIRecord.uniqueName(driver: driver, handle: handle)
+        let deadline = self.context.clock.steady() + Self.reportPatience
+        self.tools.statusWakeup.signal()
+        // The cached Node may still list the volume for an earlier pod. Without a Node there is nothing to wait for.
+        while let node = try await self.tools.cluster.currentNode(self.context.node.name) {
+            if node.status.volumesInUse.contains(name) { return }
+            guard self.context.clock.steady() < deadline else {
+                let cause = "Volume has not been added to the list of VolumesInUse in the node's volume status"
+                throw MountStepError(.attachment, cause)
+            }
+            try await self.context.clock.sleep(for: .milliseconds(100))
         }
     }
 
@@ -293,5 +312,7 @@ extension PodTools {
         try await self.csi?.unmountAll(ofPod: paths.root)
         try await HostMounter(pod: pod, context: self.context, lock: self.volumeLock).unmountAll()
         try await FileThreads.run { try mounter.unmount() }
+        // Another node may be waiting for a volume to leave `volumesInUse`.
+        if pod.spec.volumes.contains(where: { pod.claimName(of: $0) != nil }) { self.statusWakeup.signal() }
     }
 }

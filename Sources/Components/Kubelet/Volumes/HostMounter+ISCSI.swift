@@ -8,10 +8,13 @@ extension HostMounter {
     /// The time that the kernel and udev get to make a device.
     private static let deviceSecondsMax = 30
 
-    /// - Parameter chap: fetches the data of the volume's Secret.
+    /// - Parameters:
+    ///   - hold: keeps a PersistentVolume from being detached, once it is recorded.
+    ///   - chap: fetches the data of the volume's Secret.
     func mount(
         _ source: CoreV1.ISCSIVolumeSource,
         _ volume: HostVolume,
+        hold: () async throws -> Void,
         chap: () async throws -> [String: [UInt8]]
     ) async throws -> (MountedVolume, VolumeOwnership.Outcome) {
         let disk = try ISCSIDisk(source, named: volume.name)
@@ -19,7 +22,8 @@ extension HostMounter {
         return try await self.lock.with(disk.session.lockKey) {
             // Nothing is ever mounted there for a block volume.
             if try await !self.isMounted(target) {
-                try await FileThreads.run { try disk.record(as: volume.name, in: self.paths) }
+                try await FileThreads.run { try disk.record(for: volume, in: self.paths) }
+                if volume.isPersistent { try await hold() }
                 let device = try await self.attach(disk, source, chap: chap)
                 guard !volume.isBlock else { return (MountedVolume(path: device.path), .done) }
                 try await self.makeMountPoint(target)
@@ -69,7 +73,7 @@ extension HostMounter {
                     try await ISCSIInitiator(session: disk.session).logOut()
                 }
                 // The record is removed last, so that a failure is retried.
-                try await FileThreads.run { try Files.remove("\(ISCSIDisk.records(in: self.paths))/\(name)") }
+                try await FileThreads.run { try Files.remove("\(ISCSIDisk.records(ofPod: self.paths.root))/\(name)") }
             }
         }
     }

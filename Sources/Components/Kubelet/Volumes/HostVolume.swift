@@ -6,6 +6,7 @@ struct HostVolume: Hashable, Sendable {
     let name: String
     let isReadOnly: Bool
     let isBlock: Bool
+    private(set) var isPersistent = false
     /// The options for mount(8), sorted as Kubernetes passes them.
     let options: [String]
 
@@ -20,6 +21,7 @@ struct HostVolume: Hashable, Sendable {
         self.name = volume.metadata.name
         self.isReadOnly = isReadOnly
         self.isBlock = volume.spec.volumeMode == .block
+        self.isPersistent = true
         // The last of two contrary options counts, and `rw` is sorted after `ro`.
         let own = volume.mountOptions.filter { !isReadOnly || $0 != "rw" }
         self.options = Set(own + (isReadOnly ? ["ro"] : [])).sorted()

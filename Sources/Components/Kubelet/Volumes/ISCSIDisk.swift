@@ -69,21 +69,29 @@ struct ISCSIDisk: Hashable, Sendable {
 
     // MARK: Records
 
-    static func records(in paths: PodPaths) -> String { "\(paths.root)/plugins/kubernetes.io~iscsi" }
+    static func records(ofPod directory: String) -> String { "\(directory)/plugins/kubernetes.io~iscsi" }
 
     /// Blocking.
-    func record(as name: String, in paths: PodPaths) throws(SyscallError) {
+    func record(for volume: HostVolume, in paths: PodPaths) throws(SyscallError) {
         let json: JSONValue = [
             "portal": .string(self.session.portal), "iqn": .string(self.session.iqn),
             "iface": .string(self.session.interface), "lun": .integer(self.lun),
+            "isPersistent": .bool(volume.isPersistent),
         ]
-        try paths.openRoot().write(json.encoded, to: "\(Self.records(in: paths))/\(name)", mode: 0o600)
+        try paths.openRoot().write(json.encoded, to: "\(Self.records(ofPod: paths.root))/\(volume.name)", mode: 0o600)
+    }
+
+    /// Returns the names in `volumesInUse` of a pod's PersistentVolumes. Blocking.
+    static func inUse(byPod directory: String) throws -> [String] {
+        let records = try Files.volumeRecords(in: Self.records(ofPod: directory))
+        let names = records.filter { $0.value["isPersistent"]?.bool == true }.keys
+        return names.map { CSIRecord.uniqueName(driver: LocalCSIDriver.name, handle: $0) }
     }
 
     /// Returns a pod's disks, by the names of their volumes. Blocking.
     static func recorded(in paths: PodPaths) throws -> [String: ISCSIDisk] {
         // A record is incomplete only if its kubelet has ended before it logged in.
-        try Files.volumeRecords(in: Self.records(in: paths)).compactMapValues { json in
+        try Files.volumeRecords(in: Self.records(ofPod: paths.root)).compactMapValues { json in
             guard let portal = json["portal"]?.string, let iqn = json["iqn"]?.string,
                 let interface = json["iface"]?.string, let lun = json["lun"]?.integer
             else { return nil }

@@ -1,4 +1,5 @@
 internal import Documents
+internal import Glibc
 internal import Linux
 
 /// A volume that is ready for a pod's containers. It is recorded in the pod's directory, so that the next kubelet can
@@ -38,11 +39,23 @@ struct MountedVolume: Hashable, Sendable {
 }
 
 extension Files {
+    /// Reads the JSON record of a volume; nil if it is missing or damaged. Blocking.
+    /// - Throws: any other error, which must not be taken for a sign that the volume is unmounted.
+    static func volumeRecord(at path: String) throws(SyscallError) -> JSONValue? {
+        do {
+            let bytes = try Files.read(path)
+            return try? JSONParser.parse(bytes)
+        } catch {
+            guard error.isNotFound || error.errno == ENOTDIR else { throw error }
+            return nil
+        }
+    }
+
     /// Reads a directory that has a JSON file for each volume, and leaves out the damaged ones. Blocking.
     static func volumeRecords(in directory: String) throws(SyscallError) -> [String: JSONValue] {
         var records: [String: JSONValue] = [:]
         for name in try Files.names(inOptional: directory) {
-            records[name] = try? JSONParser.parse(Files.read("\(directory)/\(name)", upTo: 64 << 10))
+            records[name] = try Files.volumeRecord(at: "\(directory)/\(name)")
         }
         return records
     }
