@@ -1,5 +1,6 @@
 internal import Core
 internal import Glibc
+internal import Kubelet
 internal import Linux
 package import Logging
 internal import Proxy

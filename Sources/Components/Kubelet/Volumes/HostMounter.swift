@@ -162,16 +162,11 @@ struct HostMounter: Sendable {
         try await self.unmountISCSI()
     }
 
-    /// Unmounts a directory of the node from the pod's. As in Kubernetes, that fails while something is mounted inside
-    /// of it, since the unmount would also reach the origin. Blocking.
+    /// Unmounts a directory of the node from the pod's. Blocking.
     private func unbind(_ target: String) throws {
         let table = try self.context.system.mountTable()
         guard let own = table.entry(at: target) else { return }
-        if let inner = table.entries(below: own.target).first(where: { $0.target != own.target }) {
-            let name = inner.target.trimmingPrefix(own.target + "/")
-            throw OperationError("the local volume is busy: unmount \(name) inside of it on the node")
-        }
-        try self.context.system.unmount(target)
+        try self.context.system.unmount(all: table.entries(below: own.target))
     }
 
     /// Unmounts a disk from the place that it has for all pods, and removes that.

@@ -112,9 +112,8 @@ struct VolumeMounter {
     private func unmountAll(below directory: String) throws(SyscallError) {
         // Most pods have no subpaths, and reading the mount table is slow.
         guard let directory = (try? Descriptor(path: directory, [.pathOnly, .directory]))?.path else { return }
-        for entry in try self.system.mountTable().entries.reversed() where entry.target.hasPrefix(directory + "/") {
-            try self.system.unmount(entry.target)
-        }
+        let entries = try self.system.mountTable().entries(below: directory)
+        try self.system.unmount(all: entries.filter { $0.target != directory })
     }
 
     /// Unmounts everything below the pod's directory and removes the directory, including its volumes' content.

@@ -39,12 +39,12 @@ static_volume() {
 END
 }
 
-# pod_with NAME VOLUME_SOURCE [POD_FIELDS]: applies a pod that has a volume at /v.
+# pod_with NAME VOLUME_SOURCE [POD_FIELDS [MOUNT_FIELDS]]: applies a pod that has a volume at /v.
 pod_with() {
     apply << END
 {apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {terminationGracePeriodSeconds: 1, volumes: [{name: v, $2}],
  containers: [{name: c, image: "$IMAGE", command: [sh, -c, "trap exit TERM; sleep 1000 & wait"],
-               volumeMounts: [{name: v, mountPath: /v}]}], $3}}
+               volumeMounts: [{name: v, mountPath: /v, $4}]}], $3}}
 END
 }
 
