@@ -20,7 +20,7 @@ struct HostMounter: Sendable {
 
     init(pod: CoreV1.Pod, context: KubeletContext, lock: KeyedLock) {
         (self.pod, self.context, self.lock) = (pod, context, lock)
-        self.programs = MountPrograms(clock: context.clock)
+        self.programs = MountPrograms(pod: BlockingWork.Pod(pod), clock: context.clock)
     }
 
     var paths: PodPaths { PodPaths(self.context.configuration, self.pod.metadata) }

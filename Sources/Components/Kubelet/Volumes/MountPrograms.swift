@@ -22,6 +22,7 @@ struct MountPrograms: Sendable {
         "mount.nfs": "nfs-common (nfs-utils outside of Debian and Ubuntu)",
     ]
 
+    let pod: BlockingWork.Pod
     let clock: any WallClock
     /// Returns false once the pod no longer needs its volumes, which ends a `mount` that waits for its server.
     var isWanted: @Sendable () -> Bool = { true }
@@ -85,7 +86,8 @@ struct MountPrograms: Sendable {
 
     // MARK: Disks
 
-    /// Mounts a disk. A blank one is formatted first, and any other is checked, unless the mount is read-only.
+    /// Mounts a disk. A blank one is formatted first, and any other is checked, unless the mount is read-only. These
+    /// two steps run to their end even if the pod is deleted, or the disk would be taken away in the middle of them.
     /// - Parameter type: empty for ext4.
     func mount(disk device: String, at target: String, type: String, options: [String]) async throws {
         let (type, isReadOnly) = (type.isEmpty ? "ext4" : type, options.contains("ro"))
@@ -99,9 +101,9 @@ struct MountPrograms: Sendable {
                     "cannot mount unformatted disk \(device) as we are manipulating it in read-only mode"
                 )
             }
-            try await Self.format(device, as: type)
+            try await BlockingWork.perform("format a disk", for: self.pod) { try await Self.format(device, as: type) }
         } else if !isReadOnly {
-            try await Self.repair(device)
+            try await BlockingWork.perform("check a disk", for: self.pod) { try await Self.repair(device) }
         }
         try await self.mount(device, at: target, type: type, options: options + ["defaults"])
     }
