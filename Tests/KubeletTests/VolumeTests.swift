@@ -101,6 +101,18 @@ struct VolumeTests {
         }
     }
 
+    @Test func anInterruptedWriteIsCompleted() throws {
+        try Scratch.with { root in
+            let directory = AtomicDirectory(volume: try ConfinedDirectory(creating: root))
+            var payload = VolumePayload()
+            payload.files["a"] = .init(bytes: [1], mode: 0o644)
+            try directory.write(payload, group: nil)
+            try Files.remove("\(root)/a")
+            try directory.write(payload, group: nil)
+            #expect(try Files.read("\(root)/a") == [1])
+        }
+    }
+
     @Test func directoryChangesAtOnce() throws {
         try Scratch.with { root in
             let directory = AtomicDirectory(volume: try ConfinedDirectory(creating: root))

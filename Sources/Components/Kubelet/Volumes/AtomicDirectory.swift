@@ -12,7 +12,10 @@ struct AtomicDirectory {
     /// Makes the directory hold exactly the files. Nothing is touched when it does so already.
     func write(_ payload: VolumePayload, group: UInt32?) throws(SyscallError) {
         let current = Files.linkTarget("\(self.volume.path)/..data")
-        if let current, self.holds(payload, in: "\(self.volume.path)/\(current)") { return }
+        if let current, self.holds(payload, in: "\(self.volume.path)/\(current)") {
+            // An earlier attempt may have ended before it made the links.
+            return try self.showFiles(payload)
+        }
         let name = Self.nextName(after: current)
         try self.volume.remove(name)
         let directory = try self.volume.makeDirectory(name)
