@@ -215,7 +215,7 @@ import Wire
                     + "driver name nobody not found in the list of registered CSI drivers",
                 "of volume v1 does not exist yet",
             ] {
-                try await eventually(text) { cluster.state.withLock { $0.events.contains { $0.hasSuffix(text) } } }
+                try await cluster.awaitEvent(text)
             }
             let name = try #require(CSIVolume(Self.volume(), isReadOnly: false)).attachment(node: "node-1")
             cluster.state.withLock { state in
@@ -239,8 +239,7 @@ import Wire
             }
             let pod = kubelet.pod("a", "sleep 600") { Self.mount(&$0) }
             kubelet.pods.update(pod)
-            let text = "volume attachment is being deleted"
-            try await eventually(text) { cluster.state.withLock { $0.events.contains { $0.hasSuffix(text) } } }
+            try await cluster.awaitEvent("volume attachment is being deleted")
             #expect(driver.calls.isEmpty)
             try await kubelet.delete(pod)
         }

@@ -20,6 +20,7 @@ struct KubeletFixture {
             var events: [String] = []
             var configMaps: [String: CoreV1.ConfigMap] = [:]
             var secrets: [String: CoreV1.Secret] = [:]
+            var services: [CoreV1.Service]? = []
             /// By the claim that is bound to them.
             var volumes: [String: CoreV1.PersistentVolume] = [:]
             var claims: [String: CoreV1.PersistentVolumeClaim] = [:]
@@ -42,7 +43,7 @@ struct KubeletFixture {
         }
 
         func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle] { [] }
-        func services() -> [CoreV1.Service] { [] }
+        func services() -> [CoreV1.Service]? { self.state.withLock { $0.services } }
 
         func runtimeClass(_ name: String) async throws -> NodeV1.RuntimeClass? {
             self.state.withLock { $0.runtimeClasses[name] }
@@ -100,6 +101,11 @@ struct KubeletFixture {
             guard self.state.withLock({ $0.gone.contains(pod.metadata.uid) }) else { return }
             let pods = GroupResource(group: "", resource: "pods")
             throw StatusError.forbidden(pods, pod.metadata.name, "no relationship found between node and this object")
+        }
+
+        /// Waits for an event that ends with the text.
+        func awaitEvent(_ text: String) async throws {
+            try await eventually(text) { self.state.withLock { $0.events.contains { $0.hasSuffix(text) } } }
         }
 
         func record(_ event: PodEvent, about pod: CoreV1.Pod) {

@@ -51,13 +51,12 @@ final class KubeletSession: Sendable {
                 logger: logger
             )
             let references = ReferenceWatcher(client: client, clock: clock, logger: logger)
-            let api = APICluster(
+            let api = try APICluster(
                 client: client,
                 recorder: recorder,
                 references: references,
-                services: try informers.informer(CoreV1.Service.self),
-                node: try informers.informer(CoreV1.Node.self, fieldSelector: "metadata.name=\(node.name)"),
-                pods: try informers.informer(CoreV1.Pod.self, fieldSelector: "spec.nodeName=\(node.name)")
+                informers: informers,
+                nodeName: node.name
             )
             return ClusterParts(
                 client: client,

@@ -8,6 +8,7 @@ final class APICluster: PodCluster {
     private let client: KubernetesClient
     private let recorder: EventRecorder
     private let references: ReferenceWatcher
+    private let informers: SharedInformers
     private let serviceInformer: Informer<CoreV1.Service>
     /// The informer that watches only this kubelet's Node.
     let nodeInformer: Informer<CoreV1.Node>
@@ -20,16 +21,16 @@ final class APICluster: PodCluster {
         client: KubernetesClient,
         recorder: EventRecorder,
         references: ReferenceWatcher,
-        services: Informer<CoreV1.Service>,
-        node: Informer<CoreV1.Node>,
-        pods: Informer<CoreV1.Pod>
-    ) {
+        informers: SharedInformers,
+        nodeName: String
+    ) throws {
         self.client = client
         self.recorder = recorder
         self.references = references
-        self.serviceInformer = services
-        self.podInformer = pods
-        self.nodeInformer = node
+        self.informers = informers
+        self.serviceInformer = try informers.informer(CoreV1.Service.self)
+        self.nodeInformer = try informers.informer(CoreV1.Node.self, fieldSelector: "metadata.name=\(nodeName)")
+        self.podInformer = try informers.informer(CoreV1.Pod.self, fieldSelector: "spec.nodeName=\(nodeName)")
     }
 
     func configMap(_ name: String, namespace: String) async throws -> CoreV1.ConfigMap? {
@@ -121,7 +122,7 @@ final class APICluster: PodCluster {
         }
     }
 
-    func services() -> [CoreV1.Service] { self.serviceInformer.list() }
+    func services() -> [CoreV1.Service]? { self.informers.hasSynced ? self.serviceInformer.list() : nil }
 
     // MARK: Tokens
 

@@ -18,7 +18,7 @@ struct NoCluster: PodCluster {
     func currentNode(_ name: String) async throws -> CoreV1.Node? { nil }
     func csiDriver(_ name: String) async throws -> StorageV1.CSIDriver? { nil }
     func volumeAttachment(_ name: String) async throws -> StorageV1.VolumeAttachment? { nil }
-    func services() -> [CoreV1.Service] { [] }
+    func services() -> [CoreV1.Service]? { [] }
 
     func token(
         for pod: CoreV1.Pod,

@@ -27,8 +27,8 @@ protocol PodCluster: Sendable {
     func csiDriver(_ name: String) async throws -> StorageV1.CSIDriver?
     /// The VolumeAttachment, which tells whether a volume is attached to a node; nil when none was requested.
     func volumeAttachment(_ name: String) async throws -> StorageV1.VolumeAttachment?
-    /// The services of all namespaces as last seen.
-    func services() -> [CoreV1.Service]
+    /// The services of all namespaces as last seen; nil until they have been listed.
+    func services() -> [CoreV1.Service]?
     /// A new token of the pod's service account, for this pod only.
     func token(
         for pod: CoreV1.Pod,

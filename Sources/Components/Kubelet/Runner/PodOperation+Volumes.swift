@@ -298,7 +298,13 @@ extension PodOperation {
         for name in names.secrets.sorted() {
             references.secrets[name] = try await self.tools.cluster.secret(name, namespace: namespace)
         }
-        if withServices { references.services = self.tools.cluster.services() }
+        guard withServices else { return references }
+        let services = self.tools.cluster.services()
+        // A static pod may be the API server itself.
+        guard services != nil || StaticPod.isStatic(self.pod) else {
+            throw OperationError("services have not yet been read at least once, cannot construct envvars")
+        }
+        references.services = services ?? []
         return references
     }
 }
