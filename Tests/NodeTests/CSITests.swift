@@ -332,17 +332,12 @@ import Wire
             let pod = kubelet.pod("a", "sleep 600") { Self.mount(&$0) }
             kubelet.pods.update(pod)
             _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-            let expander = VolumeExpander(
-                context: kubelet.context,
-                cluster: kubelet.cluster,
-                csi: kubelet.tools.csi,
-                pods: kubelet.pods
-            )
-            await expander.expand()
+            let expander = kubelet.tools.expander
+            await expander.expandAll(of: kubelet.pods)
             #expect(!driver.calls.contains { $0.hasPrefix("expand") }, "its controller has not made it larger yet")
             cluster.state.withLock { $0.volumes["claim"]?.spec.capacity = ["storage": large] }
-            await expander.expand()
-            await expander.expand()
+            await expander.expandAll(of: kubelet.pods)
+            await expander.expandAll(of: kubelet.pods)
             #expect(driver.calls.filter { $0.hasPrefix("expand") } == ["expand v1 to 2147483648"])
             let status = try #require(cluster.state.withLock { $0.claims["claim"] }).status
             #expect(status.capacity == ["storage": large])
@@ -358,6 +353,14 @@ import Wire
                 #expect(metrics.contains("\nkubelet_volume_stats_\(name)\(labels) \(value)\n"))
             }
             try await kubelet.delete(pod)
+
+            // A volume that has grown without a pod is expanded before the next one starts.
+            cluster.state.withLock { $0.claims["claim"]?.status.capacity = ["storage": small] }
+            let next = kubelet.pod("b", "sleep 600") { Self.mount(&$0) }
+            kubelet.pods.update(next)
+            _ = try await kubelet.wait(for: next) { $0.phase == "Running" }
+            #expect(driver.calls.last == "expand v1 to 2147483648")
+            try await kubelet.delete(next)
         }
     }
 }

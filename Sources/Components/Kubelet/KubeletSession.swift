@@ -124,14 +124,7 @@ final class KubeletSession: Sendable {
             group.addPart("container collection") {
                 await ContainerCollector(context: self.context, pods: self.pods).run()
             }
-            group.addPart("volume expansion") {
-                await VolumeExpander(
-                    context: self.context,
-                    cluster: self.tools.cluster,
-                    csi: self.tools.csi,
-                    pods: self.pods
-                ).run()
-            }
+            group.addPart("volume expansion") { await self.tools.expander.run(for: self.pods) }
             if let cgroups = self.tools.cgroups {
                 let enforcer = NodeEnforcer(
                     configuration: self.context.configuration,

@@ -53,6 +53,8 @@ extension PodOperation {
                 let isReadOnly = volume.spec.volumeSource.persistentVolumeClaim?.readOnly ?? false
                 mounting = try await self.mount(persistent, isReadOnly: isReadOnly)
                 mounting.volume.group = persistent.supplementalGroup
+                // The pod may be unable to start on a volume that is full.
+                await self.tools.expander.expand(volume.spec, of: self.pod, at: mounting.volume.path)
             } else {
                 mounting = try await self.mountInline(volume.spec)
             }
@@ -310,6 +312,8 @@ extension PodOperation {
 }
 
 extension PodTools {
+    var expander: VolumeExpander { VolumeExpander(context: self.context, cluster: self.cluster, csi: self.csi) }
+
     /// Unmounts all that is mounted for a pod, and removes its directory. The pod's UID is enough for that.
     func unmountVolumes(of pod: CoreV1.Pod) async throws {
         let paths = PodPaths(self.context.configuration, pod.metadata)

@@ -2,13 +2,12 @@ internal import Core
 internal import KubernetesAPI
 internal import Logging
 
-/// Expands the volumes of running pods after their PersistentVolumes have grown, if the CSI driver needs a step on the
+/// Expands the volumes of pods after their PersistentVolumes have grown, if the CSI driver needs a step on the
 /// node, such as growing the file system.
 struct VolumeExpander: Sendable {
     let context: KubeletContext
     let cluster: any PodCluster
     let csi: CSIMounter?
-    let pods: PodManager
 
     private static let interval = Duration.seconds(60)
     /// The conditions of a claim during volume expansion.
@@ -17,28 +16,31 @@ struct VolumeExpander: Sendable {
     ]
 
     /// Expands volumes periodically until cancelled.
-    func run() async {
+    func run(for pods: PodManager) async {
         while !Task.isCancelled {
-            await self.expand()
+            await self.expandAll(of: pods)
             try? await self.context.clock.tick(every: Self.interval)
         }
     }
 
-    func expand() async {
-        guard let csi = self.csi else { return }
-        for pod in self.pods.pods where pod.status.phase == .running {
-            let directory = PodPaths(self.context.configuration, pod.metadata).root
-            let places = self.pods.volumePlaces(uid: pod.metadata.uid)
+    func expandAll(of pods: PodManager) async {
+        for pod in pods.pods where !pod.status.isOver {
+            let places = pods.volumePlaces(uid: pod.metadata.uid)
             for volume in pod.spec.volumes {
-                guard let name = pod.claimName(of: volume), let place = places[volume.name],
-                    await csi.canExpand(at: place, ofPod: directory)
-                else { continue }
-                do {
-                    try await self.expand(claim: name, of: pod, at: place, directory, csi)
-                } catch {
-                    self.cluster.record(.warning("VolumeResizeFailed", "\(error)"), about: pod)
-                }
+                if let place = places[volume.name] { await self.expand(volume, of: pod, at: place) }
             }
+        }
+    }
+
+    /// Expands a mounted volume if that is due. A failure causes an event.
+    func expand(_ volume: CoreV1.Volume, of pod: CoreV1.Pod, at place: String) async {
+        guard let csi = self.csi, let name = pod.claimName(of: volume) else { return }
+        let directory = PodPaths(self.context.configuration, pod.metadata).root
+        guard await csi.canExpand(at: place, ofPod: directory) else { return }
+        do {
+            try await self.expand(claim: name, of: pod, at: place, directory, csi)
+        } catch {
+            self.cluster.record(.warning("VolumeResizeFailed", "\(error)"), about: pod)
         }
     }
 
