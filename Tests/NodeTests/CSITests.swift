@@ -2,6 +2,7 @@ import Core
 import Glibc
 import KubernetesAPI
 import Linux
+import RPC
 import Runtime
 import Synchronization
 import TestSupport
@@ -242,6 +243,59 @@ import Wire
             try await cluster.awaitEvent("volume attachment is being deleted")
             #expect(driver.calls.isEmpty)
             try await kubelet.delete(pod)
+        }
+    }
+
+    @Test(arguments: [GRPCCode.notFound, .deadlineExceeded])
+    func onlyAVolumeThatMayBePublishedHoldsItsPod(code: GRPCCode) async throws {
+        try await Self.run { _, kubelet, driver, cluster in
+            driver.state.withLock { $0.failures = ["publish v1": code, "unpublish v1": .unavailable] }
+            let pod = kubelet.pod("a", "sleep 600") { Self.mount(&$0) }
+            kubelet.pods.update(pod)
+            try await cluster.awaitEvent("cannot publish v1")
+            if code == .deadlineExceeded {
+                await #expect(throws: CRIError.self) { try await kubelet.tools.unmountVolumes(of: pod) }
+                driver.state.withLock { $0.failures = [:] }
+            }
+            try await kubelet.delete(pod)
+            #expect(driver.calls.last == "unstage v1")
+        }
+    }
+
+    @Test func aVolumeThatCannotBeUnmountedHoldsNoOther() async throws {
+        try await Self.run { _, kubelet, driver, cluster in
+            // The volume that fails comes first by name.
+            cluster.state.withLock { $0.volumes["claim"]?.metadata.name = "a-first" }
+            driver.state.withLock { $0.failures = ["unpublish v1": .unavailable] }
+            let pod = kubelet.pod("a", "true") { pod in
+                Self.mount(&pod)
+                pod.spec.restartPolicy = .never
+                for name in ["inline", "scratch"] {
+                    pod.spec.volumes.append(CoreV1.Volume { $0.name = name })
+                    pod.spec.containers[0].volumeMounts.append(.init { ($0.name, $0.mountPath) = (name, "/\(name)") })
+                }
+                pod.spec.volumes[1].volumeSource.csi = CoreV1.CSIVolumeSource { $0.driver = TestCSIDriver.name }
+            }
+            kubelet.pods.update(pod)
+            try await eventually { driver.calls.contains { $0.hasPrefix("unpublish csi-") } }
+            let emptyDirs = PodPaths(kubelet.configuration, pod.metadata).volumes(of: "empty-dir")
+            try await eventually { !Files.exists(emptyDirs) }
+            driver.state.withLock { $0.failures = [:] }
+            try await kubelet.delete(pod)
+        }
+    }
+
+    @Test func aReadWriteOncePodVolumeHasOnePodAtATime() async throws {
+        try await Self.run { _, kubelet, _, cluster in
+            cluster.state.withLock { $0.volumes["claim"]?.spec.accessModes = [.readWriteOncePod] }
+            let pods = ["a", "b"].map { name in kubelet.pod(name, "sleep 600") { Self.mount(&$0) } }
+            kubelet.pods.update(pods[0])
+            _ = try await kubelet.wait(for: pods[0]) { $0.phase == "Running" }
+            kubelet.pods.update(pods[1])
+            try await cluster.awaitEvent("ReadWriteOncePod access mode and is already in use by another pod")
+            try await kubelet.delete(pods[0])
+            _ = try await kubelet.wait(for: pods[1]) { $0.phase == "Running" }
+            try await kubelet.delete(pods[1])
         }
     }
 

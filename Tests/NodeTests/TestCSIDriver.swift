@@ -13,6 +13,8 @@ final class TestCSIDriver: Sendable {
     struct State {
         /// What was asked, in order: `stage v1`.
         var calls: [String] = []
+        /// The calls that fail.
+        var failures: [String: GRPCCode] = [:]
         var volumesMax: Int64 = 7
         var attributes: [String: String] = [:]
         var secrets: [String: String] = [:]
@@ -38,7 +40,10 @@ final class TestCSIDriver: Sendable {
 
     var calls: [String] { self.state.withLock { $0.calls } }
 
-    private func note(_ call: String) { self.state.withLock { $0.calls.append(call) } }
+    private func note(_ call: String) throws {
+        self.state.withLock { $0.calls.append(call) }
+        if let code = self.state.withLock({ $0.failures[call] }) { throw GRPCStatus(code, "cannot \(call)") }
+    }
 
     /// Serves the driver and its registration until cancelled.
     func run() async throws {
@@ -84,17 +89,17 @@ final class TestCSIDriver: Sendable {
             }
         }
         router.register(CSI.NodeService.nodeStageVolume) { request, _ in
-            self.note("stage \(request.volumeId)")
+            try self.note("stage \(request.volumeId)")
             try self.bind("\(self.directory)/\(request.volumeId)", to: request.stagingTargetPath)
             return CSI.NodeStageVolumeResponse()
         }
         router.register(CSI.NodeService.nodeUnstageVolume) { request, _ in
-            self.note("unstage \(request.volumeId)")
+            try self.note("unstage \(request.volumeId)")
             try self.unbind(request.stagingTargetPath)
             return CSI.NodeUnstageVolumeResponse()
         }
         router.register(CSI.NodeService.nodePublishVolume) { request, _ in
-            self.note("publish \(request.volumeId)")
+            try self.note("publish \(request.volumeId)")
             self.state.withLock { state in
                 state.attributes = request.volumeContext
                 state.secrets = request.secrets
@@ -121,11 +126,11 @@ final class TestCSIDriver: Sendable {
             }
         }
         router.register(CSI.NodeService.nodeExpandVolume) { request, _ in
-            self.note("expand \(request.volumeId) to \(request.capacityRange.requiredBytes)")
+            try self.note("expand \(request.volumeId) to \(request.capacityRange.requiredBytes)")
             return CSI.NodeExpandVolumeResponse { $0.capacityBytes = request.capacityRange.requiredBytes }
         }
         router.register(CSI.NodeService.nodeUnpublishVolume) { request, _ in
-            self.note("unpublish \(request.volumeId)")
+            try self.note("unpublish \(request.volumeId)")
             try self.unbind(request.targetPath)
             return CSI.NodeUnpublishVolumeResponse()
         }

@@ -35,6 +35,11 @@ struct CRIError: Error, Sendable, CustomStringConvertible {
     /// The runtime does not know the container, sandbox or image.
     var isNotFound: Bool { self.code == .notFound }
 
+    /// The call may have taken effect, or may still do so.
+    var isUncertain: Bool {
+        [.cancelled, .deadlineExceeded, .unavailable, .resourceExhausted, .aborted].contains(self.code)
+    }
+
     /// The runtime is too old for the call.
     var isUnimplemented: Bool { self.code == .unimplemented }
 }

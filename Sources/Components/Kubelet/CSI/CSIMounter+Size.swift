@@ -38,7 +38,7 @@ extension CSIMounter {
     func expand(_ volume: CSIVolume, at place: String, ofPod directory: String, toBytes bytes: Int64) async throws {
         guard let (record, driver) = await self.mounted(at: place, ofPod: directory) else { return }
         let secrets = try await self.secrets(volume.expandSecret, for: "Expand")
-        try await self.lock.with("\(record.driver)/\(record.handle)") {
+        try await self.lock.with(record.lockKey) {
             try await driver.client.expand(
                 CSI.NodeExpandVolumeRequest {
                     $0.volumeId = record.handle

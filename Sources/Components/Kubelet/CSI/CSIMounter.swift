@@ -14,6 +14,8 @@ struct CSIMounter: Sendable {
     let root: String
     /// Serializes the operations on each volume, so that it is not unstaged while another pod is about to mount it.
     let lock = KeyedLock()
+    /// Returns false once the pod no longer needs its volumes.
+    var isWanted: @Sendable () -> Bool = { true }
 
     /// The gRPC status code of an attachment for which the node has no room.
     private static let resourceExhausted: Int32 = 8
@@ -54,39 +56,33 @@ struct CSIMounter: Sendable {
         try Self.check(volume, description)
         let tokens = try await Self.tokens(description?.spec.tokenRequests ?? [], from: tokens)
         var context = try await self.publishContext(volume, description)
-        return try await self.lock.with("\(volume.driver)/\(volume.handle)") {
-            let staging = driver.can(.stageUnstageVolume) && !volume.isEphemeral ? paths.staging(volume) : ""
-            let record = CSIRecord(
-                driver: volume.driver,
-                handle: volume.handle,
-                target: target,
-                staging: staging,
-                attachment: Self.isAttached(volume, description) ? volume.attachment(node: self.nodeName) : ""
-            )
-            try await FileThreads.run {
-                let uid = pod.metadata.uid
-                let own = try ConfinedDirectory(creating: paths.directory(ofPod: uid), mode: 0o750)
-                try record.write(in: own.makeDirectory(paths.directory(volume, pod: uid), mode: 0o750))
-                let shared = try ConfinedDirectory(creating: paths.shared, mode: 0o750)
-                // The driver itself creates a block volume's target: a file that the device is mounted on.
-                if volume.isBlock { try shared.makeDirectory(Files.parent(target), mode: 0o750) }
-                if !staging.isEmpty { try shared.makeDirectory(staging, mode: 0o750) }
+        let staging = driver.can(.stageUnstageVolume) && !volume.isEphemeral ? paths.staging(volume) : ""
+        let record = CSIRecord(
+            driver: volume.driver,
+            handle: volume.handle,
+            target: target,
+            staging: staging,
+            attachment: Self.isAttached(volume, description) ? volume.attachment(node: self.nodeName) : ""
+        )
+        let group = pod.spec.securityContext?.fsGroup
+        let takesGroup = Self.takesGroup(volume, description) && !driver.can(.volumeMountGroup)
+        let changesOwnership = group != nil && !isMounted && takesGroup
+        return try await self.lock.with(record.lockKey) {
+            guard self.isWanted() else { throw OperationError("the pod has ended") }
+            try await self.attempt(record, of: volume, for: pod) {
+                if !record.attachment.isEmpty, !isMounted {
+                    try await hold()
+                    context = try await self.publishContext(volume, description)
+                }
+                if changesOwnership { try await FileThreads.run { try Files.write([], to: unfinished) } }
+                if !staging.isEmpty, !isMounted {
+                    try await self.stage(volume, at: staging, on: driver, context: context, group: group)
+                }
+                var request = try await self.publication(of: volume, for: pod, description?.spec, tokens: tokens)
+                (request.stagingTargetPath, request.targetPath, request.publishContext) = (staging, target, context)
+                request.volumeCapability = volume.capability(of: driver, group: group)
+                try await driver.client.publish(request)
             }
-            if !record.attachment.isEmpty, !isMounted {
-                try await hold()
-                context = try await self.publishContext(volume, description)
-            }
-            let group = pod.spec.securityContext?.fsGroup
-            let takesGroup = Self.takesGroup(volume, description) && !driver.can(.volumeMountGroup)
-            let changesOwnership = group != nil && !isMounted && takesGroup
-            if changesOwnership { try await FileThreads.run { try Files.write([], to: unfinished) } }
-            if !staging.isEmpty, !isMounted {
-                try await self.stage(volume, at: staging, on: driver, context: context, group: group)
-            }
-            var request = try await self.publication(of: volume, for: pod, description?.spec, tokens: tokens)
-            (request.stagingTargetPath, request.targetPath, request.publishContext) = (staging, target, context)
-            request.volumeCapability = volume.capability(of: driver, group: group)
-            try await driver.client.publish(request)
             guard changesOwnership else { return place }
             let ownership = try await FileThreads.run { () throws -> VolumeOwnership.Outcome in
                 let outcome = try self.giveToGroup(record, of: pod)
@@ -95,6 +91,49 @@ struct CSIMounter: Sendable {
             }
             return Place(path: target, isRepublished: place.isRepublished, ownership: ownership)
         }
+    }
+
+    /// Records a volume and runs an attempt to publish it. If that certainly fails, the record says so.
+    private func attempt(
+        _ record: CSIRecord,
+        of volume: CSIVolume,
+        for pod: CoreV1.Pod,
+        publish: () async throws -> Void
+    ) async throws {
+        let directory = CSIPaths(root: self.root).directory(volume, pod: pod.metadata.uid)
+        let isNew = try await FileThreads.run { try CSIRecord(in: directory)?.isRefused ?? true }
+        try await self.lock.with("records of \(volume.driver)/\(volume.handle)") {
+            try await FileThreads.run {
+                if isNew, volume.accessModes == [.readWriteOncePod] { try self.requireOnlyUser(record) }
+                try self.write(record, of: volume, podUID: pod.metadata.uid)
+            }
+        }
+        do {
+            try await publish()
+        } catch let error where isNew && (error as? CRIError)?.isUncertain != true {
+            var refused = record
+            refused.isRefused = true
+            try await FileThreads.run { [refused] in try self.write(refused, of: volume, podUID: pod.metadata.uid) }
+            throw error
+        }
+    }
+
+    /// The scheduler does not see a pod that was deleted by force and still runs. Blocking.
+    private func requireOnlyUser(_ record: CSIRecord) throws {
+        guard try record.otherUsers(below: self.root).allSatisfy(\.isRefused) else {
+            throw OperationError("volume uses the ReadWriteOncePod access mode and is already in use by another pod")
+        }
+    }
+
+    /// Writes a record, and makes the directories that the driver expects. Blocking.
+    private func write(_ record: CSIRecord, of volume: CSIVolume, podUID: String) throws {
+        let paths = CSIPaths(root: self.root)
+        let own = try ConfinedDirectory(creating: paths.directory(ofPod: podUID), mode: 0o750)
+        try record.write(in: own.makeDirectory(paths.directory(volume, pod: podUID), mode: 0o750))
+        let shared = try ConfinedDirectory(creating: paths.shared, mode: 0o750)
+        // The driver itself creates a block volume's target: a file that the device is mounted on.
+        if volume.isBlock { try shared.makeDirectory(Files.parent(record.target), mode: 0o750) }
+        if !record.staging.isEmpty { try shared.makeDirectory(record.staging, mode: 0o750) }
     }
 
     /// Applies the pod's `fsGroup`. Blocking.
@@ -240,21 +279,34 @@ struct CSIMounter: Sendable {
     /// - Parameter directory: the pod's directory.
     func unmountAll(ofPod directory: String) async throws {
         let found = try await FileThreads.run { try CSIRecord.all(ofPod: directory) }
-        for (place, record) in found {
-            let driver = try self.drivers.driver(record.driver)
-            try await self.lock.with("\(record.driver)/\(record.handle)") {
-                try await driver.client.unpublish(volume: record.handle, at: record.target)
-                try await self.clear(record.target)
+        try await found.tryEach { place, record in
+            try await self.lock.with(record.lockKey) {
+                try await self.unpublish(record)
                 let root = self.root
                 let isShared = try await FileThreads.run { try !record.otherUsers(below: root).isEmpty }
-                if !isShared, !record.staging.isEmpty {
-                    try await driver.client.unstage(volume: record.handle, at: record.staging)
-                    try await self.clear(record.staging)
-                }
+                if !isShared, !record.staging.isEmpty { try await self.unstage(record) }
                 // The record is removed last. Until then the node reports the volume in use, and failures are retried.
                 try await FileThreads.run { try Files.removeTree(place) }
             }
         }
+    }
+
+    private func unpublish(_ record: CSIRecord) async throws {
+        do {
+            try await self.drivers.driver(record.driver).client.unpublish(volume: record.handle, at: record.target)
+        } catch _ where record.isRefused {
+            // The driver may not know the volume, or be away. `clear` makes sure that nothing is mounted.
+        }
+        try await self.clear(record.target)
+    }
+
+    private func unstage(_ record: CSIRecord) async throws {
+        do {
+            try await self.drivers.driver(record.driver).client.unstage(volume: record.handle, at: record.staging)
+        } catch let error where record.isRefused && (error as? CRIError)?.isUncertain != true {
+            // Even a refused volume may be staged, so a driver that does not answer is asked again.
+        }
+        try await self.clear(record.staging)
     }
 
     /// Removes the mount point that a driver left behind. Throws if anything is still mounted there.

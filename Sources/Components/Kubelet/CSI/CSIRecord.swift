@@ -1,3 +1,4 @@
+internal import Core
 internal import Documents
 internal import Linux
 
@@ -12,13 +13,22 @@ struct CSIRecord: Hashable, Sendable {
     var staging: String
     /// The name of the VolumeAttachment; empty if the volume needs no attaching.
     var attachment: String
+    /// True if every attempt to publish the volume has certainly failed, so that its pod can go without the driver.
+    var isRefused = false
+
+    /// The key under which calls to the driver take turns. Pods wait for each other only if they share a staged or
+    /// attached volume, or one of the default class, whose first pod applies the `fsGroup`.
+    var lockKey: String {
+        let isIndependent = self.staging.isEmpty && self.attachment.isEmpty && self.driver != LocalCSIDriver.name
+        return isIndependent ? self.target : "\(self.driver)/\(self.handle)"
+    }
 
     /// Blocking.
     func write(in directory: ConfinedDirectory) throws(SyscallError) {
         let json: JSONValue = [
             "driverName": .string(self.driver), "volumeHandle": .string(self.handle),
             "targetPath": .string(self.target), "stagingPath": .string(self.staging),
-            "attachmentID": .string(self.attachment),
+            "attachmentID": .string(self.attachment), "isRefused": .bool(self.isRefused),
         ]
         try Files.replace("\(directory.path)/\(Self.name)", with: json.encoded)
     }
@@ -34,6 +44,7 @@ struct CSIRecord: Hashable, Sendable {
         self.target = target
         self.staging = json["stagingPath"]?.string ?? ""
         self.attachment = json["attachmentID"]?.string ?? ""
+        self.isRefused = json["isRefused"]?.bool ?? false
     }
 
     init(driver: String, handle: String, target: String, staging: String, attachment: String) {

@@ -86,10 +86,12 @@ extension PodOperation {
         VolumeMounter(pod: self.pod, paths: self.paths, system: self.context.system, isFirst: self.isFirst)
     }
 
+    private var isWanted: @Sendable () -> Bool { { [shared] in shared.needsSetUp.withLock { $0 } } }
+
     private var hostMounter: HostMounter {
         var mounter = HostMounter(pod: self.pod, context: self.context, lock: self.tools.volumeLock)
         mounter.isFirst = self.isFirst
-        mounter.programs.isWanted = { [shared = self.shared] in shared.needsSetUp.withLock { $0 } }
+        mounter.programs.isWanted = self.isWanted
         return mounter
     }
 
@@ -192,7 +194,8 @@ extension PodOperation {
     }
 
     private func mount(_ volume: CSIVolume) async throws -> Mounting {
-        guard let csi = self.tools.csi else { throw OperationError("no volume plugin matched") }
+        guard var csi = self.tools.csi else { throw OperationError("no volume plugin matched") }
+        csi.isWanted = self.isWanted
         return try await self.timed(csi.drivers.metricName(of: volume.driver)) {
             let place = try await csi.mount(volume, for: self.pod) {
                 try await self.holdAttachment(driver: volume.driver, handle: volume.handle)
@@ -319,10 +322,17 @@ extension PodTools {
         let paths = PodPaths(self.context.configuration, pod.metadata)
         let mounter = VolumeMounter(pod: pod, paths: paths, system: self.context.system)
         try await FileThreads.run { try mounter.unmountParts() }
-        try await self.csi?.unmountAll(ofPod: paths.root)
-        try await HostMounter(pod: pod, context: self.context, lock: self.volumeLock).unmountAll()
-        try await FileThreads.run { try mounter.unmount() }
-        // Another node may be waiting for a volume to leave `volumesInUse`.
+        let host = HostMounter(pod: pod, context: self.context, lock: self.volumeLock)
+        let steps: [@Sendable () async throws -> Void] = [
+            { try await FileThreads.run { try mounter.removeEmptyDirs() } },
+            { try await host.unmountLocal() },
+            { try await host.unmountISCSI() },
+            { try await self.csi?.unmountAll(ofPod: paths.root) },
+        ]
+        try await steps.tryEach { try await $0() }
+        // Another node may be waiting for a volume to leave `volumesInUse`. Otherwise the periodic report says so.
         if pod.spec.volumes.contains(where: { pod.claimName(of: $0) != nil }) { self.statusWakeup.signal() }
+        // This also detaches NFS exports, without waiting for their servers.
+        try await FileThreads.run { try mounter.unmount() }
     }
 }

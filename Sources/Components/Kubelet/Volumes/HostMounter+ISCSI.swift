@@ -60,7 +60,8 @@ extension HostMounter {
 
     /// Unmounts the pod's iSCSI volumes, and gives up the disks and sessions that nobody else uses.
     func unmountISCSI() async throws {
-        for (name, disk) in try await FileThreads.run({ try ISCSIDisk.recorded(in: self.paths) }) {
+        let disks = try await FileThreads.run { try ISCSIDisk.recorded(in: self.paths) }
+        try await disks.tryEach { name, disk in
             try await self.lock.with(disk.session.lockKey) {
                 let others = try await FileThreads.run { () throws -> [ISCSIDisk] in
                     try self.context.system.unmount(self.paths.volume(name, plugin: Self.plugin))

@@ -143,10 +143,11 @@ struct HostMounter: Sendable {
 
     // MARK: Unmounting
 
-    /// Unmounts the pod's local and iSCSI volumes, and the disks that no other pod uses. NFS needs no such step.
-    func unmountAll() async throws {
+    /// Unmounts the pod's local volumes, and the disks that no other pod uses.
+    func unmountLocal() async throws {
         let directory = self.paths.volumes(of: Self.localPlugin)
-        for name in try await FileThreads.run({ try Files.names(inOptional: directory) }) {
+        let names = try await FileThreads.run { try Files.names(inOptional: directory) }
+        try await names.tryEach { name in
             let (target, disk) = ("\(directory)/\(name)", self.diskPath(of: name))
             try await self.lock.with(disk) {
                 let isShared = try await FileThreads.run { () throws -> Bool in
@@ -159,7 +160,6 @@ struct HostMounter: Sendable {
                 try await FileThreads.run { try Files.removeDirectory(target) }
             }
         }
-        try await self.unmountISCSI()
     }
 
     /// Unmounts a directory of the node from the pod's. Blocking.

@@ -116,17 +116,25 @@ struct VolumeMounter {
         try self.system.unmount(all: entries.filter { $0.target != directory })
     }
 
+    /// Frees the disk space and memory of the pod's emptyDir volumes.
+    func removeEmptyDirs() throws(SyscallError) { try self.remove(self.paths.volumes(of: "empty-dir")) }
+
+    private func remove(_ directory: String) throws(SyscallError) {
+        // The removal stops at a mount, and never enters it.
+        if (try? Files.removeTree(directory)) != nil { return }
+        try self.unmountAll(below: directory)
+        try Files.removeTree(directory)
+    }
+
     /// Unmounts everything below the pod's directory and removes the directory, including its volumes' content.
     func unmount() throws(OperationError) {
         do throws(SyscallError) {
-            // Most pods have no other mounts than these. The removal stops at any other, and never enters it.
+            // Most pods have no other mounts than these.
             for volume in self.pod.spec.volumes
             where volume.volumeSource.projected != nil || volume.volumeSource.secret != nil {
                 try? self.system.unmount(self.paths.volume(volume.name, plugin: Self.plugin(volume.volumeSource)))
             }
-            if (try? Files.removeTree(self.paths.root)) != nil { return }
-            try self.unmountAll(below: self.paths.root)
-            try Files.removeTree(self.paths.root)
+            try self.remove(self.paths.root)
         } catch {
             throw OperationError("failed to tear down volumes: \(error)")
         }
