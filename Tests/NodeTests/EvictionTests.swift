@@ -79,6 +79,27 @@ import Wire
         }
     }
 
+    @Test func reservedMemoryIsNotAvailableToPods() async throws {
+        let reserved = Quantity(MachineFacts.read().memoryBytes - (32 << 20))
+        let thresholds = try EvictionThreshold.parse(
+            hard: "memory.available<40Mi",
+            soft: "",
+            softGrace: "",
+            minReclaim: ""
+        )
+        try await RuntimeFixture.run { runtime in
+            try await KubeletFixture.run(runtime, KubeletFixture.Cluster(), groupsPods: true) {
+                $0.systemReserved = ["memory": reserved]
+                $0.evictionThresholds = thresholds
+            } _: { kubelet in
+                let manager = Self.manager(kubelet)
+                var state = manager.begin()
+                await manager.look(&state)
+                #expect(kubelet.pressure.pressures == [.memory])
+            }
+        }
+    }
+
     @Test func aShortNodeEvictsItsGreediestPodAndRefusesNewOnes() async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()

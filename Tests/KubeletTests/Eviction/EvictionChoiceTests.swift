@@ -47,8 +47,9 @@ struct EvictionChoiceTests {
         fixed.metadata.annotations[StaticPod.sourceAnnotation] = "file"
         var done = Self.pod("done")
         done.status.phase = "Succeeded"
+        // A deleted pod may go on filling the node for its whole grace period.
         let going = Self.pod("going").deleted(grace: 1)
-        #expect(EvictionRanking(resource: "pids", usage: [:]).ranked([fixed, done, going]).isEmpty)
+        #expect(EvictionRanking(resource: "pids", usage: [:]).ranked([fixed, done, going]) == [going])
     }
 
     @Test func messageSaysWhatWasShortAndWhoUsedIt() throws {

@@ -61,7 +61,7 @@ struct EvictionManager: Sendable {
         state.evicted = state.evicted.filter { !self.isOver(uid: $0) }
         let beyondLimits = await self.evictBeyondLimits(except: state.evicted)
         state.evicted.formUnion(beyondLimits)
-        if let one = state.leaving, now < one.until, !self.isOver(uid: one.uid) { return }
+        if let one = state.leaving, now < one.until, self.holdsResources(uid: one.uid) { return }
         state.leaving = nil
         guard beyondLimits.isEmpty, let shortage, let victim = await self.relieve(shortage, except: state.evicted)
         else {
@@ -74,10 +74,15 @@ struct EvictionManager: Sendable {
     private func nodeUsage(imageFS: String?) async -> NodeUsage {
         let reader = NodeUsageReader(
             system: self.context.system,
-            nodeFS: self.context.configuration.rootDirectory,
+            configuration: self.context.configuration,
             imageFS: imageFS
         )
         return (try? await FileThreads.run { reader.read() }) ?? NodeUsage()
+    }
+
+    /// True until a pod's volumes are gone. Removing a large emptyDir takes longer than stopping the containers.
+    private func holdsResources(uid: String) -> Bool {
+        !self.isOver(uid: uid) || !self.pods.volumePlaces(uid: uid).isEmpty
     }
 
     private func isOver(uid: String) -> Bool {

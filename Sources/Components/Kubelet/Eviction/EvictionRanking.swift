@@ -8,7 +8,7 @@ struct EvictionRanking {
     /// Returns the evictable pods in eviction order. Pods that exceed their requests come first; ties are broken by
     /// lower priority, then by greater usage above requests.
     func ranked(_ pods: [CoreV1.Pod]) -> [CoreV1.Pod] {
-        let judged = pods.filter { !Self.isCritical($0) && !Self.isOver($0) }.map { pod in
+        let judged = pods.filter { !Self.isCritical($0) && !$0.status.hasTerminalPhase }.map { pod in
             (pod: pod, key: self.key(of: pod))
         }
         return judged.sorted { left, right in
@@ -23,10 +23,6 @@ struct EvictionRanking {
     }
 
     private static let systemPriority: Int32 = 2_000_000_000
-
-    private static func isOver(_ pod: CoreV1.Pod) -> Bool {
-        [.succeeded, .failed].contains(pod.status.phase) || pod.metadata.deletionTimestamp != nil
-    }
 
     /// A pod's sort key. Its fields are compared in order, and the pod with the smaller key is evicted first.
     private struct Key: Hashable, Comparable {

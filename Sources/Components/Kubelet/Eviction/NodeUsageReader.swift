@@ -31,18 +31,33 @@ struct NodeUsageReader: Sendable {
     }
 
     let system: any SystemCalls
-    /// A directory on the file system of pods' volumes and logs.
-    let nodeFS: String
+    let configuration: Kubelet.Configuration
     /// A directory on the file system of images and writable layers; nil when the runtime does not tell.
     let imageFS: String?
 
     func read() -> NodeUsage {
+        let nodeFS = self.configuration.rootDirectory
         var usage = NodeUsage()
-        usage.readings[.memoryAvailable] = Memory.read()?.reading
+        usage.readings[.memoryAvailable] = self.memory()
         usage.readings[.pidAvailable] = Self.processes()
-        self.add(self.nodeFS, space: .nodeFSAvailable, inodes: .nodeFSInodesFree, to: &usage)
-        self.add(self.imageFS ?? self.nodeFS, space: .imageFSAvailable, inodes: .imageFSInodesFree, to: &usage)
+        self.add(nodeFS, space: .nodeFSAvailable, inodes: .nodeFSInodesFree, to: &usage)
+        self.add(self.imageFS ?? nodeFS, space: .imageFSAvailable, inodes: .imageFSInodesFree, to: &usage)
         return usage
+    }
+
+    /// If memory is reserved, the pods can run short in their cgroup while the node still has some. Kubernetes calls
+    /// that signal `allocatableMemory.available`.
+    private func memory() -> NodeUsage.Reading? {
+        guard var reading = Memory.read()?.reading else { return nil }
+        guard self.configuration.reserved["memory"] != nil, let mounts = try? self.system.mountTable() else {
+            return reading
+        }
+        let layout = CgroupLayout(mounts)
+        guard let group = SystemContainer.pods.group(self.configuration, layout: layout) else { return reading }
+        let pods = CgroupUsage(group: group, layout: layout)
+        guard let limit = pods.memoryLimit else { return reading }
+        reading.available = min(reading.available, Int64(clamping: limit - min(limit, pods.workingSetBytes)))
+        return reading
     }
 
     private func add(_ path: String, space: EvictionSignal, inodes: EvictionSignal, to usage: inout NodeUsage) {

@@ -38,6 +38,11 @@ extension PodMachine {
             self.updateTermination { $0.isDeleted = true }
         }
 
+        /// Lowers the limit on the grace period of a pod that is terminating.
+        mutating func limitGrace(to limit: Duration) {
+            self.updateTermination { $0.graceMax = min($0.graceMax ?? limit, limit) }
+        }
+
         /// Moves the end of the containers' shared grace period to `wanted` if that is earlier, and returns the end.
         mutating func shortenGrace(to wanted: Instant) -> Instant {
             let deadline = min(self.termination?.deadline ?? wanted, wanted)

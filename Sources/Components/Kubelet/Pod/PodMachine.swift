@@ -190,9 +190,12 @@ struct PodMachine: Sendable {
         self.desired = desired
     }
 
-    /// Fails the pod by the kubelet's own decision, unless it is already terminating.
+    /// Fails the pod by the kubelet's own decision. One that is already terminating only gets less time.
     private mutating func fail(with end: PodEnd, into actions: inout [PodAction]) {
-        guard self.phase.isRunning else { return }
+        guard self.phase.isRunning else {
+            if !end.isRejection { self.phase.limitGrace(to: end.grace) }
+            return
+        }
         let reason = WaitingReason(end.reason, end.message)
         let failure = Failure(reason: reason, isRejection: end.isRejection, isDisruption: end.isDisruption)
         self.phase.terminate(failure: failure, graceMax: end.grace)
