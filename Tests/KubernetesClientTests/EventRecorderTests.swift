@@ -3,10 +3,11 @@ import KubernetesAPI
 import KubernetesClient
 import TestSupport
 import Testing
+import Transport
 
 struct EventRecorderTests {
     @Test func anEventWaitsForAServerThatIsAwayButNotForOneThatRefusesIt() async throws {
-        let server = ScriptedServer([.failure(ClientError(.unreachable, "away")), .status(403), .status(403)])
+        let server = ScriptedServer([.failure(TransportError(.connectFailed, "away")), .status(403), .status(403)])
         let (clock, client) = (ManualWallClock(), KubernetesClient(transport: server))
         let recorder = EventRecorder(client: client, component: "test", clock: clock, logger: CapturedLog().logger)
         for name in ["first", "second"] {

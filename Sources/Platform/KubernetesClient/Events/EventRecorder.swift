@@ -104,7 +104,7 @@ package final class EventRecorder: Sendable {
             self.state.withLock { $0.correlator.forget(event) }
         } catch {
             self.logger.failed(to: "write event", cause: error)
-            return ![.unreachable, .interrupted].contains((error as? ClientError)?.code)
+            return error is StatusError
         }
         return true
     }
