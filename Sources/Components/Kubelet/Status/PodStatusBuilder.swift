@@ -54,7 +54,7 @@ struct PodStatusBuilder {
         status.phase = self.phase(status, isInitialized: isInitialized)
         let conditionsPhase = self.isDeletedWhilePending(status) ? .pending : status.phase
         let wasInitialized = isInitialized || status.containerStatuses.contains(where: \.hasRun)
-        if self.isOver, wasInitialized || self.hasRunLastSidecar(status) {
+        if self.isOver, wasInitialized || self.hasPassedLastInitContainer(status) {
             status.containerStatuses = status.containerStatuses.map(Self.ended)
         }
         if self.isOver { status.initContainerStatuses = Self.ended(initContainers: status.initContainerStatuses) }
@@ -113,10 +113,12 @@ struct PodStatusBuilder {
         return self.lifecycle.terminalPhase == nil && !status.containerStatuses.allSatisfy(\.hasRun)
     }
 
-    /// True if the last init container is a sidecar that has run, so that it was the main containers' turn.
-    private func hasRunLastSidecar(_ status: CoreV1.PodStatus) -> Bool {
-        self.initContainers.last.map(PodLifecycle.isSidecar) == true
-            && status.initContainerStatuses.last?.hasRun == true
+    /// True if it was the main containers' turn, even though the sidecars have stopped since.
+    private func hasPassedLastInitContainer(_ status: CoreV1.PodStatus) -> Bool {
+        guard let container = self.initContainers.last, let last = status.initContainerStatuses.last else {
+            return false
+        }
+        return PodLifecycle.isSidecar(container) ? last.hasRun : last.state.terminated?.exitCode == 0
     }
 
     private func fillAddresses(_ status: inout CoreV1.PodStatus) {
