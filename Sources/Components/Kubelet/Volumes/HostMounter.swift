@@ -133,9 +133,11 @@ struct HostMounter: Sendable {
     private func isBoundElsewhere(_ target: String) throws -> Bool {
         let table = try self.context.system.mountTable()
         guard let own = table.entry(at: target), let identity = Files.identity(of: target) else { return false }
-        return table.entries.contains { other in
+        // The kubelet's directory may be mounted at a second path, where the pod's own volume shows again.
+        let others = table.entries.filter { !$0.target.contains("/\(self.pod.metadata.uid)/") }
+        return others.contains { other in
             // Other file systems are not touched, because they may not answer.
-            other.target != own.target && other.source == own.source && other.root == own.root
+            other.source == own.source && other.root == own.root
                 && Files.parent(other.target).hasSuffix("~\(Self.localPlugin)")
                 && Files.identity(of: other.target).map { $0 == identity } ?? false
         }
