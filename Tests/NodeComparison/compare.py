@@ -88,8 +88,10 @@ def await_rest(step, quiet_seconds, look):
     while True:
         time.sleep(2)
         seen, now = look(), time.monotonic()
-        if seen != former:
-            former, changed_at = seen, now
+        # A container that cannot be pulled shows two back-offs in turn, which would grow beyond any patience.
+        steady = [(key, value) for each in seen.values() for key, value in each.items() if ".state.waiting." not in key]
+        if steady != former:
+            former, changed_at = steady, now
         is_busy = now - start < PATIENCE_SECONDS and any(is_under_way(each, step, seen[each]) for each in seen)
         is_quiet = now - changed_at > quiet_seconds or now - start > 3 * PATIENCE_SECONDS
         if not seen or (is_quiet and not is_busy):

@@ -39,6 +39,7 @@ IGNORED = [
 DOUBTS = [
     # Kubernetes forgets a container's earlier run when it removes that run from the runtime, at a time of its choice.
     (r"(\w+): (status\.\w+\.([\w-]+)\.lastState) = \{\}", r"\1: (\2|log of \3&previous)"),
+    (r"(\w+: log of [\w-]+&previous)=true = 200 unable to retrieve container logs", r"\1"),
     # A probe may meet a container that has just been killed, and have it killed again.
     (rf"(\w+): event Warning Unhealthy of {CONTAINER}: Liveness .*connection (refused|reset)",
      r"\1: event (Normal Killing|Warning FailedPreStopHook) of .*\2"),
@@ -51,9 +52,9 @@ DOUBTS = [
      r"fault: (running|.*\1)|.*: event Warning BackOff of .*\1"),
     # Kubernetes' next kubelet restarts no container of a pod whose volumes it cannot make again. Martlet's does.
     (r"seed .*((ConfigMap|Secret|ServiceAccount) is deleted|loses a key).*the kubelet restarts", r"fault|deletion"),
-    # It also forgets the addresses of a pod that has ended.
+    # It also forgets the addresses of a pod that has ended, and acknowledges later changes to its spec.
     (r"seed .*the kubelet restarts(?s:.*)\nfault: status\.phase = (Failed|Succeeded)",
-     r"(fault|deletion): status.podIP"),
+     r"(fault|deletion): status\.(podIP|.*observedGeneration)"),
     # A subPath that is created in a volume of API objects has the mode of that volume's top.
     (r"(\w+: \S+ sees file /volumes/(config|secret|downward|projected)/a) = d", r"\1$"),
     # containerd may blame an ephemeral container for a kill that the pod's memory limit has caused in another one.

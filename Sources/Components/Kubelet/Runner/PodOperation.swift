@@ -50,7 +50,10 @@ struct PodOperation: Sendable {
         case .stopSandbox(let id): return .sandboxStopped(id: id, await self.stopSandbox(id))
         case .inspectImage(let name): return .imageInspected(container: name, await self.inspectImage(name))
         case .pullImage(let name): return .imagePulled(container: name, await self.pullImage(name))
-        case .startContainer(let request): return await self.start(request)
+        case .startContainer(let request):
+            let result = await self.start(request)
+            self.countFailedUserNamespace(result)
+            return result
         case .runPreStop(let id, let name, let timeout): return await self.runPreStop(id, name: name, timeout: timeout)
         case .stopContainer(let id, _, let grace): return await self.stop(id, grace)
         case .removeContainers(let ids):
@@ -121,6 +124,13 @@ struct PodOperation: Sendable {
             if hasOwnUsers { self.context.counters.failedUserNamespaces.add(to: []) }
             return .failure(OperationError("\(error)"))
         }
+    }
+
+    /// Most faults of a user namespace show only when the pod's first container starts.
+    private func countFailedUserNamespace(_ result: PodInput?) {
+        guard self.pod.spec.hostUsers == false, case .containerStarted(_, _, .some) = result else { return }
+        guard self.snapshot.observation.containers.isEmpty else { return }
+        self.context.counters.failedUserNamespaces.add(to: [])
     }
 
     private func makeGroup() async throws {

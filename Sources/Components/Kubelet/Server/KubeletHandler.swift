@@ -64,6 +64,7 @@ struct KubeletHandler: HTTPHandler {
         case "pods":
             let list = CoreV1.PodList { $0.items = self.pods.pods }
             try await Self.reply(response, status: 200, bytes: list.json(), type: "application/json")
+        case "runningpods": try await self.runningPods(response)
         case "stats" where target.segments == ["stats", "summary"]:
             let isShort = target.query["only_cpu_and_memory"] == "true"
             let summary = await StatsSummary(
@@ -102,6 +103,33 @@ struct KubeletHandler: HTTPHandler {
         )
     }
 
+    /// Lists the pods that run according to the runtime, with only their names and those of their containers.
+    private func runningPods(_ response: HTTPResponseWriter) async throws {
+        let sandboxes: [CRI.PodSandbox]
+        let containers: [CRI.Container]
+        do throws(CRIError) {
+            sandboxes = try await self.context.cri.listPodSandboxes().filter { $0.state == .sandboxReady }
+            containers = try await self.context.cri.listContainers().filter { $0.state == .containerRunning }
+        } catch {
+            return try await Self.reply(response, status: 500, text: "\(error)")
+        }
+        var list = CoreV1.PodList()
+        list.items = sandboxes.map { sandbox in
+            var pod = CoreV1.Pod()
+            pod.metadata.namespace = sandbox.metadata.namespace
+            pod.metadata.name = sandbox.metadata.name
+            pod.metadata.uid = sandbox.metadata.uid
+            pod.spec.containers = containers.filter { $0.podSandboxId == sandbox.id }.map { container in
+                CoreV1.Container {
+                    $0.name = container.metadata.name
+                    $0.image = container.image.image
+                }
+            }
+            return pod
+        }
+        try await Self.reply(response, status: 200, bytes: list.json(), type: "application/json")
+    }
+
     /// The host's logs.
     private static func logs(path: String, target: RequestTarget, to response: HTTPResponseWriter) async throws {
         let below = target.segments.dropFirst().joined(separator: "/")
@@ -114,7 +142,7 @@ struct KubeletHandler: HTTPHandler {
         let first = target.segments.first ?? ""
         let known: Set<String> = [
             "attach", "configz", "containerLogs", "csi", "exec", "flagz", "healthz", "logs", "metrics", "pods",
-            "portForward", "run", "stats", "statusz",
+            "portForward", "run", "runningpods", "stats", "statusz",
         ]
         let path = known.contains(first) ? first : "other"
         let isLong = ["attach", "exec", "portForward", "run"].contains(path) || target.query["follow"] == "true"
