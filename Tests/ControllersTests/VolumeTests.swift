@@ -44,6 +44,23 @@ struct VolumeTests {
         simulation.world.get(Volume.self, ObjectKey(name: name))
     }
 
+    @Test func aVolumeThatAClaimNamesMustFitIt() {
+        let volumes = [
+            "requested PV is too small": Self.volume("v", "4Gi"),
+            "storageClassName does not match": Self.volume("v", "5Gi") { $0.spec.storageClassName = "fast" },
+            "incompatible volumeMode": Self.volume("v", "5Gi") { $0.spec.volumeMode = "Block" },
+            "incompatible accessMode": Self.volume("v", "5Gi") { $0.spec.accessModes = ["ReadOnlyMany"] },
+        ]
+        for (cause, volume) in volumes {
+            var simulation = Simulation([VolumeBinderController()])
+            simulation.create(volume)
+            simulation.create(Self.claim { $0.spec.volumeName = "v" })
+            simulation.run()
+            #expect(self.claim(simulation)?.status.phase == "Pending")
+            #expect(simulation.events.last?.hasSuffix("Cannot bind to requested volume \"v\": \(cause)") == true)
+        }
+    }
+
     @Test func smallestSufficientVolumeIsBoundBothWays() {
         var simulation = Simulation([VolumeBinderController()])
         simulation.create(Self.volume("large", "20Gi"))

@@ -14,7 +14,7 @@ struct ClaimBinding {
             return result
         }
         guard let volume = self.volume(world) else { return self.pending() }
-        guard let reference = volume.spec.claimRef else { return self.bind(to: volume) }
+        guard let reference = volume.spec.claimRef else { return self.bind(toNamed: volume) }
         if reference.isReserved(for: self.claim) { return self.bind(to: volume) }
         let text = "volume \"\(volume.metadata.name)\" already bound to a different claim."
         return self.pending(EventNote(object: self.claim, type: .warning, reason: "FailedBinding", message: text))
@@ -116,6 +116,14 @@ struct ClaimBinding {
     }
 
     // MARK: Binding
+
+    private func bind(toNamed volume: CoreV1.PersistentVolume) -> Reconciliation {
+        guard let cause = VolumeMatch(claim: self.claim, node: nil).mismatch(volume) else {
+            return self.bind(to: volume)
+        }
+        let text = "Cannot bind to requested volume \"\(volume.metadata.name)\": \(cause)"
+        return self.pending(EventNote(object: self.claim, type: .warning, reason: "VolumeMismatch", message: text))
+    }
 
     private func bind(to volume: CoreV1.PersistentVolume) -> Reconciliation {
         var writes: [Write] = []

@@ -21,15 +21,25 @@ package struct VolumeMatch: Sendable {
         }
     }
 
-    private func suffices(_ volume: CoreV1.PersistentVolume) -> Bool {
-        guard volume.spec.claimRef == nil, volume.metadata.deletionTimestamp == nil else { return false }
-        guard volume.status.phase == .available, self.isClassRight(volume) else { return false }
-        guard (volume.spec.volumeMode ?? .filesystem) == (self.claim.spec.volumeMode ?? .filesystem) else {
-            return false
+    /// Returns the reason why the PVC cannot have a PV even if it names it, in Kubernetes' words; nil if it can.
+    package func mismatch(_ volume: CoreV1.PersistentVolume) -> String? {
+        let wanted = self.claim.spec
+        if volume.metadata.deletionTimestamp != nil {
+            return "the volume is marked for deletion \"\(volume.metadata.name)\""
         }
-        guard Set(self.claim.spec.accessModes).isSubset(of: volume.spec.accessModes) else { return false }
-        let wanted = self.claim.spec.resources.requests["storage"]?.amount ?? .zero
-        guard Self.capacity(volume) >= wanted, self.isReachable(volume) else { return false }
+        let size = wanted.resources.requests["storage"]?.amount ?? .zero
+        if Self.capacity(volume) < size { return "requested PV is too small" }
+        if volume.spec.storageClassName != (wanted.storageClassName ?? "") { return "storageClassName does not match" }
+        if !self.isClassRight(volume) { return "volumeAttributesClassName does not match" }
+        if (volume.spec.volumeMode ?? .filesystem) != (wanted.volumeMode ?? .filesystem) {
+            return "incompatible volumeMode"
+        }
+        return Set(wanted.accessModes).isSubset(of: volume.spec.accessModes) ? nil : "incompatible accessMode"
+    }
+
+    private func suffices(_ volume: CoreV1.PersistentVolume) -> Bool {
+        guard volume.spec.claimRef == nil, volume.status.phase == .available else { return false }
+        guard self.mismatch(volume) == nil, self.isReachable(volume) else { return false }
         guard let selector = self.claim.spec.selector else { return true }
         return (try? LabelSelector(selector))?.matches(volume.metadata.labels) ?? false
     }
