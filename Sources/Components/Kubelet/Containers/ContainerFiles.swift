@@ -159,6 +159,7 @@ struct ContainerFiles {
         let target = self.paths.subPath(of: volume, container: self.container.name, index: index)
         do {
             try SubPath(volume: hostPath, path: subPath).bind(at: target, in: self.paths.openRoot(), self.system)
+            if !self.pod.spec.hasBidirectionalMounts { try self.system.shieldOrigin(ofBindAt: target) }
             return target
         } catch {
             // The details are only logged, so that the pod's status does not reveal the host's layout.

@@ -18,9 +18,10 @@ struct SubPath {
     /// Bind-mounts the subpath at `target` in the pod's directory. A missing subpath is created as a directory.
     func bind(at target: String, in pod: ConfinedDirectory, _ system: any SystemCalls) throws {
         let place = try self.open()
-        if try system.mountTable().entries.contains(where: { $0.target == target }) {
+        let former = try system.mountTable().entries(below: target)
+        if !former.isEmpty {
             if let there = Files.identity(of: target), let here = Files.identity(of: place), there == here { return }
-            try system.unmount(target)
+            try system.unmount(all: former)
         }
         try pod.makeDirectory(Files.parent(target), mode: 0o750)
         if try Self.status(of: place).st_mode & S_IFMT == S_IFDIR {

@@ -122,6 +122,8 @@ struct HostMounter: Sendable {
             return try MountFlags.lockedOptions(of: source) + (isReadOnly ? ["ro"] : [])
         }
         try await self.programs.mount(source, at: target, type: "", options: ["bind"] + volume.options + inherited)
+        guard !self.pod.spec.hasBidirectionalMounts else { return }
+        try await FileThreads.run { try self.context.system.shieldOrigin(ofBindAt: target) }
     }
 
     func giveToGroup(_ target: String, _ volume: HostVolume) async throws -> VolumeOwnership.Outcome {

@@ -44,3 +44,11 @@ extension CoreV1.PersistentVolume {
         return terms.contains { NodeTerm($0).isMet(byNode: node.metadata.name, labels: node.metadata.labels) }
     }
 }
+
+extension CoreV1.PodSpec {
+    /// True if what a container mounts in one of its volumes must reach the host.
+    var hasBidirectionalMounts: Bool {
+        let mounts = (self.initContainers + self.containers).flatMap(\.volumeMounts)
+        return mounts.contains { $0.mountPropagation == .bidirectional }
+    }
+}

@@ -1,6 +1,13 @@
 package import Linux
 
 extension SystemCalls {
+    /// Lets a bind mount receive the mounts of its origin, and send nothing back. A disk that the host later mounts
+    /// right on the origin covers the bind mount too, and would otherwise be unmounted with it. Blocking.
+    func shieldOrigin(ofBindAt target: String) throws(SyscallError) {
+        try self.mount(Mount(source: "none", target: target, flags: .slave))
+        try self.mount(Mount(source: "none", target: target, flags: .shared))
+    }
+
     /// Unmounts what pods have left, newest first. Blocking.
     ///
     /// What the host has mounted inside a `local` volume or a `subPath` also shows below the pod's bind mount. It stays
