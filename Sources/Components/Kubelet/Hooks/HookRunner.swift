@@ -9,8 +9,8 @@ struct HookRunner {
     /// Records an event about the pod.
     let record: (PodEvent) -> Void
 
-    /// The default timeout of a lifecycle hook.
-    private static let timeoutDefault = Duration.seconds(30)
+    /// The timeout of an HTTP postStart hook, which has none in Kubernetes.
+    private static let timeoutDefault = Duration.seconds(3600)
 
     func run(
         _ hook: CoreV1.LifecycleHandler,

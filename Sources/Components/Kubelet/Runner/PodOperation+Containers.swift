@@ -29,7 +29,9 @@ extension PodOperation {
         }
         await self.linkLog(of: request, id: id)
         if failure == nil, let hook = container.lifecycle?.postStart {
-            let result = await self.hooks.run(hook, of: container, id: id, timeout: nil)
+            let result = try? await self.context.clock.run(while: self.isWanted) {
+                await self.hooks.run(hook, of: container, id: id, timeout: nil)
+            }
             if case .failure = result { failure = StartFailure(.postStart, "PostStartHook failed") }
         }
         let observed = try? await CRIObserver(cri: self.cri).container(id, sandboxID: request.sandboxID)

@@ -86,8 +86,6 @@ extension PodOperation {
         VolumeMounter(pod: self.pod, paths: self.paths, system: self.context.system, isFirst: self.isFirst)
     }
 
-    private var isWanted: @Sendable () -> Bool { { [shared] in shared.needsSetUp.withLock { $0 } } }
-
     private var hostMounter: HostMounter {
         var mounter = HostMounter(pod: self.pod, context: self.context, lock: self.tools.volumeLock)
         mounter.isFirst = self.isFirst

@@ -37,6 +37,8 @@ struct PodOperation: Sendable {
             self.tools.cluster.record($0, about: self.pod)
         }
     }
+    /// Returns false once the pod is to be stopped.
+    var isWanted: @Sendable () -> Bool { { [shared] in shared.needsSetUp.withLock { $0 } } }
     var paths: PodPaths { PodPaths(self.context.configuration, self.pod.metadata) }
 
     /// Performs the action and returns the input that answers it; nil if there is none, as after cancellation.

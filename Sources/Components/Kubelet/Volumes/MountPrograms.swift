@@ -58,27 +58,14 @@ struct MountPrograms: Sendable {
         }
         do {
             // `follow` ends the helper too, which would otherwise go on trying.
-            if try await self.finishes({ try await program.follow(arguments) { _ in } }) { return }
+            let outcome: Void? = try await self.clock.run(while: self.isWanted, secondsMax: Self.mountSecondsMax) {
+                try await program.follow(arguments) { _ in }
+            }
+            if outcome != nil { return }
         } catch let error as ProgramError {
             throw failure("exit status \(error.status)", output: error.complaint)
         }
         throw failure(self.isWanted() ? "no result after \(Self.mountSecondsMax)s" : "the pod has ended", output: "")
-    }
-
-    /// - Returns: false if the body was cancelled, because it took too long or is no longer wanted.
-    private func finishes(_ body: @escaping @Sendable () async throws -> Void) async throws -> Bool {
-        try await withThrowingTaskGroup(of: Bool.self) { group in
-            group.addTask {
-                try await body()
-                return true
-            }
-            group.addTask {
-                for _ in 0..<Self.mountSecondsMax where self.isWanted() { try await self.clock.sleep(for: .seconds(1)) }
-                return false
-            }
-            defer { group.cancelAll() }
-            return try await group.next() ?? false
-        }
     }
 
     /// Unmounts a disk. This fails while it is in use, so success means that all of its data are written.
