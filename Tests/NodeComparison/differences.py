@@ -40,6 +40,9 @@ DOUBTS = [
     # Kubernetes forgets a container's earlier run when it removes that run from the runtime, at a time of its choice.
     (r"(\w+): (status\.\w+\.([\w-]+)\.lastState) = \{\}", r"\1: (\2|log of \3&previous)"),
     (r"(\w+: log of [\w-]+&previous)=true = 200 unable to retrieve container logs", r"\1"),
+    # If it removes the last run of a deleted pod's container first, it reports the run before that as the last.
+    (r"fault: (status\S+)\.restartCount = (\d+)$(?s:.*)\ndeletion: \1\.restartCount = (?!\2)",
+     r"deletion: \1\.(restartCount|state)"),
     # A probe may meet a container that has just been killed, and have it killed again.
     (rf"(\w+): event Warning Unhealthy of {CONTAINER}: Liveness .*connection (refused|reset)",
      r"\1: event (Normal Killing|Warning FailedPreStopHook) of .*\2"),
@@ -51,7 +54,11 @@ DOUBTS = [
     (rf"recovery: event Warning Failed of {CONTAINER}: Error: failed to sync \w+ cache",
      r"fault: (running|.*\1)|.*: event Warning BackOff of .*\1"),
     # Kubernetes' next kubelet restarts no container of a pod whose volumes it cannot make again. Martlet's does.
-    (r"seed .*((ConfigMap|Secret|ServiceAccount) is deleted|loses a key).*the kubelet restarts", r"fault|deletion"),
+    (r"seed .*((ConfigMap|Secret|ServiceAccount) is deleted|loses a key).*the kubelet restarts",
+     r"fault|deletion|release: (event|journal)"),
+    # Before 1.35, it also probes a running container's startup again, so that its liveness probe does not count.
+    (r"seed .*liveness fails; the kubelet restarts(?s:.*)\nfault: event .* Startup probe failed",
+     r"fault|deletion|release: (event|journal)"),
     # It also forgets the addresses of a pod that has ended, and acknowledges later changes to its spec.
     (r"seed .*the kubelet restarts(?s:.*)\nfault: status\.phase = (Failed|Succeeded)",
      r"(fault|deletion): status\.(podIP|.*observedGeneration)"),
@@ -61,6 +68,9 @@ DOUBTS = [
     (r"(\w+: status\.ephemeralContainerStatuses\S+\.reason) = OOMKilled", r"\1"),
     # Kubernetes does not look at a pod's changes during the two minutes for which it waits for a volume.
     (rf"start: {STATUS}\.volumeMounts\.share\.", r"(change|fault): (status|event|log)"),
+    # So it starts a pod whose deadline has passed in that time, which Martlet has failed by then.
+    (rf"seed .*deadline passes(?s:.*)\nstart: {STATUS}\.volumeMounts\.share\.",
+     r"recovery|deletion|release: (event|journal)"),
     # Kubernetes fails a pending pod that is deleted only once its volumes are unmounted, which needs their driver.
     (r"deletion: status\.phase = Pending", r"deletion: status"),
 ]
