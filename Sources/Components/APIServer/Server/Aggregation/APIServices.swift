@@ -11,8 +11,6 @@ final class APIServices: Sendable {
         var remote: [String: APIService] = [:]
         /// Discovery results of the aggregated API servers, by APIService name.
         var offers: [String: RemoteVersion.Offer] = [:]
-        /// The specs that passed this server's latest availability check, by APIService name.
-        var passed: [String: APIRegistrationV1.APIServiceSpec] = [:]
         var generation = 0
         var observers: [AsyncStream<Void>.Continuation] = []
     }
@@ -47,24 +45,11 @@ final class APIServices: Sendable {
         self.state.withLock { $0.remote.isEmpty ? nil : $0.remote["\(group)/\(version)"] }
     }
 
-    /// True if requests may be forwarded to the server of `service`.
-    ///
-    /// This server's own check counts before its result comes back from the store as the `Available` condition, so that
-    /// a client that has read the condition is never refused.
-    func isAvailable(_ service: APIService) -> Bool {
-        service.isAvailable || self.state.withLock { $0.passed[service.metadata.name] == service.spec }
-    }
-
     /// True once requests are routed by this version of the spec of `service`.
     func routes(by service: APIService) -> Bool {
         self.state.withLock { state in
             state.services.values.contains { $0.metadata.name == service.metadata.name && $0.spec == service.spec }
         }
-    }
-
-    /// Remembers the result of an availability check.
-    func note(hasPassed: Bool, _ service: APIService) {
-        self.state.withLock { $0.passed[service.metadata.name] = hasPassed ? service.spec : nil }
     }
 
     /// Records the discovery result of an APIService.
@@ -105,7 +90,6 @@ final class APIServices: Sendable {
             )
             let names = Set(remote.map(\.metadata.name))
             state.offers = state.offers.filter { names.contains($0.key) }
-            state.passed = state.passed.filter { names.contains($0.key) }
             state.generation += 1
             return state.observers
         }

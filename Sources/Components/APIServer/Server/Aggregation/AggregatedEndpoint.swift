@@ -5,6 +5,7 @@ internal import Transport
 
 /// Proxies requests for aggregated group versions to their API servers.
 struct AggregatedEndpoint: Sendable {
+    let stored: StoredObjects
     let services: APIServices
     let servers: AggregatedServers
     /// This server's own front proxy settings, which name the headers that it trusts.
@@ -19,7 +20,7 @@ struct AggregatedEndpoint: Sendable {
         guard let (group, version) = Self.version(isDescription ? String(path.dropFirst(description.count)) : path),
             let service = self.services.remote(group: group, version: version)
         else { return nil }
-        guard self.services.isAvailable(service),
+        guard await self.isAvailable(service),
             let peer = try? await self.servers.peer(of: service, path: request.target)
         else { return Self.unavailable("service unavailable") }
         let (user, auditID) = (request.user, request.notes.auditID)
@@ -35,6 +36,15 @@ struct AggregatedEndpoint: Sendable {
         guard path.hasPrefix("/apis/") else { return nil }
         let segments = path.split(separator: "/", maxSplits: 3)
         return segments.count < 3 ? nil : (String(segments[1]), String(segments[2]))
+    }
+
+    /// Requests are forwarded from the moment at which a client can read the `Available` condition. The cache may lag,
+    /// so the store is asked before one is refused.
+    private func isAvailable(_ service: APIRegistrationV1.APIService) async -> Bool {
+        if service.isAvailable { return true }
+        let name = service.metadata.name
+        let current = try? await self.stored.find(APIRegistrationV1.APIService.self, namespace: "", name: name)
+        return current?.spec == service.spec && current?.isAvailable == true
     }
 
     /// Returns a "service unavailable" response. As in Kubernetes, it is plain text, not a `Status`.

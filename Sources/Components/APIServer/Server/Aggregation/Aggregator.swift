@@ -23,6 +23,7 @@ final class Aggregator: Sendable {
         )
         self.services = services
         self.endpoint = AggregatedEndpoint(
+            stored: service.stored,
             services: services,
             servers: servers,
             proxy: configuration.proxyAuthentication

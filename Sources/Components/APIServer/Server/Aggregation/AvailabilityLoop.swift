@@ -107,7 +107,6 @@ struct AvailabilityLoop: Sendable {
         var isWell = true
         if service.spec.service != nil {
             guard self.services.routes(by: service) else { return false }
-            self.services.note(hasPassed: outcome == .passed, service)
             isWell = outcome == .passed ? await self.readOffer(of: service) : false
             if !isWell { self.markStale(service) }
         }
