@@ -394,7 +394,7 @@ loses_the_nfs_server() {
 
 keeps_the_export() {
     timeout 240 mctl delete pod nfs-one nfs-two
-    not findmnt --types nfs,nfs4
+    not grep -E ' nfs4? ' /proc/mounts
     prints first cat /srv/export/file
 }
 
