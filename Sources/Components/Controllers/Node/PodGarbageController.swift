@@ -12,7 +12,6 @@ package struct PodGarbageController: Controller {
     static let quarantine = Duration.seconds(40)
     /// Interval for rechecking whether the node is back and pending deletions have completed.
     static let checkPeriod = Duration.seconds(10)
-    private static let outOfServiceTaint = "node.kubernetes.io/out-of-service"
 
     private static let terminated = ObjectIndex("terminated") { message in
         CoreV1.Pod(underlying: message).isTerminated ? [""] : []
@@ -50,7 +49,7 @@ package struct PodGarbageController: Controller {
                 guard change.old != nil, let node = change.new.map(CoreV1.Node.init(underlying:)) else {
                     return [.node(name)]
                 }
-                guard Self.isOutOfService(node) else { return [] }
+                guard node.isOutOfService else { return [] }
                 return world.list(CoreV1.Pod.self, by: .nodeName, name).filter(\.metadata.isDeleting).map {
                     .pod(ObjectKey($0.metadata))
                 }
@@ -73,14 +72,9 @@ package struct PodGarbageController: Controller {
         guard let pod = world.get(CoreV1.Pod.self, key), pod.metadata.isDeleting else { return Reconciliation() }
         if !pod.spec.nodeName.isEmpty {
             let node = world.get(CoreV1.Node.self, ObjectKey(name: pod.spec.nodeName))
-            guard node.map(Self.isOutOfService) ?? false else { return Reconciliation() }
+            guard node?.isOutOfService == true else { return Reconciliation() }
         }
         return Reconciliation(Self.remove(pod))
-    }
-
-    static func isOutOfService(_ node: CoreV1.Node) -> Bool {
-        node.spec.taints.contains { $0.key == Self.outOfServiceTaint }
-            && !node.status.conditions.contains { $0.type == .ready && $0.status == .true }
     }
 
     // MARK: Pods of nodes that are gone

@@ -28,6 +28,20 @@ package struct VolumeAttachmentController: Controller {
         return [source.persistentVolumeName].compactMap { $0 }
     }
 
+    /// The parts of a Node that decide whether its volumes may be detached.
+    private struct Hold: Equatable {
+        let volumesInUse: [String]
+        let isOutOfService: Bool
+        let unreachableSince: Instant?
+
+        init(_ message: Message) {
+            let node = CoreV1.Node(underlying: message)
+            self.volumesInUse = node.status.volumesInUse
+            self.isOutOfService = node.isOutOfService
+            self.unreachableSince = node.unreachableSince
+        }
+    }
+
     /// Makes the controller.
     package init() {}
 
@@ -41,7 +55,9 @@ package struct VolumeAttachmentController: Controller {
                 return Self.volumes(of: own)
             },
             Watch(CoreV1.Node.resource) { change, world in
-                Self.volumes(of: world.list(StorageV1.VolumeAttachment.self, by: Self.byNode, change.metadata.name))
+                guard change.old.map(Hold.init) != change.new.map(Hold.init) else { return [] }
+                let name = change.metadata.name
+                return Self.volumes(of: world.list(StorageV1.VolumeAttachment.self, by: Self.byNode, name))
             },
             Watch(CoreV1.PersistentVolumeClaim.resource) { change, _ in
                 let claims = [change.old, change.new].compactMap { $0 }.map(CoreV1.PersistentVolumeClaim.init)
@@ -111,10 +127,9 @@ package struct VolumeAttachmentController: Controller {
     ) {
         let key = ObjectKey(name: attachment.spec.nodeName)
         let node = world.get(CoreV1.Node.self, key)
-        if let node, Self.isInUse(attachment, on: node), !PodGarbageController.isOutOfService(node) {
-            let readiness = node.status.conditions.first { $0.type == .ready }
-            guard let readiness, readiness.status == .unknown else { return }
-            let deadline = readiness.lastTransitionTime.instant + Self.unmountPatience
+        if let node, Self.isInUse(attachment, on: node), !node.isOutOfService {
+            guard let since = node.unreachableSince else { return }
+            let deadline = since + Self.unmountPatience
             guard deadline <= now else { return result.requeue(at: deadline) }
             result.warning = "detaching the volume by force from node \(key.name), which is unreachable"
         }
@@ -127,7 +142,7 @@ package struct VolumeAttachmentController: Controller {
     private static func isInUse(_ attachment: StorageV1.VolumeAttachment, on node: CoreV1.Node) -> Bool {
         let driver = attachment.spec.attacher
         return node.status.volumesInUse.contains { name in
-            let handle = String(name.trimmingPrefix("kubernetes.io/csi/\(driver)^"))
+            let handle = String(name.trimmingPrefix(HashName.volumeInUse(handle: "", driver: driver)))
             let expected = HashName.volumeAttachment(handle: handle, driver: driver, node: node.metadata.name)
             return expected == attachment.metadata.name
         }
