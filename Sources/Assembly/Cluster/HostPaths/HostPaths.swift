@@ -175,8 +175,7 @@ struct HostPaths: Sendable {
     func release() throws {
         let system = LinuxSystemCalls()
         if self.hasKubelet, let place = Self.realPath(self.kubelet) {
-            let isOwn = self.record.has(.mount, self.kubelet)
-            try system.unmount(all: system.mountTable().entries(below: place).filter { isOwn || $0.target != place })
+            try system.unmount(below: place, includingIt: self.record.has(.mount, self.kubelet))
         }
         let namespaces = (try? Files.names(in: self.networkNamespaces)) ?? []
         let own = namespaces.filter(Self.isPodNamespace)

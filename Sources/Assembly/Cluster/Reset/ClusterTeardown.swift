@@ -157,7 +157,7 @@ package struct ClusterTeardown {
         let data = OwnedDirectory.data(self.options).place
         let places = ["kubelet", "sandboxes", "containers"].map { "\(data)/\($0)" }
         for place in [OwnedDirectory.state(self.options).place] + places {
-            try system.unmount(all: system.mountTable().entries(below: place).filter { $0.target != place })
+            try system.unmount(below: place, includingIt: false)
         }
         try self.options.hostPaths?.release()
     }

@@ -282,9 +282,7 @@ struct CSIMounter: Sendable {
         try await found.tryEach { place, record in
             try await self.lock.with(record.lockKey) {
                 try await self.unpublish(record)
-                let root = self.root
-                let isShared = try await FileThreads.run { try !record.otherUsers(below: root).isEmpty }
-                if !isShared, !record.staging.isEmpty { try await self.unstage(record) }
+                try await self.unstageUnlessShared(record)
                 // The record is removed last. Until then the node reports the volume in use, and failures are retried.
                 try await FileThreads.run { try Files.removeTree(place) }
             }
@@ -300,11 +298,14 @@ struct CSIMounter: Sendable {
         try await self.clear(record.target)
     }
 
-    private func unstage(_ record: CSIRecord) async throws {
+    private func unstageUnlessShared(_ record: CSIRecord) async throws {
+        guard !record.staging.isEmpty,
+            try await FileThreads.run({ try record.otherUsers(below: self.root).isEmpty })
+        else { return }
         do {
             try await self.drivers.driver(record.driver).client.unstage(volume: record.handle, at: record.staging)
         } catch let error where record.isRefused && (error as? CRIError)?.isUncertain != true {
-            // Even a refused volume may be staged, so a driver that does not answer is asked again.
+            // The driver may not know a volume that it has refused. Only a clear answer counts, as it may be staged.
         }
         try await self.clear(record.staging)
     }

@@ -57,11 +57,13 @@ struct CSIRecord: Hashable, Sendable {
 
     /// Returns the records of a pod's volumes, each with its directory. Blocking.
     static func all(ofPod directory: String) throws -> [(directory: String, record: CSIRecord)] {
-        try ["volumes", "volumeDevices"].flatMap { kind -> [(directory: String, record: CSIRecord)] in
+        try Self.directories(ofPod: directory).compactMap { place in try CSIRecord(in: place).map { (place, $0) } }
+    }
+
+    private static func directories(ofPod directory: String) throws -> [String] {
+        try ["volumes", "volumeDevices"].flatMap { kind in
             let parent = "\(directory)/\(kind)/kubernetes.io~csi"
-            return try Files.names(inOptional: parent).compactMap { name in
-                try CSIRecord(in: "\(parent)/\(name)").map { ("\(parent)/\(name)", $0) }
-            }
+            return try Files.names(inOptional: parent).map { "\(parent)/\($0)" }
         }
     }
 
@@ -70,30 +72,15 @@ struct CSIRecord: Hashable, Sendable {
         try Self.all(ofPod: directory).first { $0.record.target == path }?.record
     }
 
-    /// The volumes of all pods. Blocking.
-    private static func all(below root: String) throws -> [CSIRecord] {
-        try Self.pods(below: root).flatMap { try Self.all(ofPod: $0).map(\.record) }
-    }
-
     /// The records of the other pods that use the volume. Blocking.
+    /// - Throws: if a record of the same PersistentVolume cannot be read. Other such records are their pods' trouble.
     func otherUsers(below root: String) throws -> [CSIRecord] {
-        try Self.all(below: root).filter {
-            $0.driver == self.driver && $0.handle == self.handle && $0.target != self.target
+        // Both a record's directory and that of its target have the PersistentVolume's name.
+        let name = Files.parent(self.target).split(separator: "/").last
+        let places = try PodPaths.directories(below: root).flatMap(Self.directories(ofPod:))
+        let records = try places.compactMap { place in
+            place.split(separator: "/").last == name ? try CSIRecord(in: place) : try? CSIRecord(in: place)
         }
-    }
-
-    /// Returns the attached volumes that pods use, with those of iSCSI, named as in the Node's `volumesInUse`. They
-    /// must not be detached. Blocking.
-    static func inUse(below root: String) throws -> [String] {
-        let attached = try Self.all(below: root).filter { !$0.attachment.isEmpty }
-        let names = attached.map { Self.uniqueName(driver: $0.driver, handle: $0.handle) }
-        return try Set(names + Self.pods(below: root).flatMap(ISCSIDisk.inUse)).sorted()
-    }
-
-    /// Returns a volume's name in `volumesInUse`.
-    static func uniqueName(driver: String, handle: String) -> String { "kubernetes.io/csi/\(driver)^\(handle)" }
-
-    private static func pods(below root: String) throws -> [String] {
-        try Files.names(inOptional: "\(root)/pods").map { "\(root)/pods/\($0)" }
+        return records.filter { $0.driver == self.driver && $0.handle == self.handle && $0.target != self.target }
     }
 }

@@ -15,6 +15,11 @@ struct PodPaths: Hashable, Sendable {
         self.logs = "\(configuration.podLogsDirectory)/\(metadata.namespace)_\(metadata.name)_\(metadata.uid)"
     }
 
+    /// Returns the directories of all pods, given the kubelet's root directory. Blocking.
+    static func directories(below root: String) throws(SyscallError) -> [String] {
+        try Files.names(inOptional: "\(root)/pods").map { "\(root)/pods/\($0)" }
+    }
+
     /// Opens the pod's directory, through which all its files are written, and creates it if it is missing. Blocking.
     @discardableResult func openRoot() throws(SyscallError) -> ConfinedDirectory {
         try ConfinedDirectory(creating: self.root, mode: 0o750)

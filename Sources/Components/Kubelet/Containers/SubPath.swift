@@ -18,10 +18,9 @@ struct SubPath {
     /// Bind-mounts the subpath at `target` in the pod's directory. A missing subpath is created as a directory.
     func bind(at target: String, in pod: ConfinedDirectory, _ system: any SystemCalls) throws {
         let place = try self.open()
-        let former = try system.mountTable().entries(below: target)
-        if !former.isEmpty {
+        if Files.kind(of: target) != nil {
             if let there = Files.identity(of: target), let here = Files.identity(of: place), there == here { return }
-            try system.unmount(all: former)
+            try system.unmount(below: target, includingIt: true)
         }
         try pod.makeDirectory(Files.parent(target), mode: 0o750)
         if try Self.status(of: place).st_mode & S_IFMT == S_IFDIR {

@@ -86,8 +86,7 @@ struct EvictionManager: Sendable {
     }
 
     private func isOver(uid: String) -> Bool {
-        guard let pod = self.pods.pod(uid: uid) else { return true }
-        return [.succeeded, .failed].contains(pod.status.phase)
+        self.pods.pod(uid: uid)?.status.hasTerminalPhase ?? true
     }
 
     // MARK: Shortage

@@ -146,7 +146,12 @@ struct NodeReporter: Sendable {
         let (root, system) = (self.configuration.rootDirectory, self.context.system)
         let disk = try? await FileThreads.run {
             try? Files.makeDirectories(root)
-            return (usage: try? system.usage(ofFileSystemAt: root), volumesInUse: try? CSIRecord.inUse(below: root))
+            return (usage: try? system.usage(ofFileSystemAt: root), volumesInUse: VolumesInUse(below: root))
+        }
+        if let failure = disk?.volumesInUse.failure {
+            self.context.logger.failed(to: "read the records of volumes", root, cause: failure)
+        } else {
+            self.context.logger.succeeded(to: "read the records of volumes", root)
         }
         let runtime: Result<CRI.StatusResponse, CRIError>
         do throws(CRIError) {

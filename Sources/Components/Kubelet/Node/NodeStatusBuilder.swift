@@ -20,8 +20,8 @@ struct NodeStatusBuilder {
     var runtime: CRI.StatusResponse?
     let images: [CRI.Image]
     let port: Int
-    /// The attached volumes that pods have, by their unique names; nil if their records cannot be read.
-    var volumesInUse: [String]?
+    /// The attached volumes that pods have; nil if they are unknown.
+    var volumesInUse: VolumesInUse?
     /// Capacity and allocatable of device plugins, by resource name.
     var devices: [String: (capacity: Int, allocatable: Int)] = [:]
 
@@ -108,7 +108,7 @@ struct NodeStatusBuilder {
         }
         status.declaredFeatures = self.declaredFeatures
         status.images = self.imageList
-        status.volumesInUse = self.volumesInUse ?? previous.volumesInUse
+        status.volumesInUse = self.volumesInUse?.list(after: previous.volumesInUse) ?? previous.volumesInUse
         status.conditions = self.conditions(previous: previous.conditions, now: now)
         return status
     }

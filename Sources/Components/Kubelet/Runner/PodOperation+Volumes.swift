@@ -1,4 +1,5 @@
 internal import Core
+internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
@@ -53,8 +54,10 @@ extension PodOperation {
                 let isReadOnly = volume.spec.volumeSource.persistentVolumeClaim?.readOnly ?? false
                 mounting = try await self.mount(persistent, isReadOnly: isReadOnly)
                 mounting.volume.group = persistent.supplementalGroup
-                // The pod may be unable to start on a volume that is full.
-                await self.tools.expander.expand(volume.spec, of: self.pod, at: mounting.volume.path)
+                // The pod may be unable to start on a volume that is full. Later, the expander looks by itself.
+                if self.shared.volumes.withLock({ $0[volume.name] == nil }) {
+                    await self.tools.expander.expand(volume.spec, of: self.pod, at: mounting.volume.path)
+                }
             } else {
                 mounting = try await self.mountInline(volume.spec)
             }
@@ -246,12 +249,17 @@ extension PodOperation {
     /// Waits until the Node lists a recorded volume in `volumesInUse`, after which the controller does not detach it.
     /// The attachment must then be checked again, since its deletion may have begun before.
     private func holdAttachment(driver: String, handle: String) async throws {
-        let name = CSIRecord.uniqueName(driver: driver, handle: handle)
+        let name = HashName.volumeInUse(handle: handle, driver: driver)
         let deadline = self.context.clock.steady() + Self.reportPatience
         self.tools.statusWakeup.signal()
-        // The cached Node may still list the volume for an earlier pod. Without a Node there is nothing to wait for.
-        while let node = try await self.tools.cluster.currentNode(self.context.node.name) {
-            if node.status.volumesInUse.contains(name) { return }
+        let (cluster, nodeName) = (self.tools.cluster, self.context.node.name)
+        // Without a Node there is nothing to wait for.
+        while let cached = try await cluster.node(nodeName) {
+            // The cached Node may still list the volume for an earlier pod, so the API server must confirm it.
+            if cached.status.volumesInUse.contains(name) {
+                guard let node = try await cluster.currentNode(nodeName) else { return }
+                if node.status.volumesInUse.contains(name) { return }
+            }
             guard self.context.clock.steady() < deadline else {
                 let cause = "Volume has not been added to the list of VolumesInUse in the node's volume status"
                 throw MountStepError(.attachment, cause)

@@ -149,7 +149,7 @@ final class PodRunner: Sendable {
     private func answer(to action: PodAction, _ snapshot: PodSnapshot) async -> PodInput? {
         let operation = PodOperation(tools: self.tools, shared: self.shared, snapshot: snapshot)
         let (activity, isSetUp) = action.blockingActivity
-        let isNeeded: @Sendable () -> Bool = { !isSetUp || self.shared.needsSetUp.withLock { $0 } }
+        let isNeeded: @Sendable () -> Bool = { !isSetUp || operation.isWanted() }
         return await BlockingWork.perform(activity, for: BlockingWork.Pod(snapshot.pod), while: isNeeded) {
             await operation.perform(action)
         }

@@ -168,9 +168,8 @@ struct HostMounter: Sendable {
 
     /// Unmounts a directory of the node from the pod's. Blocking.
     private func unbind(_ target: String) throws {
-        let table = try self.context.system.mountTable()
-        guard let own = table.entry(at: target) else { return }
-        try self.context.system.unmount(all: table.entries(below: own.target))
+        guard let place = Files.mountPoint(target) else { return }
+        try self.context.system.unmount(below: place, includingIt: true)
     }
 
     /// Unmounts a disk from the place that it has for all pods, and removes that.

@@ -81,11 +81,10 @@ struct ISCSIDisk: Hashable, Sendable {
         try paths.openRoot().write(json.encoded, to: "\(Self.records(ofPod: paths.root))/\(volume.name)", mode: 0o600)
     }
 
-    /// Returns the names in `volumesInUse` of a pod's PersistentVolumes. Blocking.
-    static func inUse(byPod directory: String) throws -> [String] {
+    /// Returns the names of a pod's PersistentVolumes. Blocking.
+    static func persistentVolumes(ofPod directory: String) throws -> [String] {
         let records = try Files.volumeRecords(in: Self.records(ofPod: directory))
-        let names = records.filter { $0.value["isPersistent"]?.bool == true }.keys
-        return names.map { CSIRecord.uniqueName(driver: LocalCSIDriver.name, handle: $0) }
+        return records.filter { $0.value["isPersistent"]?.bool == true }.map(\.key)
     }
 
     /// Returns a pod's disks, by the names of their volumes. Blocking.

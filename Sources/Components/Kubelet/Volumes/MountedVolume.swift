@@ -43,7 +43,7 @@ extension Files {
     /// - Throws: any other error, which must not be taken for a sign that the volume is unmounted.
     static func volumeRecord(at path: String) throws(SyscallError) -> JSONValue? {
         do {
-            let bytes = try Files.read(path)
+            let bytes = try Files.read(path, upTo: 64 << 10)
             return try? JSONParser.parse(bytes)
         } catch {
             guard error.isNotFound || error.errno == ENOTDIR else { throw error }
@@ -59,16 +59,20 @@ extension Files {
         }
         return records
     }
+
+    /// Returns a path as the mount table has it, without symbolic links; nil if its directory is missing. The path
+    /// itself is not looked at, because a file system that is mounted there may not answer. Blocking.
+    static func mountPoint(_ path: String) -> String? {
+        let parent = Files.parent(path)
+        guard let resolved = (try? Descriptor(path: parent, [.pathOnly, .directory]))?.path else { return nil }
+        return resolved + path.trimmingPrefix(parent)
+    }
 }
 
 extension MountTable {
-    /// Returns the topmost mount at a path. Only the directories above it are looked at, because the mounted file
-    /// system may not answer. Blocking.
+    /// Returns the topmost mount at a path, without touching it. Blocking.
     func entry(at path: String) -> Entry? {
-        // The table has paths without symbolic links.
-        let parent = Files.parent(path)
-        guard let resolved = (try? Descriptor(path: parent, [.pathOnly, .directory]))?.path else { return nil }
-        let target = resolved + path.trimmingPrefix(parent)
+        let target = Files.mountPoint(path)
         return self.entries.last { $0.target == target }
     }
 }

@@ -112,8 +112,7 @@ struct VolumeMounter {
     private func unmountAll(below directory: String) throws(SyscallError) {
         // Most pods have no subpaths, and reading the mount table is slow.
         guard let directory = (try? Descriptor(path: directory, [.pathOnly, .directory]))?.path else { return }
-        let entries = try self.system.mountTable().entries(below: directory)
-        try self.system.unmount(all: entries.filter { $0.target != directory })
+        try self.system.unmount(below: directory, includingIt: false)
     }
 
     /// Frees the disk space and memory of the pod's emptyDir volumes.
