@@ -18,11 +18,19 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
     package var code: Code
     /// The operation and the object, in lower case.
     package var message: String
+    /// The fault and its remedy as typed values; nil if `message` is all there is.
+    private(set) var finding: Finding?
 
     /// Makes an error of the given kind.
     package init(_ code: Code, _ message: String) {
         self.code = code
         self.message = message
+    }
+
+    /// Makes an error whose remedy `martlet status` can show, too.
+    init(_ code: Code, _ finding: Finding) {
+        self.init(code, finding.message)
+        self.finding = finding
     }
 
     package var description: String {

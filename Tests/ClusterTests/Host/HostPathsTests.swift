@@ -102,7 +102,7 @@ final class HostPathsTests {
             .otherNetwork(path: directory + "/05-other.conf"),
         ]
         #expect(self.paths.conflicts == expected)
-        #expect(expected.allSatisfy { $0.message.contains("networking.backend: none") })
+        #expect(expected.allSatisfy { $0.finding.message.contains("networking.backend: none") })
     }
 
     @Test func aProvidersRoutesAreNotTakenForTheMachines() {

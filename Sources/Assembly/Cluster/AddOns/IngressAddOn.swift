@@ -209,7 +209,7 @@ struct IngressAddOn: AddOn {
         guard options.addOns.ingress.isEnabled else { return [] }
         let remedy = "mctl get events -n default --field-selector reason=FailedToServeIngress"
         return SavedLines(path: Self.haproxy(options).omissionsPath).lines.prefix(3).map {
-            Finding("the ingress does not serve all routes", cause: $0, remedy: remedy)
+            Finding(.ingress, "the ingress does not serve all routes", cause: $0, remedy: remedy)
         }
     }
 

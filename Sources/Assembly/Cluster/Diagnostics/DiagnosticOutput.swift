@@ -34,8 +34,12 @@ extension LocalNode {
     /// The finding for a machine that gave no report.
     func silence(_ error: any Error) -> Finding {
         guard self.holder != nil else {
-            return Finding("\(self.name) is off", remedy: "martlet node start \(self.name)")
+            return Finding(.machineOff, "\(self.name) is off", steps: [.run("martlet node start \(self.name)")])
         }
-        return Finding("\(self.name) gave no report: \(error)", remedy: "martlet node start \(self.name)")
+        return Finding(
+            .machineOff,
+            "\(self.name) gave no report: \(error)",
+            steps: [.run("martlet node start \(self.name)")]
+        )
     }
 }

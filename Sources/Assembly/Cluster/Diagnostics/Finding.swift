@@ -1,15 +1,27 @@
 /// Something that needs attention, as the preflight checks, `martlet status` and `martlet check` report it.
-struct Finding: Codable, Hashable, Sendable {
+struct Finding: Hashable, Sendable {
+    var kind: Kind
     /// The fault that was seen.
     var what: String
     /// Its likely cause; nil if `what` names it.
     var cause: String?
-    /// The command or step that mends it; nil if `what` names it.
-    var remedy: String?
+    /// The steps that mend it, in order; none if `what` names them.
+    var steps: [RemedyStep]
 
-    init(_ what: String, cause: String? = nil, remedy: String? = nil) {
-        (self.what, self.cause, self.remedy) = (what, cause, remedy)
+    init(_ kind: Kind, _ what: String, cause: String? = nil, steps: [RemedyStep] = []) {
+        self.kind = kind
+        self.what = what
+        self.cause = cause
+        self.steps = steps
     }
+
+    /// Makes a finding whose remedy takes a person's judgement.
+    init(_ kind: Kind, _ what: String, cause: String? = nil, remedy: String) {
+        self.init(kind, what, cause: cause, steps: [.manual(remedy)])
+    }
+
+    /// The steps as a sentence. It is derived from them, so that people and programs get the same advice.
+    var remedy: String? { RemedyStep.sentence(self.steps) }
 
     /// The lines for a terminal.
     var lines: [String] {
@@ -17,6 +29,38 @@ struct Finding: Codable, Hashable, Sendable {
         return ["  ✗ \(self.what)"] + details.compactMap(\.self).map { "      \($0)" }
     }
 
+    /// The whole finding on one line, for an error or an event.
+    var message: String { [self.what, self.cause, self.remedy].compactMap(\.self).joined(separator: "; ") }
+
     /// The same finding, as one of a node among several.
-    func on(_ node: String) -> Finding { Finding("\(node): \(self.what)", cause: self.cause, remedy: self.remedy) }
+    func on(_ node: String) -> Finding {
+        Finding(self.kind, "\(node): \(self.what)", cause: self.cause, steps: self.steps.map { $0.on(node) })
+    }
+}
+
+extension Finding: Codable {
+    private enum CodingKeys: CodingKey {
+        case kind, what, cause, remedy, steps
+    }
+
+    /// Also reads the findings of other versions, which may have other kinds, or only a sentence for a remedy.
+    init(from decoder: any Decoder) throws {
+        let fields = try decoder.container(keyedBy: CodingKeys.self)
+        let remedy = try fields.decodeIfPresent(String.self, forKey: .remedy)
+        self.init(
+            (try? fields.decode(Kind.self, forKey: .kind)) ?? .other,
+            try fields.decode(String.self, forKey: .what),
+            cause: try fields.decodeIfPresent(String.self, forKey: .cause),
+            steps: (try? fields.decode([RemedyStep].self, forKey: .steps)) ?? remedy.map { [.manual($0)] } ?? []
+        )
+    }
+
+    func encode(to encoder: any Encoder) throws {
+        var fields = encoder.container(keyedBy: CodingKeys.self)
+        try fields.encode(self.kind, forKey: .kind)
+        try fields.encode(self.what, forKey: .what)
+        try fields.encodeIfPresent(self.cause, forKey: .cause)
+        try fields.encodeIfPresent(self.remedy, forKey: .remedy)
+        try fields.encode(self.steps, forKey: .steps)
+    }
 }

@@ -42,35 +42,33 @@ enum HostPathConflict: Codable, Hashable, Sendable {
         return switch self {
         case .kubeletDirectory(let path):
             Finding(
+                .hostPathConflict,
                 "the pods' volumes are not below \(path), where CSI drivers and device plugins look for them",
                 cause: "it holds files that are not Martlet's, such as those of another kubelet",
                 remedy: "move them away, run `martlet stop --all`, and start Martlet again"
             )
         case .earlierNetwork(let path):
             Finding(
+                .hostPathConflict,
                 "\(path) and the other CNI configurations beside it are not used",
                 cause: "it was there before the built-in pod network, and may be another runtime's",
                 remedy: "move it away and restart Martlet; to use it instead, \(handOver)"
             )
         case .provider(let path, let plugin):
             Finding(
+                .hostPathConflict,
                 "the CNI provider \(plugin) is installed, but the built-in pod network is still on",
                 cause: "their addresses and routes would collide, so that \(path) is not used",
                 remedy: "to hand the pod network over, \(handOver); else uninstall the provider and delete that file"
             )
         case .otherNetwork(let path):
             Finding(
+                .hostPathConflict,
                 "new pods use \(path) instead of the built-in pod network",
                 cause: "its name comes first. Martlet's NetworkPolicies and routes between nodes miss those pods",
                 remedy: "to hand the pod network over, \(handOver); else delete that file"
             )
         }
-    }
-
-    /// The message of the event.
-    var message: String {
-        let finding = self.finding
-        return [finding.what, finding.cause, finding.remedy].compactMap(\.self).joined(separator: "; ")
     }
 }
 

@@ -26,8 +26,9 @@ extension NodeComponents {
             announced.formIntersection(conflicts)
             for conflict in conflicts where !announced.contains(conflict) {
                 await ControlPlaneNode.attempt(self.logger) {
-                    try await self.recordWarning(conflict.message, reason: conflict.reason)
-                    self.logger.warning("conflict at a usual path", metadata: [LogKey.error: "\(conflict.message)"])
+                    let message = conflict.finding.message
+                    try await self.recordWarning(message, reason: conflict.reason)
+                    self.logger.warning("conflict at a usual path", metadata: [LogKey.error: "\(message)"])
                     announced.insert(conflict)
                 }
             }

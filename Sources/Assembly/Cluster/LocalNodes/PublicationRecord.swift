@@ -25,6 +25,7 @@ struct PublicationRecord: Codable, Equatable, Sendable {
     var findings: [Finding] {
         self.entries.filter { $0.failure != nil }.map { entry in
             Finding(
+                .portUnpublished,
                 "the nodes' port \(entry.mapping.nodePort) is not published at \(entry.mapping.place)",
                 cause: entry.failure,
                 remedy:

@@ -52,7 +52,7 @@ struct ManifestDirectory: Sendable {
             } catch {
                 let remedy = "correct or remove it; nothing is pruned until then"
                 let what = "the manifest \(self.path)/\(file) cannot be read"
-                content.findings.append(Finding(what, cause: "\(error)", remedy: remedy))
+                content.findings.append(Finding(.manifest, what, cause: "\(error)", remedy: remedy))
             }
         }
         var seen: Set<[String]> = []
@@ -85,7 +85,7 @@ extension ManifestDirectory {
             let path = "\(self.path)/\(file)"
             guard let bytes = try? Files.read(path), StaticPodFile(bytes) == .pod else { return nil }
             return StaticPodFile.problem(in: bytes).map {
-                Finding("the static pod of \(path) is faulty", cause: $0, remedy: "correct the file")
+                Finding(.manifest, "the static pod of \(path) is faulty", cause: $0, remedy: "correct the file")
             }
         }
     }
@@ -94,6 +94,7 @@ extension ManifestDirectory {
     var workerFindings: [Finding] {
         Set(self.read(self.list()).objects.map(\.reference.file)).sorted().map { file in
             Finding(
+                .manifest,
                 "the manifest \(self.path)/\(file) is not applied",
                 cause: "it is not a static pod, and this node is a worker",
                 remedy: "move it to the same directory of a control plane"

@@ -92,14 +92,18 @@ struct ManifestKeeper {
                 try Task.checkCancellation()
                 self.logger.failed(to: "apply a manifest", "\(reference)", cause: error, patience: .seconds(10))
                 let remedy = "correct the file in \(self.directory.path); Martlet keeps trying"
-                findings.append(Finding("the \(reference) is not applied", cause: "\(error)", remedy: remedy))
+                findings.append(
+                    Finding(.manifest, "the \(reference) is not applied", cause: "\(error)", remedy: remedy)
+                )
                 failedFiles.insert(reference.file)
             }
         }
         if !former.isEmpty, self.listing?.isEmpty == true, self.directoryInode != self.record.directoryInode {
             let cause = "it is empty, and not the directory that had them, as when a file system is not mounted"
             let remedy = "bring the files back; to prune their objects, put any other manifest there"
-            findings.append(Finding("the manifests are gone from \(self.directory.path)", cause: cause, remedy: remedy))
+            findings.append(
+                Finding(.manifest, "the manifests are gone from \(self.directory.path)", cause: cause, remedy: remedy)
+            )
         } else if self.calmLooks > Self.looksPerPass, self.content.findings.isEmpty {
             // An object may have moved to a file that cannot be read, or have a successor that was refused.
             findings += try await self.prune(&former, except: failedFiles, with: &client)
@@ -130,7 +134,7 @@ struct ManifestKeeper {
                 case .spared:
                     let cause = "it may hold data, and its file may be incomplete"
                     let remedy = "delete it with kubectl, or keep it with the annotation martlet.io/prune=false"
-                    findings.append(Finding(what, cause: cause, remedy: remedy))
+                    findings.append(Finding(.manifest, what, cause: cause, remedy: remedy))
                 case .kept:
                     // It is remembered for as long as a Namespace or a CRD could take it along.
                     let isAtRisk = (wanted + former).contains { reference.depends(on: $0, definedKind: reference.kind) }
@@ -142,7 +146,7 @@ struct ManifestKeeper {
                 try Task.checkCancellation()
                 self.logger.failed(to: "prune an object", "\(reference)", cause: error, patience: .zero)
                 findings.append(
-                    Finding(what, cause: "\(error)", remedy: "delete it with kubectl; Martlet keeps trying")
+                    Finding(.manifest, what, cause: "\(error)", remedy: "delete it with kubectl; Martlet keeps trying")
                 )
             }
         }

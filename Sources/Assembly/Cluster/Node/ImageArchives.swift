@@ -44,7 +44,12 @@ struct ImageArchives: Sendable {
         return self.names.compactMap { name in
             outcomes[name]?.failure.map { failure in
                 let remedy = "replace or remove it, and restart the node"
-                return Finding("\(self.directory)/\(name) was not imported", cause: failure, remedy: remedy)
+                return Finding(
+                    .imageImport,
+                    "\(self.directory)/\(name) was not imported",
+                    cause: failure,
+                    remedy: remedy
+                )
             }
         }
     }

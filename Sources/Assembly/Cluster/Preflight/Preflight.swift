@@ -62,10 +62,14 @@ struct Preflight {
             if !isRunning, findings.isEmpty { try self.checkSettings() }
             return findings.map { finding in
                 guard let start = finding.what.firstRange(of: "(Debian: ")?.upperBound else { return finding }
-                return Finding(finding.what, remedy: "apt install \(finding.what[start...].prefix { $0 != ")" })")
+                return Finding(
+                    .preflight,
+                    finding.what,
+                    remedy: "apt install \(finding.what[start...].prefix { $0 != ")" })"
+                )
             }
         } catch {
-            return [Finding("\(error)")]
+            return [Finding(.preflight, "\(error)")]
         }
     }
 
@@ -75,7 +79,9 @@ struct Preflight {
         var findings: [Finding] = []
         for check in checks where !ignored.contains("all") && !ignored.contains(check.rawValue.lowercased()[...]) {
             let name = self.options.role == .single ? "" : "[\(check.rawValue)] "
-            findings += (try await self.problems(check) + self.found[check, default: []]).map { Finding(name + $0) }
+            findings += (try await self.problems(check) + self.found[check, default: []]).map {
+                Finding(.preflight, name + $0)
+            }
         }
         return findings
     }

@@ -13,10 +13,10 @@ struct NetworkCauses: Sendable {
     /// A fault of the host that explains lost packets comes before any guess.
     private func finding(_ what: String, cause: String, remedy: String) -> Finding {
         let known = self.host.networkFindings.first { !$0.what.hasPrefix("net.bridge.") }
-        return Finding(what, cause: known?.what ?? cause, remedy: known?.remedy ?? remedy)
+        return Finding(.podNetwork, what, cause: known?.what ?? cause, steps: known?.steps ?? [.manual(remedy)])
     }
 
-    private func filtered(_ what: String, chain: String, rule: String) -> Finding {
+    private func filtered(_ what: String, chain: String, rule: String, addition: String = "") -> Finding {
         let firewall = self.host.firewalls.joined(separator: " or ").nonEmpty ?? "a firewall of this machine"
         if !self.host.managesFirewalls, !self.host.firewallGaps.isEmpty {
             return self.finding(
@@ -30,14 +30,13 @@ struct NetworkCauses: Sendable {
         return self.finding(
             what,
             cause: "\(firewall) drops the pods' packets in its \(chain) chain",
-            remedy: "\(program) -I \(chain) \(rule) -j ACCEPT; for nftables, find the rule in `nft list ruleset`"
+            remedy: "\(program) -I \(chain) \(rule) -j ACCEPT\(addition); "
+                + "for nftables, find the rule in `nft list ruleset`"
         )
     }
 
     private func unforwarded(_ what: String) -> Finding {
-        var finding = self.filtered(what, chain: "FORWARD", rule: "-s \(self.options.podRange)")
-        finding.remedy = finding.remedy?.replacing("ACCEPT;", with: "ACCEPT, and the same with -d;")
-        return finding
+        self.filtered(what, chain: "FORWARD", rule: "-s \(self.options.podRange)", addition: ", and the same with -d")
     }
 
     func neighbour(_ address: IPAddress, failure: String) -> Finding {
@@ -101,6 +100,7 @@ struct NetworkCauses: Sendable {
     func nameServers(_ addresses: [IPAddress], in path: String, failure: String) -> Finding {
         let names = addresses.map(\.description).joined(separator: ", ")
         return Finding(
+            .podNetwork,
             "the name server \(names) is dead: \(failure)",
             cause: "it is down or blocked, or \(path) is out of date; image pulls and the pods' lookups fail",
             remedy: "name one that works in \(path), or by `resolvectl dns \(self.host.uplink ?? "LINK") ADDRESS`"
@@ -112,6 +112,7 @@ struct NetworkCauses: Sendable {
         // The pods' MTU follows that of the uplink, less the tunnel's headers.
         let size = (largest ?? 1200) + max(0, (self.host.uplinkMTU ?? mtu) - mtu)
         return Finding(
+            .podNetwork,
             "packets of \(mtu) bytes, the MTU, vanish on the way to \(place)"
                 + (largest.map { ", while those of \($0) pass" } ?? ""),
             cause: "a link on the way has a smaller MTU than this node's, so large transfers hang",

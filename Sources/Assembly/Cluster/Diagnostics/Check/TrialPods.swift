@@ -53,7 +53,10 @@ struct TrialPods: Sendable {
 
     private static func failure(_ error: any Error) -> Trial {
         let remedy = "mend what `martlet status` names; an admission policy must allow namespaces of martlet.io/check"
-        return Trial("pods", finding: Finding("the check's pods did not start", cause: "\(error)", remedy: remedy))
+        return Trial(
+            "pods",
+            finding: Finding(.trialFailed, "the check's pods did not start", cause: "\(error)", remedy: remedy)
+        )
     }
 
     private func withStaticPods(_ surroundings: @escaping @Sendable () async -> Surroundings) async throws -> [Trial] {
@@ -156,7 +159,13 @@ struct TrialPods: Sendable {
             return (.init(node: name, nodeAddress: own, addresses: addresses), nil)
         } catch {
             return (
-                nil, Finding("no pod starts on \(name)", cause: "\(error)", remedy: "run `martlet check` on \(name)")
+                nil,
+                Finding(
+                    .trialFailed,
+                    "no pod starts on \(name)",
+                    cause: "\(error)",
+                    remedy: "run `martlet check` on \(name)"
+                )
             )
         }
     }
@@ -182,7 +191,10 @@ struct TrialPods: Sendable {
             return Trial("volume", "StorageClass \(className)", finding: nil)
         } catch {
             let remedy = "see `df \(self.node.layout.volumes)` and `martlet logs local-volumes`"
-            return Trial("volume", finding: Finding("a pod cannot use a new volume", cause: "\(error)", remedy: remedy))
+            return Trial(
+                "volume",
+                finding: Finding(.trialFailed, "a pod cannot use a new volume", cause: "\(error)", remedy: remedy)
+            )
         }
     }
 
@@ -232,7 +244,7 @@ struct TrialPods: Sendable {
             return nil
         } catch {
             let remedy = "kubectl delete namespace \(self.name)"
-            return Finding("the check's namespace was not deleted", cause: "\(error)", remedy: remedy)
+            return Finding(.trialFailed, "the check's namespace was not deleted", cause: "\(error)", remedy: remedy)
         }
     }
 }

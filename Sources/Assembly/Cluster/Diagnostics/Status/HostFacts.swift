@@ -46,23 +46,27 @@ struct HostFacts: Codable, Sendable {
         var findings = self.disabledSysctls.map { name in
             let isBridge = name.hasPrefix("net.bridge.")
             return Finding(
+                .sysctlOff,
                 "\(name) is 0, so "
                     + (isBridge
                         ? "NetworkPolicies miss the traffic within this node" : "pods reach only their own node"),
                 cause: "another program or a file in /etc/sysctl.d has switched it off, or /proc/sys is read-only",
-                remedy: "sysctl -w \(name)=1"
+                steps: [.run("sysctl -w \(name)=1")]
             )
         }
         for gap in self.firewallGaps where self.managesFirewalls {
             let remedy = "see `martlet logs firewall`"
-            findings.append(Finding(gap, cause: "the firewall was reloaded, or cannot be changed", remedy: remedy))
+            findings.append(
+                Finding(.firewall, gap, cause: "the firewall was reloaded, or cannot be changed", remedy: remedy)
+            )
         }
         if self.trackedConnectionsMax > 0, self.trackedConnections >= self.trackedConnectionsMax / 10 * 9 {
             findings.append(
                 Finding(
+                    .conntrackFull,
                     "the conntrack table has \(self.trackedConnections) of \(self.trackedConnectionsMax) entries",
                     cause: "the machine has more connections than its limit allows; the kernel drops new ones",
-                    remedy: "sysctl -w net.netfilter.nf_conntrack_max=\(self.trackedConnectionsMax &* 4)"
+                    steps: [.run("sysctl -w net.netfilter.nf_conntrack_max=\(self.trackedConnectionsMax &* 4)")]
                 )
             )
         }
@@ -74,6 +78,7 @@ struct HostFacts: Codable, Sendable {
         if let mtu = self.podMTU, let limit = self.podMTUMax, mtu > limit {
             findings.append(
                 Finding(
+                    .mtu,
                     "pods have an MTU of \(mtu), but \(self.uplink ?? "its link") carries only \(limit) for them",
                     cause: "they started before the link's MTU was lowered, or before `martlet init` made a tunnel",
                     remedy: "raise an MTU that was lowered, or recreate this node's pods, since new ones get \(limit)"
@@ -84,6 +89,7 @@ struct HostFacts: Codable, Sendable {
         let hasProvider = self.pathConflicts.contains { if case .provider = $0 { true } else { false } }
         findings += (hasProvider ? [] : self.rangeCollisions).map {
             Finding(
+                .rangeCollision,
                 $0,
                 cause: "the machine has joined a network or VPN with those addresses; it or the pods cannot reach them",
                 remedy: "leave that network, or remove the route; only a new cluster can have other ranges"
@@ -92,6 +98,7 @@ struct HostFacts: Codable, Sendable {
         return findings + self.pathConflicts.map(\.finding)
             + self.missingCgroupControllers.map {
                 Finding(
+                    .cgroupMissing,
                     "the kernel's \($0) cgroup is off, so containers have no such limits",
                     cause: "the kernel's command line disables it, as on a Raspberry Pi",
                     remedy: "add cgroup_enable=\($0) to the kernel's command line, and reboot"
@@ -102,6 +109,7 @@ struct HostFacts: Codable, Sendable {
     private static func finding(_ disk: Disk) -> Finding? {
         if disk.isReadOnly {
             return Finding(
+                .diskReadOnly,
                 "the file system of \(disk.path) is read-only",
                 cause: "it was mounted so, or the kernel has found errors on the disk, which `dmesg` shows",
                 remedy: "if the disk is sound: mount -o remount,rw $(findmnt -no TARGET -T \(disk.path))"
@@ -109,10 +117,12 @@ struct HostFacts: Codable, Sendable {
         }
         guard disk.lacksInodes || disk.freeBytes < min(disk.capacityBytes / 20, 10 << 30) else { return nil }
         let state = disk.lacksInodes ? "has no inodes left" : disk.freeBytes < 1 << 20 ? "is full" : "is nearly full"
+        let advice = "free some space; `du -xhd1 \(disk.path)` and `martlet image list` show where it went"
         return Finding(
+            .diskFull,
             "the disk of \(disk.path) \(state): \(disk.freeBytes >> 20) MiB of \(disk.capacityBytes >> 20) are free",
             cause: "images, logs, volumes or other files have filled it; pods are evicted, and writes fail",
-            remedy: "free some space; `du -xhd1 \(disk.path)` and `martlet image list` show where it went"
+            steps: [RemedyStep(action: .freeSpace, path: disk.path, text: advice)]
         )
     }
 }

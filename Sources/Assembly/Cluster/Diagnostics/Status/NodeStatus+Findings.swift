@@ -21,11 +21,12 @@ extension NodeStatus {
     private var componentFindings: [Finding] {
         guard self.process != nil else {
             let remedy = "systemctl start martlet, or martlet up --detach; if that fails, `martlet check` says why"
-            return [Finding("Martlet is not running", remedy: remedy)]
+            return [Finding(.stopped, "Martlet is not running", remedy: remedy)]
         }
         var findings = self.components.compactMap { component in
             component.failure.map {
                 Finding(
+                    .componentUnhealthy,
                     "\(component.name) is unhealthy",
                     cause: $0,
                     remedy: "see `martlet logs`; Martlet keeps restarting it"
@@ -35,9 +36,10 @@ extension NodeStatus {
         if self.host.uplink == nil {
             findings.append(
                 Finding(
+                    .addressLost,
                     "no link has the node's address \(self.address)",
                     cause: "the machine has lost it, or has got another",
-                    remedy: self.host.lostAddressRemedy
+                    steps: self.host.lostAddressRemedy.map { [.manual($0)] } ?? []
                 )
             )
         }
@@ -45,12 +47,17 @@ extension NodeStatus {
         let what = "the API does not serve"
         guard self.role == NodeRole.worker.rawValue else {
             return findings + [
-                Finding(what, cause: failure, remedy: "mend the other findings first; then see `martlet logs`")
+                Finding(
+                    .apiUnavailable,
+                    what,
+                    cause: failure,
+                    remedy: "mend the other findings first; then see `martlet logs`"
+                )
             ]
         }
         // A worker's components wait for the API, so that they are the effect here.
         let remedy = "run `martlet status` on a control plane, and check that its firewall lets this machine in"
-        return [Finding(what, cause: failure, remedy: remedy)] + findings
+        return [Finding(.apiUnavailable, what, cause: failure, remedy: remedy)] + findings
     }
 
     private var servingFindings: [Finding] {
@@ -58,6 +65,7 @@ extension NodeStatus {
         else { return [] }
         return [
             Finding(
+                .servingCertificateMissing,
                 "the kubelet has no serving certificate, so that logs, exec and metrics fail for this node",
                 cause: "its request was denied or is pending, as it is for a name or address that another node has",
                 remedy: "`martlet logs kubelet` or `kubectl describe csr` says which; --node-ip chooses other addresses"
@@ -70,7 +78,12 @@ extension NodeStatus {
             let name = "the store's member \(member.name)"
             // The servers of an external etcd go by their URLs.
             if member.name.contains("://"), let cause = member.failure ?? member.alarms.first {
-                return Finding("the etcd at \(member.name) is not healthy", cause: cause, remedy: "see that etcd's log")
+                return Finding(
+                    .etcdUnhealthy,
+                    "the etcd at \(member.name) is not healthy",
+                    cause: cause,
+                    remedy: "see that etcd's log"
+                )
             }
             if let failure = member.failure {
                 let step = "run `martlet status` on \(member.name)"
@@ -78,17 +91,17 @@ extension NodeStatus {
                 let hasQuorum = self.store.count { $0.failure == nil } * 2 > self.store.count
                 let removal = hasQuorum ? "delete its Node" : "run `martlet recover` here"
                 let remedy = isOwn ? "see `martlet logs`" : "\(step); if it is gone for good, \(removal)"
-                return Finding("\(name) does not answer", cause: failure, remedy: remedy)
+                return Finding(.memberSilent, "\(name) does not answer", cause: failure, remedy: remedy)
             }
             let remedy = "delete objects that you do not need, or raise store.quotaBytes"
             if let alarm = member.alarms.first {
                 let step = alarm.contains("NOSPACE") ? remedy : "start the other control planes, and see `martlet logs`"
-                return Finding("\(name) reports an error", cause: alarm, remedy: step)
+                return Finding(.storeFull, "\(name) reports an error", cause: alarm, remedy: step)
             }
             guard let size = member.sizeBytes, let quota = self.storeQuotaBytes, size > quota / 10 * 9 else {
                 return nil
             }
-            return Finding("\(name) uses \(size >> 20) MiB of its quota of \(quota >> 20)", remedy: remedy)
+            return Finding(.storeFull, "\(name) uses \(size >> 20) MiB of its quota of \(quota >> 20)", remedy: remedy)
         }
     }
 
@@ -96,11 +109,17 @@ extension NodeStatus {
         self.nodes.flatMap { node in
             let remedy = "run `martlet status` on \(node.name)"
             let pressures = node.pressures.map {
-                Finding("the node \(node.name) has \($0)", remedy: "see `kubectl describe node \(node.name)`")
+                Finding(
+                    .nodePressure,
+                    "the node \(node.name) has \($0)",
+                    remedy: "see `kubectl describe node \(node.name)`"
+                )
             }
             guard !node.isReady else { return pressures }
             let step = node.name == self.name ? "see `martlet logs kubelet`" : remedy
-            return [Finding("the node \(node.name) is not ready", cause: node.message.nonEmpty, remedy: step)]
+            return [
+                Finding(.nodeNotReady, "the node \(node.name) is not ready", cause: node.message.nonEmpty, remedy: step)
+            ]
         }
     }
 
@@ -109,6 +128,7 @@ extension NodeStatus {
         let names = pods.map(\.name).joined(separator: ", ")
         return [
             Finding(
+                .podStuck,
                 pods.count == 1 ? "the pod \(names) is stuck" : "\(pods.count) pods are stuck: \(names)",
                 cause: "a share or disk does not answer: \(first.name) has waited \(TextColumns.age(first.seconds)) "
                     + "to \(first.activity)",
@@ -128,17 +148,22 @@ extension NodeStatus {
                 skew.magnitude > ServerGreeting.clockSkewSecondsMax
             else { return nil }
             let what = "the clock of the node \(node.name) is \(offset(skew)) this machine's"
-            return Finding(what, cause: cause, remedy: "\(Self.setClock), on the one whose `date` is wrong")
+            return Finding(
+                .clockWrong,
+                what,
+                cause: cause,
+                remedy: "\(Self.setClock), on the one whose `date` is wrong"
+            )
         }
         if let skew = self.clockSkewSeconds, skew.magnitude > ServerGreeting.clockSkewSecondsMax {
             let what = "this machine's clock is \(offset(skew)) the control plane's"
-            findings.append(Finding(what, cause: cause, remedy: Self.setClock))
+            findings.append(Finding(.clockWrong, what, cause: cause, remedy: Self.setClock))
         }
         guard let early = self.certificates.first(where: { $0.notBefore > self.time }) else { return findings }
         let what = "this machine's clock is \(offset(self.time &- early.notBefore)) the certificate \(early.name)"
         let reason = "the clock is wrong now, or was when the certificate was issued"
         return findings + [
-            Finding(what, cause: reason, remedy: "\(Self.setClock); if it is right: martlet certs renew")
+            Finding(.clockWrong, what, cause: reason, remedy: "\(Self.setClock); if it is right: martlet certs renew")
         ]
     }
 
@@ -152,6 +177,7 @@ extension NodeStatus {
             let when = rest < 0 ? "expired \(TextColumns.age(0 &- rest)) ago" : "expires in \(TextColumns.age(rest))"
             let renewal = self.role == NodeRole.worker.rawValue ? "run `martlet join` again" : "martlet certs renew"
             return Finding(
+                .certificateExpiring,
                 "the certificate \(certificate.name) \(when)",
                 cause: certificate.isAuthority ? nil : "the node was off when it was due, or the clock is wrong",
                 remedy: certificate.isAuthority ? "rotate it: see `martlet certs --help`" : renewal
@@ -164,6 +190,7 @@ extension NodeStatus {
         if let crash = self.lastCrash, (0..<Self.crashSeconds).contains(self.time &- crash.time) {
             findings.append(
                 Finding(
+                    .crashed,
                     "a process crashed \(TextColumns.age(self.time - crash.time)) ago",
                     cause: crash.summary,
                     remedy: "see \(crash.path); unless it was killed, please report it with `martlet support-bundle`"
@@ -175,6 +202,8 @@ extension NodeStatus {
         guard self.time &- due > Self.backupGraceSeconds else { return findings }
         let what = "the scheduled backup is \(TextColumns.age(self.time &- due)) overdue"
         let cause = "its directory is full or cannot be written, or its key cannot be read"
-        return findings + [Finding(what, cause: cause, remedy: "`martlet backup DIRECTORY` shows the error")]
+        return findings + [
+            Finding(.backupOverdue, what, cause: cause, remedy: "`martlet backup DIRECTORY` shows the error")
+        ]
     }
 }

@@ -53,7 +53,8 @@ package struct StatusSurvey: Sendable {
         let files =
             self.addManifests(to: &status) + ManifestDirectory(self.options).staticPodFindings
             + ImageArchives(directory: self.node.layout.images).findings
-        status.attention = await preflight + status.findings + files
+        let reported = FindingRecord.Topic.allCases.flatMap { FindingRecord(self.node.layout, $0).findings }
+        status.attention = await preflight + reported + status.findings + files
         if isRunning { status.attention += IngressAddOn.findings(self.options) }
         return status
     }
@@ -95,8 +96,9 @@ package struct StatusSurvey: Sendable {
         let record = PublicationRecord.read(self.node.layout)
         status.publishedPorts = record?.entries
         let cause = "the host's process has ended, which also keeps the host's firewall rules"
-        let ports = record?.findings ?? [Finding("no port is published", cause: cause, remedy: "martlet up")]
-        let stopped = [Finding("the cluster is not running", remedy: "martlet up")]
+        let ports =
+            record?.findings ?? [Finding(.portUnpublished, "no port is published", cause: cause, remedy: "martlet up")]
+        let stopped = [Finding(.stopped, "the cluster is not running", remedy: "martlet up")]
         let isOff = cluster.nodes.allSatisfy { $0.holder == nil }
         status.attention = isOff ? stopped : host.networkFindings + ports + reports.flatMap(\.findings)
         return status

@@ -1,0 +1,28 @@
+extension Finding {
+    /// The kind of a finding. Scripts depend on these names, which the guide's page on recovery lists.
+    enum Kind: String, Codable, CaseIterable, Sendable {
+        // The machine
+        case machineOff, preflight, diskFull, diskReadOnly, diskHung, clockWrong, addressLost, cgroupMissing
+        case sysctlOff, firewall, conntrackFull, mtu, rangeCollision, hostPathConflict, portUnpublished
+
+        // The node
+        case stopped, startRefused, fileDamaged, componentUnhealthy, crashed, apiUnavailable
+        case certificateExpiring, servingCertificateMissing
+
+        // The store
+        case storeMissing, storeDamaged, storeFull, storeSuperseded, memberSilent, memberRemoved, quorumLost
+        case etcdUnhealthy
+
+        // Backups
+        case backupOverdue, backupFailed, backupCommandFailed
+
+        // The cluster
+        case nodeNotReady, nodePressure, podStuck, manifest, imageImport, ingress
+
+        // `martlet check`
+        case podNetwork, trialFailed
+
+        /// A finding of another version, whose kind this one does not know.
+        case other
+    }
+}

@@ -1,0 +1,28 @@
+internal import FoundationEssentials
+internal import Linux
+
+/// The findings that a part of the node makes itself, in a file of the state directory that `martlet status` reads.
+struct FindingRecord: Sendable {
+    /// The part of the node that keeps a record.
+    enum Topic: String, CaseIterable {
+        /// The reason why the last start was refused.
+        case start
+        case store
+        case backup
+    }
+
+    private let path: String
+
+    init(_ layout: ClusterLayout, _ topic: Topic) { self.path = "\(layout.health).\(topic.rawValue).json" }
+
+    /// The recorded findings; none if the record is missing or damaged.
+    var findings: [Finding] {
+        (try? JSONDecoder().decode([Finding].self, from: Data(Files.read(self.path)))) ?? []
+    }
+
+    /// Replaces the findings. A full disk only leaves the record out of date, and is a finding of its own.
+    func write(_ findings: [Finding]) {
+        guard findings != self.findings, let bytes = try? JSONEncoder().encode(findings) else { return }
+        try? Files.replace(self.path, with: Array(bytes), durable: false)
+    }
+}
