@@ -16,6 +16,9 @@ extension StoreError {
         (self.cause as? GRPCStatus)?.wasNotSent == true
     }
 
+    /// True if another process has answered with this error.
+    var isRemote: Bool { self.cause is GRPCStatus }
+
     private static func code(_ status: GRPCStatus) -> Code {
         switch status.message {
         case EtcdText.compacted: .compacted

@@ -76,6 +76,11 @@ package struct StoreError: Error, Sendable {
     package var compactRevision: Int64
     /// The underlying error, if any.
     package var cause: (any Error)?
+    /// For a damaged store that does not open: the revision of its state, if that can still be read. A forced start
+    /// (`StoreMemberConfiguration.forcesNewCluster`) saves at least that much. Nil if it could save nothing.
+    package var intactRevision: Int64?
+    /// A remedy in terms of etcd's flags and tools. Only `martlet store` shows it, since nothing else has those flags.
+    var advice: String?
 
     /// An error with its text.
     package init(_ code: Code, _ message: String, compactRevision: Int64 = 0, cause: (any Error)? = nil) {
@@ -89,6 +94,12 @@ package struct StoreError: Error, Sendable {
 extension StoreError: CustomStringConvertible {
     /// True if the member has stopped because its cluster removed it.
     package var isOfRemovedMember: Bool { self.message == EtcdText.memberRemoved }
+
+    /// True if the member in this process does not open, or has stopped, because its files are damaged or incomplete.
+    ///
+    /// It is false for a full disk, a lock, missing permissions and a failed write. It is also false where the member
+    /// goes on: for a read of one damaged value, and for a write that a CORRUPT alarm refuses.
+    package var isOfDamagedStore: Bool { self.code == .corrupt && self.message != EtcdText.corrupt && !self.isRemote }
 
     package var description: String {
         let cause = self.cause.map { String(describing: $0) } ?? ""
