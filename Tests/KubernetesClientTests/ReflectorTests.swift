@@ -62,6 +62,19 @@ struct ReflectorTests {
         #expect(pauses[19] >= .seconds(15) && pauses[19] <= .seconds(30))
     }
 
+    @Test func aServerThatReturnsWithOtherDataIsListedWithinSeconds() {
+        var reflector = Reflector(seed: 1)
+        var now = Instant(nanosecondsSinceEpoch: 0)
+        reflector.listed(resourceVersion: "7")
+        for _ in 0..<20 {
+            reflector.foundNoServer(now: now)
+            now = now + .seconds(2)
+            #expect(reflector.next(now: now) == .watch(resourceVersion: "7"))
+        }
+        reflector.failed(isExpired: true, now: now)
+        #expect(reflector.next(now: now) == .list)
+    }
+
     @Test func watchThatEndsAtOnceIsNotRepeatedAtOnce() {
         var reflector = Reflector(seed: 1)
         reflector.listed(resourceVersion: "7")

@@ -1,3 +1,5 @@
+internal import Transport
+
 extension ObjectFeed {
     /// Carries out the steps of a `Reflector` as one task asks for reports, so that a slow reader holds the server
     /// back.
@@ -52,15 +54,20 @@ extension ObjectFeed {
                     self.events = nil
                     try Task.checkCancellation()
                     self.log.failed(error)
-                    let status = error as? StatusError
-                    self.reflector.failed(
-                        isExpired: self.needsList(after: error),
-                        retryAfter: .seconds(status?.status.details?.retryAfterSeconds ?? 0),
-                        now: self.clock.steady()
-                    )
+                    self.record(error)
                     return .failed(error, whileListing: step == .list)
                 }
             }
+        }
+
+        private func record(_ error: any Error) {
+            let now = self.clock.steady()
+            // The components' clients pass on the transport's own errors.
+            if (error as? ClientError)?.code == .unreachable || (error as? TransportError)?.code == .connectFailed {
+                return self.reflector.foundNoServer(now: now)
+            }
+            let seconds = (error as? StatusError)?.status.details?.retryAfterSeconds ?? 0
+            self.reflector.failed(isExpired: self.needsList(after: error), retryAfter: .seconds(seconds), now: now)
         }
 
         /// True if another watch from the same version would fail in the same way.

@@ -18,12 +18,17 @@ package struct Reflector: Sendable {
     static let baseDelay = Duration.milliseconds(100)
     /// The longest pause.
     static let maxDelay = Duration.seconds(30)
+    /// The longest pause while the server cannot be reached. Such attempts put no load on it, and the cache is stale
+    /// from the server's return until the next one.
+    static let unreachableDelayMax = Duration.seconds(2)
     /// A watch that ends sooner than this counts as a failure, even without an error.
     static let watchDurationMin = Duration.seconds(1)
 
     /// The version to watch from; nil when the collection has to be listed.
     private var resourceVersion: String?
     private var failures = 0
+    /// The number of attempts in a row that did not reach the server.
+    private var missedAttempts = 0
     /// The number of versions in a row that expired before a watch got anywhere with them.
     private var expirations = 0
     private var pausedUntil: Instant?
@@ -57,12 +62,14 @@ package struct Reflector: Sendable {
         self.resourceVersion = resourceVersion
         self.hasSynced = true
         self.failures = self.expirations
+        self.missedAttempts = 0
     }
 
     /// Records the version of a watch event.
     package mutating func received(resourceVersion: String) {
         self.resourceVersion = resourceVersion
         self.hasReceived = true
+        self.missedAttempts = 0
     }
 
     /// True if the watch is old enough to count as a success.
@@ -96,10 +103,21 @@ package struct Reflector: Sendable {
         self.pausedUntil = self.pausedUntil.map { max($0, now + min(retryAfter, Self.maxDelay)) }
     }
 
+    /// Records a list or watch that could not be sent. Earlier failures are forgotten, since the server that answers
+    /// next may have been restarted or restored.
+    package mutating func foundNoServer(now: Instant) {
+        (self.failures, self.expirations) = (0, 0)
+        self.pause(after: self.missedAttempts, atMost: Self.unreachableDelayMax, now: now)
+        self.missedAttempts += 1
+    }
+
     private mutating func pause(now: Instant) {
-        let exponent = min(self.failures, 16)
+        self.pause(after: self.failures, atMost: Self.maxDelay, now: now)
         self.failures += 1
-        let delay = min(Self.baseDelay * (1 << exponent), Self.maxDelay)
+    }
+
+    private mutating func pause(after attempts: Int, atMost limit: Duration, now: Instant) {
+        let delay = min(Self.baseDelay * (1 << min(attempts, 16)), limit)
         let jitter = Double.random(in: 0.5...1, using: &self.random)
         self.pausedUntil = now + .nanoseconds(Int64(Double(delay.nanoseconds) * jitter))
     }
