@@ -148,9 +148,7 @@ struct ServiceRules: Hashable, Sendable {
                 if self.unfilteredFamilies.contains(family) {
                     rules.append("ct status dnat \(header) saddr \(own) \(header) daddr \(own) masquerade")
                 }
-                // Multicast and link-local packets stay on the bridge.
-                let beyond = family == .ipv4 ? "" : " ip6 daddr != fe00::/7"
-                rules.append("\(header) saddr \(own) \(header) daddr != \(pods)\(beyond) masquerade")
+                rules.append(PodEgress.rule(from: own, leaving: "\(pods)"))
             }
             // A pod that reaches itself through a service would answer itself directly, with the wrong address.
             let hairpins = ServiceCollection.hairpins.name(in: family)

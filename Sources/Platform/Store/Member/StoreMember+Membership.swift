@@ -1,4 +1,5 @@
 internal import Raft
+internal import Storage
 
 // The membership as the process that embeds a member sees and changes it. Changes are passed on to the leader.
 extension StoreMember {
@@ -14,6 +15,12 @@ extension StoreMember {
 
     /// True while a full disk stalls this member's writes.
     package var isDiskFull: Bool { self.status.isDiskFull }
+
+    /// The revision that this member has applied. It needs no quorum, and so may be behind the cluster's.
+    package var appliedRevision: Int64 { self.header().revision }
+
+    /// True while values in this member's state fail their checksums.
+    package var hasDamagedValues: Bool { self.state.isDamaged() }
 
     /// Makes this member a voter if it is a learner, and gives it these peer URLs. Needs a quorum; throws
     /// `learnerNotReady` until it has caught up.
