@@ -164,6 +164,36 @@ package struct LocalCluster: Sendable {
     /// - Parameter configuration: the settings that the options were made from.
     func start(_ configuration: ClusterConfiguration, console: Console, withSample: Bool) async throws {
         try await self.claim(configuration)
+        do {
+            try await self.startNodes(console: console)
+        } catch  where self.isBlank {
+            await self.undoFirstStart()
+            throw error
+        }
+        try self.announce(on: console)
+        if withSample { try await self.runSample(console: console) }
+    }
+
+    /// True until a node has been set up, and so while all settings can still be changed.
+    private var isBlank: Bool {
+        let directory = "\(self.options.dataDirectory)/nodes"
+        return ((try? Files.names(in: directory)) ?? []).allSatisfy {
+            SavedFlags(dataDirectory: "\(directory)/\($0)").flags.isEmpty
+        }
+    }
+
+    /// Takes down what a failed first start has made, and forgets its settings.
+    private func undoFirstStart() async {
+        try? await ProcessLock.endHolder(path: ClusterLayout(self.options).pidFile)
+        try? await self.stop()
+        let place = self.options.flags.filter { ["--data-dir", "--state-dir", "--kubeconfig"].contains($0.key) }
+        for directory in OwnedDirectory.all(self.options) { try? directory.claim(flags: place) }
+        let saved = SavedFlags(dataDirectory: self.options.dataDirectory)
+        try? saved.write([:])
+        try? saved.write(appliedFile: [:])
+    }
+
+    private func startNodes(console: Console) async throws {
         console.line("Starting a cluster of \(self.shape.count) nodes in \(FamilyList.text(self.shape.networks))")
         try await console.step("network") { try await self.makeNetwork(console: console) }
         let (first, fresh) = (self.node(1), self.nodes.filter { !$0.isSetUp })
@@ -178,8 +208,10 @@ package struct LocalCluster: Sendable {
             _ = try await console.step(first.name) { try await first.martlet(["init"] + SavedFlags.arguments(flags)) }
         }
         try await self.join(fresh.filter { $0.name != first.name }, through: first, console: console)
-        try self.announce(on: console)
-        guard withSample else { return }
+    }
+
+    private func runSample(console: Console) async throws {
+        let first = self.node(1)
         for node in self.nodes {
             let store = try ImageStore(directory: ClusterLayout(node.options).images)
             try await SampleImage.ensure(in: store, scratch: self.options.stateDirectory)
@@ -267,7 +299,9 @@ package struct LocalCluster: Sendable {
     /// Throws if the nodes that exist could not follow a change of these flags.
     func checkFitsWhatIsThere(changed flags: Set<String>) throws {
         let before = (try? InstalledNode.options(in: self.options.dataDirectory))
-        guard let before else { return }
+        guard let before, !self.isBlank || DirectoryMarker.ofCluster(in: self.options.dataDirectory) != nil else {
+            return
+        }
         guard var shape = before.localNodes else {
             throw BootstrapError(
                 .badOption,

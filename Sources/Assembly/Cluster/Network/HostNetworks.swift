@@ -14,8 +14,10 @@ struct HostNetworks {
     private static let resolverPaths = ["/etc/resolv.conf", "/run/systemd/resolve/resolv.conf"]
 
     var uses: [Use]
+    /// The number of other clusters whose Services are served on this machine.
+    var otherClusterCount = 0
 
-    /// Reads the networks of the links, the routes and the name servers.
+    /// Reads the networks of the links, the routes, the name servers and the Services of other clusters.
     /// - Parameter hasStarted: true if the cluster exists, so that somebody may have added routes to its ranges, or
     ///   made its DNS the machine's name server.
     static func read(besides options: ClusterOptions, hasStarted: Bool) throws -> HostNetworks {
@@ -45,7 +47,25 @@ struct HostNetworks {
                 uses.append(Use(range: range, description: "the name server \(words[1]) in \(path)"))
             }
         }
-        return HostNetworks(uses: uses)
+        // Local nodes have their Services in their own namespaces, and a kube-proxy may be this cluster's own.
+        let proxies = (options.localNodes == nil ? OtherServiceProxy.all(besides: options.tableName) : [])
+            .filter { !$0.isKubeProxy || !options.skippedPhases.contains(.proxy) }
+        for proxy in proxies {
+            uses += proxy.addresses.compactMap { address in
+                CIDR(address: address, prefixLength: address.family.bits).map {
+                    Use(range: $0, description: "the Service \(address) of another cluster, in \(proxy.place)")
+                }
+            }
+        }
+        return HostNetworks(uses: uses, otherClusterCount: proxies.count)
+    }
+
+    /// The node ports for a further cluster, below those of the others; nil for the first one, which has the default.
+    var freeNodePorts: String? {
+        guard self.otherClusterCount > 0 else { return nil }
+        // The kubelets' and proxies' ports lie above 10,000.
+        let first = 30_000 - 2000 * min(self.otherClusterCount, 9)
+        return "\(first)-\(first + 1999)"
     }
 
     /// The first use of an address in the range; nil if the range is free.
@@ -100,7 +120,7 @@ extension ClusterConfiguration {
     /// setting, and so stay the same when the networks change.
     mutating func avoidHostNetworks() throws {
         let unset = RangeKind.allCases.filter { self.flags[$0.flag] == nil }
-        guard self.saved.flags["--role"] == nil, !unset.isEmpty else { return }
+        guard self.saved.flags["--role"] == nil else { return }
         let options = try self.options()
         // A first start that was interrupted has made a store, but has saved no settings.
         let former = DirectoryMarker.ofCluster(in: options.dataDirectory)?.flags
@@ -112,5 +132,13 @@ extension ClusterConfiguration {
             self.flags[kind.flag] = chosen
             self.choices += networks.collisions(kind, of: options).map { "The default \($0), so it is \(chosen) here." }
         }
+        let flag = Setting.Component.apiServer.flag("service-node-port-range")
+        guard self.flags[flag] == nil, let ports = former == nil ? networks.freeNodePorts : former?[flag] else {
+            return
+        }
+        self.flags[flag] = ports
+        self.choices.append(
+            "Another cluster on this machine may use the default node ports, so they are \(ports) here."
+        )
     }
 }

@@ -160,7 +160,11 @@ struct NodeComponents: Sendable {
             all.insert(("runtime", { try await self.runRuntime(attachments) }), at: 0)
         }
         if let attachments { all.append(("network-policy", { try await self.runPolicyEnforcer(attachments) })) }
-        if !self.options.skippedPhases.contains(.proxy) { all.append(("proxy", self.runProxy)) }
+        if !self.options.skippedPhases.contains(.proxy) {
+            all.append(("proxy", self.runProxy))
+        } else if !self.options.hasExternalNetwork {
+            all.append(("pod-egress", self.keepPodEgress))
+        }
         if self.options.isMultiNode, !self.options.hasExternalNetwork {
             all.append(("pod-router", self.runPodRouter))
         }
@@ -288,6 +292,21 @@ struct NodeComponents: Sendable {
         configuration.ingressLogPath = self.layout.accessLog
         configuration.ingressMetrics = { try await IngressAddOn.haproxy(self.options).metrics(of: $0) }
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
+    }
+
+    /// Masquerades the pods' connections to the world, which the built-in proxy otherwise does.
+    private func keepPodEgress() async throws {
+        let table = PodEgress.table(
+            named: self.options.tableName,
+            nodePodRanges: self.options.nodePodRanges,
+            podRanges: self.options.podRanges
+        )
+        var kernel = KernelTable(try NftClient())
+        while true {
+            _ = try kernel.look()
+            try await kernel.put(table)
+            try await self.clock.tick(every: Self.followInterval)
+        }
     }
 
     private func runProxy() async throws {

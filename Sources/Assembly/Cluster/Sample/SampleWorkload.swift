@@ -12,7 +12,6 @@ package struct SampleWorkload {
     private static let name = "hello"
     /// The number of pods of the sample's Deployment.
     package static let replicas = 3
-    private static let nodePort = 30080
     private static let startTime = Duration.seconds(90)
     private static let pollInterval = Duration.milliseconds(50)
     private static let clock = SystemWallClock()
@@ -51,7 +50,7 @@ package struct SampleWorkload {
         }
         try await self.console.step("pod network") { try await self.tryNetwork(service, client) }
         try await self.prove("ClusterIP", host: service.spec.clusterIP, port: 80)
-        try await self.prove("NodePort", host: self.options.nodeAddress, port: Self.nodePort)
+        try await self.prove("NodePort", host: self.options.nodeAddress, port: self.nodePort)
     }
 
     private func waitForReplicas(_ client: KubernetesClient) async throws {
@@ -174,6 +173,15 @@ package struct SampleWorkload {
         return deployment
     }
 
+    /// The node port of the sample's Service, which is 30080 in the default range.
+    private var nodePort: Int {
+        let range = self.options.value(of: "service-node-port-range", for: .apiServer).flatMap(
+            APIServerServiceFlags.ports
+        )
+        guard let range, !range.contains(30_080) else { return 30_080 }
+        return min(range.lowerBound + 80, range.upperBound)
+    }
+
     private var service: CoreV1.Service {
         var service = CoreV1.Service()
         service.metadata.namespace = "default"
@@ -184,7 +192,7 @@ package struct SampleWorkload {
         port.protocol = .tcp
         port.port = 80
         port.targetPort.intVal = Int32(SampleImage.port)
-        port.nodePort = Int32(Self.nodePort)
+        port.nodePort = Int32(self.nodePort)
         service.spec.ports = [port]
         return service
     }

@@ -91,8 +91,8 @@ struct HostFacts: Codable, Sendable {
             Finding(
                 .rangeCollision,
                 $0,
-                cause: "the machine has joined a network or VPN with those addresses; it or the pods cannot reach them",
-                remedy: "leave that network, or remove the route; only a new cluster can have other ranges"
+                cause: "a network, a VPN or another cluster has those addresses; they or the pods cannot be reached",
+                remedy: "leave that network, or remove its route or rules; only a new cluster can have other ranges"
             )
         }
         return findings + self.pathConflicts.map(\.finding)
