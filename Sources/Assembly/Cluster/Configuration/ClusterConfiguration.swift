@@ -190,7 +190,8 @@ package struct ClusterConfiguration: Sendable {
     /// Sentences about the settings that have no effect.
     var remarks: [String] {
         let gates = (try? FeatureGates(parsing: self.flags["--feature-gates"] ?? ""))?.withoutEffect ?? []
-        return self.fileRemarks + gates.map { "The feature gate \($0) has no effect in Martlet." }
+        return [self.saved.damage].compactMap(\.self) + self.fileRemarks
+            + gates.map { "The feature gate \($0) has no effect in Martlet." }
     }
 
     /// One sentence for each key of the configuration file that has no effect, or has been removed.

@@ -7,11 +7,24 @@ struct SavedFlags: Sendable {
 
     init(dataDirectory: String) { self.dataDirectory = dataDirectory }
 
-    private var file: SavedLines { SavedLines(path: "\(self.dataDirectory)/node-flags") }
+    private var file: CheckedFile { CheckedFile(path: "\(self.dataDirectory)/node-flags") }
+    /// Without its settings, a node would start as a new cluster by itself.
+    private var spare: CheckedFile { CheckedFile(path: self.file.path + ".spare") }
     private var applied: SavedLines { SavedLines(path: "\(self.dataDirectory)/node-flags.applied") }
 
     /// The saved flags by name; none on a machine that has not been a node.
-    var flags: [String: String] { Self.flags(in: self.file.lines.joined(separator: "\n")) }
+    var flags: [String: String] { Self.flags(in: self.file.text ?? self.uncheckedText ?? self.spare.text ?? "") }
+
+    /// The file's text if an earlier version has written it, which begins with a flag instead of a checksum.
+    private var uncheckedText: String? {
+        Files.line(self.file.path).flatMap { $0.prefix { $0 != "\n" }.contains("=") ? $0 : nil }
+    }
+
+    /// A sentence if the file is lost or damaged, and its copy is used instead.
+    var damage: String? {
+        guard self.file.text == nil, self.uncheckedText == nil, self.spare.text != nil else { return nil }
+        return "\(self.file.path) is missing, damaged or was edited, so its copy is used."
+    }
 
     /// The values of the configuration file when the flags were saved, and its path as `--config`.
     var appliedFile: [String: String] { Self.flags(in: self.applied.lines.joined(separator: "\n")) }
@@ -52,7 +65,10 @@ struct SavedFlags: Sendable {
         return flags
     }
 
-    func write(_ flags: [String: String]) throws { try self.file.write(Self.arguments(flags)) }
+    func write(_ flags: [String: String]) throws {
+        guard !flags.isEmpty || Files.exists(self.file.path) else { return }
+        for file in [self.file, self.spare] { try file.write(Self.text(flags)) }
+    }
 
     func write(appliedFile flags: [String: String]) throws { try self.applied.write(Self.arguments(flags)) }
 }

@@ -35,7 +35,13 @@ package struct InstalledNode: ParsableArguments {
     /// Returns the options of the last start in a data directory. Throws if it holds no cluster.
     package static func options(in directory: String) throws -> ClusterOptions {
         try HostRequirements.check()
-        guard let flags = DirectoryMarker.read(in: directory)?.flags, !flags.isEmpty else {
+        let flags = DirectoryMarker.read(in: directory)?.flags ?? [:]
+        if flags["--state-dir"] != nil, let options = try? ClusterOptions(flags: flags) { return options }
+        // The next start writes a marker anew that is lost or damaged. Until then, the saved settings stand in.
+        if case let saved = SavedFlags(dataDirectory: directory).flags, !saved.isEmpty {
+            return try ClusterOptions(flags: saved.merging(["--data-dir": directory]) { $1 })
+        }
+        guard !flags.isEmpty else {
             if directory == SettingsFile.dataDirectory { try SettingsFile.checkDefault() }
             throw BootstrapError(.badOption, "there is no cluster in \(directory): name its directory with --data-dir")
         }

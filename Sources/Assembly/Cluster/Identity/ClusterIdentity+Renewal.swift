@@ -17,6 +17,10 @@ extension ClusterIdentity {
                 notices.append("\(error)")
             }
         }
+        attempt {
+            if self.keepsFiles { try SpareKeys(directory: directory).repair(logger: self.logger) }
+            return nil
+        }
         for authority in ClusterAuthority.allCases where self.keepsFiles {
             attempt { try authority.tend(self.authority(authority), in: directory, now: now, logger: self.logger) }
         }
@@ -34,11 +38,11 @@ extension ClusterIdentity {
         return notices
     }
 
-    /// The paths of the files of all CAs and certificates, and of the kubeconfig.
+    /// The paths of the files of all keys and certificates, and of the kubeconfig.
     var paths: [String] {
         let directory = ClusterLayout(self.options).pki
-        let names = ClusterCertificate.allCases.map(\.path) + ClusterAuthority.allCases.map(\.rawValue)
-        return names.flatMap { ["\(directory)/\($0).crt", "\(directory)/\($0).key"] } + [self.options.kubeconfigPath]
+        let names = ClusterCertificate.allCases.flatMap { ["\($0.path).crt", "\($0.path).key"] } + SharedKeys.names
+        return names.map { "\(directory)/\($0)" } + [self.options.kubeconfigPath]
     }
 
     /// Issues a new certificate, even if the current one is still valid.

@@ -63,7 +63,13 @@ package enum EncryptionKeys {
         guard try KeyFile.read(path) == nil else {
             throw BootstrapError(.badOption, "\(path) already exists: `martlet secrets rotate` adds a new key to it")
         }
-        try KeyFile.write(EncryptionFile.initial(secret: Self.secret()), to: path, mode: 0o600)
+        try Self.write(EncryptionFile.initial(secret: Self.secret()), to: path)
+    }
+
+    private static func write(_ yaml: String, to path: String) throws {
+        // The copy comes first: one that lacked a key in use would put a file without that key back.
+        try SpareKeys(directory: Files.parent(path)).follow { $0.files[SharedKeys.encryptionName] = yaml }
+        try KeyFile.write(yaml, to: path, mode: 0o600)
     }
 
     /// Puts a new key before those in the file; returns the new keys' names.
@@ -72,7 +78,7 @@ package enum EncryptionKeys {
             throw BootstrapError(.badOption, "\(path): there is no such file, and so no cluster whose key to rotate")
         }
         let (rotated, names) = try EncryptionFile.rotated(yaml, makeSecret: Self.secret)
-        try KeyFile.write(rotated, to: path, mode: 0o600)
+        try Self.write(rotated, to: path)
         return names
     }
 

@@ -43,7 +43,10 @@ struct SharedKeys: Hashable, Sendable {
         self = keys
     }
 
-    private init?(json text: String) {
+    /// The files as a JSON object.
+    var json: String { JSONValue(self.files).text }
+
+    init?(json text: String) {
         let value = try? YAMLReader.value(Array(text.utf8))
         self.init { value?[$0]?.string }
     }
@@ -56,7 +59,7 @@ struct SharedKeys: Hashable, Sendable {
 
     /// Encrypts the keys, and returns them as the `binaryData` of a ConfigMap.
     func sealed(with key: CertificateKey) throws -> [String: [UInt8]] {
-        ["keys": try key.seal(JSONValue(self.files).text)]
+        ["keys": try key.seal(self.json)]
     }
 
     /// The cluster CA's bundle.
@@ -87,22 +90,26 @@ struct SharedKeys: Hashable, Sendable {
     /// Writes these files into a `pki/` directory. After a crash, `finishWriting` completes the write.
     func write(to directory: String) throws {
         try Files.makeRestricted(directory)
-        try KeyFile.write(JSONValue(self.files).text, to: "\(directory)/\(Self.journalName)", mode: 0o600)
+        try KeyFile.write(self.json, to: "\(directory)/\(Self.journalName)", mode: 0o600)
         try Self.finishWriting(in: directory)
     }
 
     static func finishWriting(in directory: String) throws {
         let journal = "\(directory)/\(Self.journalName)"
         guard let keys = try KeyFile.read(journal).flatMap(SharedKeys.init(json:)) else { return }
-        for name in Self.names {
-            let path = "\(directory)/\(name)"
-            guard try KeyFile.read(path) != keys.files[name] else { continue }
-            if let text = keys.files[name] {
-                try KeyFile.write(text, to: path, mode: name.hasSuffix(".crt") ? 0o644 : 0o600)
-            } else {
-                try Files.remove(path)
-            }
-        }
+        for name in Self.names { try keys.write(file: name, to: directory) }
+        try SpareKeys(directory: directory).follow { $0 = keys }
         try Files.remove(journal)
+    }
+
+    /// True from the beginning of a write to its end.
+    static func isBeingWritten(in directory: String) -> Bool { Files.exists("\(directory)/\(Self.journalName)") }
+
+    /// Writes one file, or removes it if it is not among these.
+    func write(file name: String, to directory: String) throws {
+        let path = "\(directory)/\(name)"
+        guard let text = self.files[name] else { return try Files.remove(path) }
+        guard (try? KeyFile.read(path)) != text else { return }
+        try KeyFile.write(text, to: path, mode: name.hasSuffix(".crt") ? 0o644 : 0o600)
     }
 }

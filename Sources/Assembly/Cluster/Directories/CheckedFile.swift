@@ -1,0 +1,22 @@
+internal import Identity
+internal import Linux
+
+/// A text file whose first line is the SHA-256 of the rest, so that damage is never taken for content.
+struct CheckedFile: Sendable {
+    let path: String
+
+    /// The text; nil if the file is missing or damaged.
+    var text: String? {
+        guard let whole = try? KeyFile.read(self.path) else { return nil }
+        let text = String(whole.drop { $0 != "\n" }.dropFirst())
+        return whole == Self.framed(text) ? text : nil
+    }
+
+    /// Writes the file for root alone, unless it has this text already.
+    func write(_ text: String) throws {
+        guard text != self.text else { return }
+        try KeyFile.write(Self.framed(text), to: self.path, mode: 0o600)
+    }
+
+    private static func framed(_ text: String) -> String { "# sha256 \(HashName.sha256(text))\n\(text)" }
+}

@@ -1,0 +1,54 @@
+import Foundation
+import Linux
+import Testing
+
+@testable import Cluster
+
+/// The copies from which a node's keys and settings are restored.
+struct SpareFilesTests {
+    private static let block = "-----BEGIN CERTIFICATE-----\nAAAAAAAAAAAAAAAAAAAA\n-----END CERTIFICATE-----\n"
+    private static let keys = [
+        "ca.crt": Self.block + Self.block, "ca.key": "the key of the cluster's CA", "generation": "1",
+        "sa.key": "the key for tokens", "sa.pub": "its public part",
+    ]
+
+    private func repaired(after change: (inout [String: String]) -> Void) -> [String] {
+        var files = Self.keys
+        change(&files)
+        return SpareKeys.needRepair(files.mapValues { Array($0.utf8) }, keys: Self.keys)
+    }
+
+    @Test func damagedKeysAreRestored() {
+        #expect(self.repaired { $0["ca.key"] = nil } == ["ca.key"])
+        #expect(self.repaired { $0["ca.crt"] = "" } == ["ca.crt"])
+        #expect(self.repaired { $0["ca.crt"] = Self.block + "-----BEG" } == ["ca.crt"])
+        #expect(self.repaired { $0["sa.key"] = "the key fOr tokens" } == ["sa.key"])
+        #expect(self.repaired { $0["sa.key"] = "\0\0\0" } == ["sa.key"])
+        #expect(self.repaired { $0 = [:] } == Self.keys.keys.sorted())
+    }
+
+    @Test func editedKeysAreLeftAlone() {
+        #expect(self.repaired { _ in } == [])
+        #expect(self.repaired { $0["ca.crt"] = Self.block } == [])
+        #expect(self.repaired { $0["sa.key"] = "A WHOLLY NEW SECRET" } == [])
+        #expect(self.repaired { $0["generation"] = "2" } == [])
+        #expect(self.repaired { ($0["ca.crt"], $0["ca.key"]) = (nil, nil) } == [])
+    }
+
+    @Test func damagedSettingsAreNeverUsed() throws {
+        let directory = FileManager.default.temporaryDirectory.path + "/spare-\(UUID().uuidString)"
+        defer { try? Files.removeTree(directory) }
+        let (saved, path) = (SavedFlags(dataDirectory: directory), directory + "/node-flags")
+        let flags = ["--node-name": "one", "--role": "worker"]
+        try saved.write(flags)
+        let sound = try Files.read(path)
+        for damaged in [[], Array(sound.dropLast(14)), sound.dropLast(2) + Array("x\n".utf8)] {
+            try Files.write(damaged, to: path)
+            #expect(saved.flags == flags)
+            #expect(saved.damage != nil)
+        }
+        // An earlier version writes no checksum, and leaves the copy out of date.
+        try Files.write(Array("--role=single\n".utf8), to: path)
+        #expect(saved.flags == ["--role": "single"])
+    }
+}
