@@ -57,8 +57,8 @@ package struct SampleImage {
         try await Program(path: "/bin/tar").run(
             ["--numeric-owner", "--owner=0", "--group=0", "--mtime=@0", "--sort=name", "-C", root, "-cf", layer, "."]
         )
-        let words = (["/bin/busybox"] + command).map { "\"\($0)\"" }.joined(separator: ",")
-        return try Self.makeLayout(in: directory, name, words, layer: try Files.read(layer, upTo: 128 << 20))
+        let content = try Files.read(layer, upTo: 128 << 20)
+        return try Self.makeLayout(in: directory, name: name, command: ["/bin/busybox"] + command, layer: content)
     }
 
     /// Returns the bytes of a busybox. Throws if it needs shared libraries, which the image does not have.
@@ -92,12 +92,9 @@ package struct SampleImage {
         return root
     }
 
-    private static func makeLayout(
-        in directory: String,
-        _ name: String,
-        _ command: String,
-        layer: [UInt8]
-    ) throws -> String {
+    /// Creates the layout of an image that has one layer, and returns its path.
+    static func makeLayout(in directory: String, name: String, command: [String], layer: [UInt8]) throws -> String {
+        let command = command.map { "\"\($0)\"" }.joined(separator: ",")
         let layout = "\(directory)/layout"
         let blobs = "\(layout)/blobs/sha256"
         try Files.makeDirectories(blobs)

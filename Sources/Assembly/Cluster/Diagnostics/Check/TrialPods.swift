@@ -70,19 +70,26 @@ struct TrialPods: Sendable {
             }
         }
         let names = ["client", "server"].map { "\(self.name)-\($0)" }
-        defer { for name in names { try? Files.remove("\(directory)/\(name).json") } }
-        for name in names {
-            // This namespace always exists, and hardly ever has a NetworkPolicy.
-            let pod = TrialObjects.pod(name, in: "kube-public", on: self.options.nodeName)
-            try Files.write(MessageJSONEncoder.encode(pod.underlying), to: "\(directory)/\(name).json", mode: 0o600)
+        var paths: [String] = []
+        defer { for path in paths { try? Files.remove(path) } }
+        func create(_ pod: CoreV1.Pod) throws -> String {
+            let path = "\(directory)/\(pod.metadata.name).json"
+            paths.append(path)
+            try Files.write(MessageJSONEncoder.encode(pod.underlying), to: path, mode: 0o600)
+            return "\(pod.metadata.name)-\(self.options.nodeName)"
         }
+        // This namespace always exists, and hardly ever has a NetworkPolicy.
+        for name in names { _ = try create(TrialObjects.pod(name, in: "kube-public", on: self.options.nodeName)) }
+        let container = await ContainerTrial(node: self.node, name: self.name).run(in: "kube-public", create: create)
         var pods: [PodNamespace] = []
         for name in names {
             pods.append(try await self.network(of: "\(name)-\(self.options.nodeName)", in: "kube-public"))
         }
         let service = (IPAddress(self.options.apiServiceAddress), 443)
         let trials = try await self.trials(from: pods[0], to: pods[1], service: service, remotes: nil, surroundings)
-        return trials + [Trial("other nodes, volume", skipped: "`martlet check` on a control plane tries these")]
+        return [container] + trials + [
+            Trial("other nodes, volume", skipped: "`martlet check` on a control plane tries these")
+        ]
     }
 
     private func withObjects(_ client: KubernetesClient, _ surroundings: @escaping @Sendable () async -> Surroundings)
@@ -102,6 +109,9 @@ struct TrialPods: Sendable {
             !([own] + self.excluded).contains($0.metadata.name) && $0.readyCondition?.status == .true
         }
         async let volume = self.volume(client)
+        async let container = ContainerTrial(node: self.node, name: self.name).run(in: self.name) {
+            try await client.create($0).metadata.name
+        }
         async let started = others.shuffled().prefix(Self.nodesMax).sorted { $0.metadata.name < $1.metadata.name }
             .enumerated().map { ($0.offset, $0.element) }.mapAtOnce { await self.remote($0, on: $1, client) }
         var pods: [PodNamespace] = []
@@ -118,7 +128,8 @@ struct TrialPods: Sendable {
             remotes: remotes.compactMap(\.remote),
             surroundings
         )
-        return await (unstarted.isEmpty ? [] : [Trial("pods", findings: unstarted)]) + trials + [volume]
+        let failures = unstarted.isEmpty ? [] : [Trial("pods", findings: unstarted)]
+        return await failures + [container] + trials + [volume]
     }
 
     private func trials(
