@@ -7,9 +7,11 @@ import Testing
 
 /// The commands and links of the user guide.
 struct GuideTests {
-    /// A fenced block of a page. `Transcripts/Guide/tutorial.txt` runs those of `sh`.
+    /// A fenced block of a page. The transcripts in `Transcripts/Guide` run those of `sh`.
     private struct Block {
         var language: String
+        /// The heading of its section.
+        var section: String
         var lines: [String] = []
     }
 
@@ -25,25 +27,31 @@ struct GuideTests {
     }
 
     private static func blocks(of page: String) throws -> [Block] {
-        var (blocks, isInside) = ([Block](), false)
+        var (blocks, isInside, section) = ([Block](), false, "")
         for line in try Self.text("\(Self.guide)/\(page).md").components(separatedBy: "\n") {
             if line.hasPrefix("```") {
-                if !isInside { blocks.append(Block(language: String(line.dropFirst(3)))) }
+                if !isInside { blocks.append(Block(language: String(line.dropFirst(3)), section: section)) }
                 isInside.toggle()
             } else if isInside {
                 blocks[blocks.count - 1].lines.append(line)
+            } else if line.hasPrefix("## ") {
+                section = String(line.dropFirst(3))
             }
         }
         return blocks
     }
 
     @Test func allOtherCommandsOfMartletParse() throws {
-        let tutorial = try Self.text("Tests/ClusterTests/Transcripts/Guide/tutorial.txt")
+        let transcripts = try ["tutorial", "recovery", "recovery-of-several"].map {
+            try Self.text("Tests/ClusterTests/Transcripts/Guide/\($0).txt")
+        }.joined()
         var count = 0
         for page in try Self.pages() {
             let blocks = try Self.blocks(of: page)
-            let isFollowed = tutorial.contains("\n$ follow \(page)\n")
-            #expect(isFollowed == blocks.contains { $0.language == "sh" }, "\(page)")
+            let unfollowed = blocks.filter { $0.language == "sh" }.map(\.section).filter { section in
+                !["follow \(page)\n", "follow \(page) '\(section)'\n"].contains(where: transcripts.contains)
+            }
+            #expect(unfollowed == [], "\(page)")
             for line in blocks.filter({ $0.language == "shell" }).flatMap(\.lines) {
                 let words = line.components(separatedBy: " ").drop { $0 == "sudo" }
                 guard words.first?.hasSuffix("martlet") == true else { continue }

@@ -20,7 +20,8 @@ struct StatusCommand: AsyncParsableCommand {
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
-        let options = try InstalledNode.options(in: self.cluster.dataDir)
-        try await StatusSurvey(options, logger: self.logging.logger()).run(output: self.output)
+        try await StatusSurvey(dataDirectory: self.cluster.dataDir, logger: self.logging.logger()).run(
+            output: self.output
+        )
     }
 }

@@ -38,8 +38,8 @@ struct FindingTests {
             status.store = (0..<members).map { .init(name: "\($0)", failure: $0 == 1 ? "no answer" : nil) }
             return status.findings.first?.remedy ?? ""
         }
-        #expect(remedy(members: 2).hasSuffix("run `martlet recover` here"))
-        #expect(remedy(members: 3).hasSuffix("delete its Node"))
+        #expect(remedy(members: 2).hasSuffix("run `martlet recover`, then run `kubectl delete node 1`"))
+        #expect(remedy(members: 3).hasSuffix("if that is not possible, run `kubectl delete node 1`"))
     }
 
     @Test func aWorkerNamesAKubeletThatCannotServe() {

@@ -2,12 +2,12 @@ extension Finding {
     /// The kind of a finding. Scripts depend on these names, which the guide's page on recovery lists.
     enum Kind: String, Codable, CaseIterable, Sendable {
         // The machine
-        case machineOff, preflight, diskFull, diskReadOnly, diskHung, clockWrong, addressLost, cgroupMissing
-        case sysctlOff, firewall, conntrackFull, mtu, rangeCollision, hostPathConflict, portUnpublished
+        case machineOff, preflight, diskFull, diskReadOnly, diskHung, diskMissing, clockWrong, addressLost
+        case cgroupMissing, sysctlOff, firewall, conntrackFull, mtu, rangeCollision, hostPathConflict, portUnpublished
 
         // The node
-        case stopped, startRefused, fileDamaged, componentUnhealthy, crashed, apiUnavailable
-        case certificateExpiring, servingCertificateMissing
+        case stopped, startRefused, componentUnhealthy, crashed, apiUnavailable
+        case certificateExpiring, credentialsInvalid, nodeDeleted, servingCertificateMissing
 
         // The store
         case storeMissing, storeDamaged, storeFull, storeSuperseded, memberSilent, memberRemoved, quorumLost

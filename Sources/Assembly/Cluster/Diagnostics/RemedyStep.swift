@@ -4,7 +4,7 @@ struct RemedyStep: Codable, Hashable, Sendable {
     enum Action: String, Codable, Sendable {
         /// Run `command` in a shell, as root.
         case run
-        /// Run the command that the step before has printed.
+        /// Run the command that the step before has printed, with `arguments` after it.
         case runPrinted
         /// Wait, because Martlet mends the fault by itself.
         case wait
@@ -29,12 +29,17 @@ struct RemedyStep: Codable, Hashable, Sendable {
         case machineLost
         /// The data that the finding is about will not come back.
         case dataLost
+        /// The machine's clock is right.
+        case clockRight
     }
 
     var action: Action
     /// The node on whose machine the step is taken; nil for the machine that has reported the finding.
     var node: String?
+    /// True if the step is taken on any control plane that works, instead of on `node`.
+    var isOnControlPlane: Bool?
     var command: String?
+    var arguments: String?
     var path: String?
     /// The step in words; nil if `action` says it all.
     var text: String?
@@ -44,8 +49,6 @@ struct RemedyStep: Codable, Hashable, Sendable {
     static func run(_ command: String, on node: String? = nil) -> Self {
         Self(action: .run, node: node, command: command)
     }
-
-    static let runPrinted = Self(action: .runPrinted)
 
     static func manual(_ text: String) -> Self { Self(action: .manual, text: text) }
 
@@ -61,14 +64,14 @@ struct RemedyStep: Codable, Hashable, Sendable {
     /// The same step as another machine reads it, if `node` has reported it.
     func on(_ node: String) -> Self {
         var step = self
-        step.node = self.node ?? node
+        if self.isOnControlPlane != true { step.node = self.node ?? node }
         return step
     }
 
     /// Returns steps as a sentence; nil if there are none. A single command stands alone, so that it can be pasted.
     static func sentence(_ steps: [Self]) -> String? {
         guard let first = steps.first else { return nil }
-        if steps.count == 1, first.node == nil, first.condition == nil, let command = first.command { return command }
+        if let command = first.command, steps == [.run(command)] { return command }
         var sentence = first.opening + first.words
         for (former, step) in zip(steps, steps.dropFirst()) {
             sentence += (step.condition == former.condition ? ", then " : "; " + step.opening) + step.words
@@ -79,17 +82,19 @@ struct RemedyStep: Codable, Hashable, Sendable {
     private var opening: String {
         switch self.condition {
         case nil: ""
-        case .machineLost: "if the loss is for good, "
-        case .dataLost: "if the data are lost for good, "
+        case .machineLost: "if that is not possible, "
+        case .clockRight: "if the clock is right, "
+        case .dataLost: "if the data cannot be got back, "
         }
     }
 
     private var words: String {
         if let text { return text }
-        let place = self.node.map { " on \($0)" } ?? ""
+        let place = self.isOnControlPlane == true ? " on a control plane" : self.node.map { " on \($0)" } ?? ""
+        let addition = self.arguments.map { ", with `\($0)`" } ?? ""
         return switch self.action {
         case .run: "run `\(self.command ?? "")`\(place)"
-        case .runPrinted: "run the line that it prints\(self.node == nil ? " here" : place)"
+        case .runPrinted: "run the line that it prints\(self.node == nil ? " here" : place)\(addition)"
         case .freeSpace: "free some space on the disk of \(self.path ?? "")\(place)"
         case .restoreDisk: "bring back the disk of \(self.path ?? "")\(place)"
         case .restoreMachine: "start or reconnect \(self.node ?? "this machine")"

@@ -29,6 +29,18 @@ struct OwnedDirectory: Sendable {
     /// The real path, with symlinks resolved.
     var place: String { (try? Descriptor(path: self.path, [.readOnly, .directory]))?.path ?? self.path }
 
+    /// The mount that the directory lies on.
+    var mount: MountTable.Entry? {
+        get throws {
+            let place = self.place + "/"
+            let above = try LinuxSystemCalls().mountTable().entries.filter {
+                $0.target == "/" || place.hasPrefix($0.target + "/")
+            }
+            // Of two mounts at one place, the later one counts.
+            return above.reversed().max { $0.target.utf8.count < $1.target.utf8.count }
+        }
+    }
+
     /// Inspects the directory. Throws if the path exists and is not a directory.
     func content() throws -> Content {
         guard let kind = Files.kind(of: self.path) else { return .nothing }
@@ -65,30 +77,32 @@ struct OwnedDirectory: Sendable {
 
     /// Marks the directory as the cluster's, and restricts other users' access to it.
     func claim(flags: [String: String]) throws {
+        try self.checkCanClaim()
         var marker = DirectoryMarker(wasMade: Files.kind(of: self.path) == nil, flags: flags)
-        switch try self.content() {
-        case .nothing: break
-        case .cluster(let known, _): marker.wasMade = known.wasMade
-        case .foreign(let names):
-            if self.prepared.contains("images"), names.allSatisfy(self.prepared.contains),
-                let other = ImageArchives(directory: self.path + "/images").otherNames?.first
-            {
-                throw BootstrapError(
-                    .badOption,
-                    "\(self.path)/images/\(other) is not Martlet's, nor an image archive: move it elsewhere"
-                )
-            }
-            guard names.allSatisfy({ self.isPrepared($0) || self.isEmptyPlace($0) }) else {
-                throw BootstrapError(
-                    .badOption,
-                    "\(self.flag) \(self.path) holds what is not Martlet's (\(Self.list(names))): "
-                        + "name a directory that is empty or does not exist"
-                )
-            }
-        }
+        if case .cluster(let known, _) = try self.content() { marker.wasMade = known.wasMade }
         try Files.makeDirectories(Files.parent(self.path))
         try Files.makeRestricted(self.path, mode: self.mode)
         try marker.write(in: self.path)
+    }
+
+    /// Throws if the directory holds files of somebody else.
+    func checkCanClaim() throws {
+        guard case .foreign(let names) = try self.content() else { return }
+        if self.prepared.contains("images"), names.allSatisfy(self.prepared.contains),
+            let other = ImageArchives(directory: self.path + "/images").otherNames?.first
+        {
+            throw BootstrapError(
+                .badOption,
+                "\(self.path)/images/\(other) is not Martlet's, nor an image archive: move it elsewhere"
+            )
+        }
+        guard names.allSatisfy({ self.isPrepared($0) || self.isEmptyPlace($0) }) else {
+            throw BootstrapError(
+                .badOption,
+                "\(self.flag) \(self.path) holds what is not Martlet's (\(Self.list(names))): "
+                    + "name a directory that is empty or does not exist"
+            )
+        }
     }
 
     /// The first few names, for a message.
@@ -129,7 +143,7 @@ extension OwnedDirectory {
                 "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image", "ingress",
                 "ingress.omissions",
                 "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci", "nodes", "log-level",
-                "health", "published-ports",
+                "health", "published-ports", "stuck-pods",
             ],
             signs: ["martlet.pid", "runtime.lock"],
             prepared: []

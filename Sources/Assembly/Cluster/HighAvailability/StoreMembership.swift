@@ -1,3 +1,4 @@
+internal import Blocking
 internal import Core
 internal import Identity
 internal import Logging
@@ -6,6 +7,9 @@ internal import Transport
 
 /// A control plane's membership in the store, for commands that change it from outside the node's process.
 struct StoreMembership: Sendable {
+    /// A member's name and client URL.
+    typealias Peer = (name: String, url: String)
+
     private let options: ClusterOptions
     private let tls: TLSClientConfiguration
     private let logger: Logger
@@ -29,7 +33,7 @@ struct StoreMembership: Sendable {
     }
 
     /// The other members as this control plane knew them last.
-    var others: [(name: String, url: String)] {
+    var others: [Peer] {
         self.layout.otherMembers.lines.map { $0.split(separator: " ").map(String.init) }.filter { $0.count == 2 }
             .map { ($0[0], $0[1]) }
     }
@@ -41,21 +45,28 @@ struct StoreMembership: Sendable {
         )
     }
 
-    /// Runs `body` with a client for the members at these URLs, by default this machine's member. If the cluster has an
-    /// external etcd, the default is all its servers.
-    func withClient<Result>(
-        of urls: [String]? = nil,
-        _ body: (EtcdStore) async throws -> Result
-    ) async throws -> Result {
+    /// Returns a client for the members at these URLs, by default this machine's member. If the cluster has an external
+    /// etcd, the default is all its servers. The caller must shut it down.
+    /// - Parameter once: true to try each member only once, and not for as long as an election takes.
+    func client(of urls: [String]? = nil, once: Bool = false) throws -> EtcdStore {
         let endpoints = (urls ?? []).compactMap { HTTPURL(origin: $0)?.endpoint }
-        let own = HTTPEndpoint.tcp(host: "127.0.0.1", port: self.options.storePort)
-        let client =
-            try self.options.externalStore?.client(
+        if let external = self.options.externalStore {
+            return try external.client(
                 of: endpoints.isEmpty ? nil : urls,
                 CertificateFiles(self.logger),
                 logger: self.logger
             )
-            ?? EtcdStore(endpoints: endpoints.isEmpty ? [own] : endpoints, tls: self.tls, logger: self.logger)
+        }
+        let servers = endpoints.isEmpty ? [.tcp(host: "127.0.0.1", port: self.options.storePort)] : endpoints
+        return try EtcdStore(endpoints: servers, tls: self.tls, repeatFor: .seconds(once ? 0 : 3), logger: self.logger)
+    }
+
+    /// Runs `body` with such a client.
+    func withClient<Result>(
+        of urls: [String]? = nil,
+        _ body: (EtcdStore) async throws -> Result
+    ) async throws -> Result {
+        let client = try self.client(of: urls)
         do {
             let result = try await body(client)
             await client.shutdown()
@@ -64,6 +75,20 @@ struct StoreMembership: Sendable {
             await client.shutdown()
             throw error
         }
+    }
+
+    /// Asks a member for its state.
+    func survey(_ name: String, at urls: [String]) async -> NodeStatus.Member {
+        do {
+            return try await self.withClient(of: urls) { await NodeStatus.Member(name, $0, within: probeTimeLimit) }
+        } catch {
+            return NodeStatus.Member(name: name, failure: "\(error)")
+        }
+    }
+
+    /// Asks the other members for their states, all at the same time.
+    func surveyOthers() async -> [NodeStatus.Member] {
+        await self.others.mapAtOnce { await self.survey($0.name, at: [$0.url]) }
     }
 
     /// The number of the members at these URLs that answer as part of a quorum.
@@ -137,6 +162,26 @@ struct StoreMembership: Sendable {
     private func removeOwn(_ client: EtcdStore) async throws {
         for member in try await client.members() where member.peerURLs.contains(self.options.storePeerURL) {
             try await client.removeMember(id: member.id)
+        }
+    }
+}
+
+extension NodeStatus.Member {
+    /// Asks the member that a client leads to.
+    init(_ name: String, _ client: EtcdStore, within limit: Duration) async {
+        self.init(name: name)
+        do {
+            let answer = try await withTimeLimit(limit) { try await client.status() }
+            self.sizeBytes = answer.dbSizeInUse
+            self.isLeader = answer.leader == answer.header.memberId
+            self.isLearner = answer.isLearner
+            self.knowsLeader = answer.leader != 0
+            self.clusterID = answer.header.clusterId
+            self.revision = answer.header.revision
+            self.alarms = answer.errors
+            self.isDamaged = answer.errors.contains { $0.contains("memberID:\(answer.header.memberId) alarm:CORRUPT") }
+        } catch {
+            self.failure = "\(error)"
         }
     }
 }

@@ -25,12 +25,12 @@ struct VirtualIPHolder: Sendable {
     }
 
     /// Runs until cancelled, and then gives the address up.
-    func run(logger: Logger, while isLeader: () -> Bool) async {
+    func run(logger: Logger, while isLeader: () async -> Bool) async {
         var held: FloatingAddress?
         var passes = 0
         repeat {
             do {
-                if isLeader() {
+                if await isLeader() {
                     let floating = try held ?? self.floating()
                     // After a failure the link is looked up anew.
                     held = nil

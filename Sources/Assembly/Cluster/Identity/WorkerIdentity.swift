@@ -44,21 +44,26 @@ struct WorkerIdentity: Sendable {
 
     /// The CA bundle of the kubeconfig; throws, with the remedy, unless the client certificate is valid.
     func checkedAuthority(now: Instant) throws -> String {
-        let command = "martlet token create --node-name \(self.options.nodeName) --print-join-command"
-        let remedy = "join again with the line from `\(command)` on the control plane"
         guard let connection = try? ClientFlags.connection(self.layout.kubeletKubeconfig),
-            let pair = connection.clientKeyPair, let authorityPEM = connection.certificateAuthorityPEM
-        else { throw BootstrapError(.notReady, "this node has no client certificate: \(remedy)") }
-        let certificate = try PeerCertificate(pem: pair.certificatePEM)
+            let pair = connection.clientKeyPair, let authorityPEM = connection.certificateAuthorityPEM,
+            let certificate = try? PeerCertificate(pem: pair.certificatePEM),
+            (try? PublicKeyPin.all(in: authorityPEM))?.isEmpty == false
+        else {
+            let cause = "\(self.layout.kubeletKubeconfig) or \(self.clientCertificatePath) is missing or damaged"
+            let steps = Remedies(self.options).rejoinAsWorker()
+            let what = "this node has no client certificate"
+            throw BootstrapError(.notReady, Finding(.credentialsInvalid, what, cause: cause, steps: steps))
+        }
         if certificate.isValid(at: now) { return authorityPEM }
         let times = [certificate.notBefore, certificate.notAfter, now].map {
             TimeText.encode(seconds: $0.secondsSinceEpoch)
         }
-        throw BootstrapError(
-            .notReady,
-            "this node's client certificate is valid from \(times[0]) to \(times[1]), and its clock says \(times[2]): "
-                + "set the clock and run `martlet up --detach`, or \(remedy)"
-        )
+        let remedies = Remedies(self.options)
+        let what =
+            "this node's client certificate is valid from \(times[0]) to \(times[1]), and its clock says \(times[2])"
+        let steps =
+            [RemedyStep(action: .setClock), remedies.start] + remedies.rejoinAsWorker().map { $0.only(if: .clockRight) }
+        throw BootstrapError(.notReady, Finding(.credentialsInvalid, what, steps: steps))
     }
 
     /// The kubelet's credentials, which rotate while it runs.

@@ -163,6 +163,10 @@ package struct LocalNode: Sendable {
         do {
             return try await Program.required("nsenter").output(command)
         } catch let error as ProgramError {
+            // A start in the background prints its reason among its steps, which are not shown here.
+            if arguments.first == "up", let refusal = FindingRecord(ClusterLayout(self.options), .start).findings.first {
+                throw BootstrapError(.process, refusal.on(self.name))
+            }
             let cause = error.complaint.firstRange(of: "Error: ").map { error.complaint[$0.upperBound...] }
             throw BootstrapError(.process, "\(self.name): \(cause ?? error.description[...])")
         }

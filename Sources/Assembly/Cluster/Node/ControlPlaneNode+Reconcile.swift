@@ -86,6 +86,8 @@ extension ControlPlaneNode {
             guard let member = self.store.member else { return }
             let others = member.members.filter { $0.id != member.memberID }
             await Self.attempt(logger) { try StoreMembership.save(others, in: self.layout) }
+            self.store.formerMembers = nodes.list().filter { !member.members.contains(where: $0.runs) }
+                .compactMap { $0.storePeer(port: self.options.storePort) }
             await Self.attempt(logger) {
                 var missing: Set<UInt64> = []
                 for other in others where member.isLeader && nodes.get(ObjectKey(name: other.name))?.runs(other) != true
@@ -137,6 +139,14 @@ extension ControlPlaneNode {
 }
 
 extension CoreV1.Node {
+    /// Returns the name and the client URL that a control plane's store would have; nil for a worker.
+    fileprivate func storePeer(port: Int) -> StoreMembership.Peer? {
+        guard self.metadata.labels[NodeRegistration.controlPlaneLabel] != nil,
+            let address = self.status.addresses.first(where: { $0.type == .internalIP })?.address
+        else { return nil }
+        return (self.metadata.name, "https://\(address.asURLHost):\(port)")
+    }
+
     /// True if this Node has the member's address. It is false for another machine that has taken over the name.
     fileprivate func runs(_ member: Etcd.Member) -> Bool {
         self.status.addresses.contains { own in

@@ -7,23 +7,64 @@ internal import Transport
 
 /// The store's member in this process, from its opening to its end. State: `Mutex`.
 final class EmbeddedStore: Sendable {
-    private let state = Mutex<(member: StoreMember?, wasOpen: Bool)>((nil, false))
+    private struct State {
+        var member: StoreMember?
+        var wasOpen = false
+        var formerMembers: [StoreMembership.Peer] = []
+    }
+
+    private let state = Mutex(State())
 
     /// The open member; nil while the store starts or restarts.
     var member: StoreMember? { self.state.withLock(\.member) }
 
+    /// The control planes that have a Node but no member, as the others do after a restore.
+    var formerMembers: [StoreMembership.Peer] {
+        get { self.state.withLock(\.formerMembers) }
+        set { self.state.withLock { $0.formerMembers = newValue } }
+    }
+
     fileprivate var wasOpen: Bool { self.state.withLock(\.wasOpen) }
 
-    fileprivate func set(_ member: StoreMember?) { self.state.withLock { $0 = (member, true) } }
+    fileprivate func set(_ member: StoreMember?) { self.state.withLock { $0 = State(member: member, wasOpen: true) } }
 }
 
 extension ControlPlaneNode {
     private static let voterPollInterval = Duration.milliseconds(20)
 
-    /// Opens the store and runs `body` once it has a quorum; returns or throws when either ends.
+    private var rebuild: MemberRebuild {
+        MemberRebuild(identity: self.identity, clock: self.clock, logger: self.logger.of("store"))
+    }
+
+    /// Opens the store and runs `body` once it has a quorum; returns or throws when either ends. A damaged store is
+    /// rebuilt from its peers where that is safe. Any other `StoreFault` is recorded for `martlet status`.
     func withStore(_ body: @escaping @Sendable (StoreMember) async throws -> Void) async throws {
+        let record = FindingRecord(self.layout, .store)
+        while true {
+            do {
+                return try await self.runStore { member in
+                    record.write([])
+                    try await body(member)
+                }
+            } catch {
+                guard let fault = StoreFault(error) else { throw error }
+                if case .damaged(let cause, _) = fault, try await self.rebuild.run(because: cause) { continue }
+                if case .superseded(let name) = fault {
+                    await Self.attempt(self.logger) { try StoreRecord(self.layout).noteSuccessor(name) }
+                }
+                let finding = await fault.finding(self.options, logger: self.logger)
+                record.write([finding])
+                throw BootstrapError(.file, finding)
+            }
+        }
+    }
+
+    private func runStore(_ body: @escaping @Sendable (StoreMember) async throws -> Void) async throws {
         let member = try await self.console.step("store") { try await self.openStore() }
+        await Self.attempt(self.logger) { try StoreRecord(self.layout).noteOpening(clusterID: member.clusterID) }
         self.store.set(member)
+        let (firstLook, didLook) = AsyncStream.makeStream(of: Void.self)
+        let successors = SuccessorWatch(self.identity, member: member, logger: self.logger.of("store"))
         let (peerFailure, failed) = AsyncThrowingStream.makeStream(of: Void.self)
         // An unstructured task outlives cancellation: requests that the API server is finishing need the other members.
         let peers = Task {
@@ -37,10 +78,22 @@ extension ControlPlaneNode {
             if self.options.isMultiNode {
                 let watch = FullDiskWatch(options: self.options, member: member)
                 group.addPart("disk watch") { try await watch.run(clock: self.clock, logger: self.logger.of("store")) }
+                group.addPart("damage watch") { try await self.rebuild.watch(member) }
+                group.addPart("successor watch") {
+                    var watch = successors
+                    try await watch.run(clock: self.clock, formerMembers: { self.store.formerMembers }) {
+                        didLook.finish()
+                    }
+                }
             }
             group.addTask {
                 if self.options.isMultiNode {
-                    try await self.console.step("quorum") { try await self.becomeVoter(member) }
+                    try await self.console.step("quorum") {
+                        try await self.becomeVoter(member)
+                        try await successors.checkEndpoint()
+                        for await _ in firstLook {}
+                        try Task.checkCancellation()
+                    }
                 }
                 try await self.prepareEncryption(for: member)
                 try await body(member)
@@ -53,10 +106,6 @@ extension ControlPlaneNode {
         await peers.value
         self.store.set(nil)
         await member.shutdown()
-        if case .failure(let error as StoreError) = result, error.isOfRemovedMember {
-            let remedy = "to bring it back, run `martlet stop` and the line that `martlet certs upload` prints there"
-            throw BootstrapError(.notReady, "this control plane was removed from its cluster: \(remedy)")
-        }
         try result?.get()
     }
 
@@ -80,22 +129,27 @@ extension ControlPlaneNode {
     }
 
     private func openStore() async throws -> StoreMember {
-        guard self.layout.hasStore || !self.options.hasStore else {
-            throw BootstrapError(
-                .file,
-                "\(self.layout.store) holds no store: run `martlet join --control-plane` again or, if there is no "
-                    + "other control plane, `martlet restore` with a backup"
-            )
-        }
+        var options = self.options
+        // This applies only to the first opening, because members may have joined by the time the store restarts.
+        options.forcesNewCluster = options.forcesNewCluster && !self.store.wasOpen
+        if let fault = StoreRecord(self.layout).fault(of: options) { throw fault }
+        if options.forcesNewCluster, options.isMultiNode { try await self.checkOthersHaveNoQuorum() }
         var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)
         configuration.quotaBytes = self.options.storeQuotaBytes ?? configuration.quotaBytes
-        // This applies only to the first opening, because members may have joined by the time the store restarts.
-        configuration.forcesNewCluster = self.options.forcesNewCluster && !self.store.wasOpen
+        configuration.forcesNewCluster = options.forcesNewCluster
         // The internal flags of a background process come last, and are not part of what the user typed.
         let typed = CommandLine.arguments.prefix { $0 != "--ready-descriptor" }
         configuration.startCommand = typed.joined(separator: " ")
         if self.options.isMultiNode { configuration.cluster = StoreClusterConfiguration(self.identity) }
         return try await StoreMember.open(configuration, logger: self.logger.of("store"))
+    }
+
+    /// A store that is forced to become a new cluster supersedes the others, which would then stand down.
+    private func checkOthersHaveNoQuorum() async throws {
+        let membership = try StoreMembership(self.options, logger: self.logger)
+        guard await membership.healthyCount(of: membership.others.map(\.url)) > 0 else { return }
+        let what = "--force-new-cluster would replace a store that has a quorum, so nothing was changed"
+        throw BootstrapError(.badOption, Finding(.startRefused, what, steps: [Remedies(self.options).start]))
     }
 
     /// Waits for a quorum as long as it takes; a member that has just joined is promoted when it has caught up.
@@ -105,12 +159,13 @@ extension ControlPlaneNode {
             do {
                 return try await member.becomeVoter(peerURLs: [self.options.storePeerURL])
             } catch {
+                try Task.checkCancellation()
                 if self.clock.steady() - said > .seconds(5) {
                     said = self.clock.steady()
                     let remedy =
                         "start the other control planes, and open port \(self.options.storePeerPort) on all of them; "
-                        + "if one was restored from a backup, has a new address or has not finished its join, stop it "
-                        + "and join it anew; if they are lost for good, run `martlet recover`"
+                        + "if one has a new address or has not finished its join, stop it and join it anew; if they "
+                        + "are lost for good, run `martlet recover`"
                     self.logger.warning("waiting for a quorum: \(remedy)", metadata: [LogKey.error: "\(error)"])
                 }
                 try await self.clock.sleep(for: Self.voterPollInterval)

@@ -39,6 +39,7 @@ final class ControlPlaneNode: Sendable {
         if process.role == .api {
             try KernelSettingsRecord(path: self.layout.kernelSettings).note(withIPv6: options.hasIPv6)
             try SharedKeys.finishWriting(in: self.layout.pki)
+            try SpareKeys(directory: self.layout.pki).repair(logger: logger)
             let now = self.clock.now()
             self.identity = try await console.step("certificates") {
                 let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
@@ -69,6 +70,7 @@ final class ControlPlaneNode: Sendable {
             group.addTask { for await _ in served { return } }
             // This returns once the API server serves, because the control plane's task ends only by throwing.
             try await group.next()
+            await Self.attempt(self.logger) { try SpareKeys(directory: self.layout.pki).save() }
             try await self.installDefaultObjects()
             await self.installAdminPolicyDefinitions()
             await self.releaseLeasesOfFormerMembers()
@@ -150,12 +152,21 @@ final class ControlPlaneNode: Sendable {
         let holder = VirtualIPHolder(address: address, nodeAddress: self.options.nodeAddress, clock: self.clock)
         let logger = self.logger.of("virtual-ip")
         // An unstructured task outlives cancellation, which would otherwise remove the address too early.
-        let holding = Task { await holder.run(logger: logger) { self.isLeader } }
+        let holding = Task { await holder.run(logger: logger) { await self.isConfirmedLeader } }
         var failure: (any Error)?
         do { try await body() } catch { failure = error }
         holding.cancel()
         await holding.value
         if let failure { throw failure }
+    }
+
+    /// True if this control plane leads, and a quorum says so now. A member whose disk hangs never learns that it was
+    /// replaced. It then gets no answer here either, and the kernel takes the virtual IP away.
+    private var isConfirmedLeader: Bool {
+        get async {
+            guard self.isLeader, let member = self.store.member else { return self.isLeader }
+            return (try? await member.currentRevision()) != nil && self.isLeader
+        }
     }
 
     private var readiness: NodeReadiness {

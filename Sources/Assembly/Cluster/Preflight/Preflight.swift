@@ -69,7 +69,7 @@ struct Preflight {
                 )
             }
         } catch {
-            return [Finding(.preflight, "\(error)")]
+            return [Finding(refusal: error, start: Remedies(self.options).start)]
         }
     }
 
@@ -109,13 +109,9 @@ struct Preflight {
     /// Returns a problem if the data directory is on an overlay file system, such as the root of a CI container. The
     /// kernel cannot put the writable layers of containers there.
     private func overlayProblem() throws -> String? {
-        let place = OwnedDirectory.data(self.options).place + "/"
-        let above = try LinuxSystemCalls().mountTable().entries.filter {
-            $0.target == "/" || place.hasPrefix($0.target + "/")
+        guard try OwnedDirectory.data(self.options).mount?.type == "overlay", self.options.externalRuntime == nil else {
+            return nil
         }
-        // Of two mounts at one place, the later one counts.
-        let holder = above.reversed().max { $0.target.utf8.count < $1.target.utf8.count }
-        guard holder?.type == "overlay", self.options.externalRuntime == nil else { return nil }
         return "--data-dir \(self.options.dataDirectory) is on an overlay file system, where no container can start: "
             + "choose a directory on a disk or a volume"
     }

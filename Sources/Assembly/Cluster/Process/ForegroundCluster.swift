@@ -34,6 +34,7 @@ struct ForegroundCluster {
         for remark in self.configuration.choices + self.configuration.remarks { self.console.line("Note: \(remark)") }
         for line in NodeProxies(ClusterLayout(self.options)).summary { self.console.line(line) }
         self.options.backupSchedule?.warnOfUnusableKey(on: self.console)
+        for topic in FindingRecord.Topic.allCases { FindingRecord(ClusterLayout(self.options), topic).write([]) }
         let board = try ProcessBoard()
         // The clock is created before the forks, so that the timers of all processes fire together.
         let clock = CoalescingClock.system
@@ -60,6 +61,11 @@ struct ForegroundCluster {
             try self.configuration.save()
         } catch {
             self.console.line("Warning: the settings could not be saved for the next start: \(error)")
+        }
+        do {
+            try DataDiskRecord.note(self.options)
+        } catch {
+            self.console.line("Warning: a start would not notice if the data directory's disk were away: \(error)")
         }
         let ready = "Ready after \(self.console.elapsed): "
         if self.options.isWorker {

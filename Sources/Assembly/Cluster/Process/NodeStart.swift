@@ -62,8 +62,7 @@ package struct NodeStart {
         guard !self.forceNewCluster || !options.isWorker && options.externalStore == nil else {
             throw ValidationError("--force-new-cluster needs a control plane with the built-in store")
         }
-        try options.checkCanRestart()
-        try options.checkKeepsMemberAddress()
+        try options.checkIsSameNode()
     }
 
     private func start(_ options: ClusterOptions, _ configuration: ClusterConfiguration) throws {

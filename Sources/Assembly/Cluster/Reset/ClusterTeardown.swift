@@ -166,6 +166,7 @@ package struct ClusterTeardown {
     private func removeFiles(deletingVolumes: Bool) throws -> [String] {
         // Pods may have written their first data since the plan was made.
         let kept = deletingVolumes ? [] : ResetPlan.volumes(of: self.options)
+        try DataDiskRecord.remove(self.options)
         if let kubeconfig = self.plan.kubeconfig {
             try Files.remove(kubeconfig)
             if self.options.suffix.isEmpty { rmdir("/etc/martlet") }

@@ -20,8 +20,15 @@ struct NodeProcess: Sendable {
                     }
                 }
                 group.addPart("cluster") {
-                    try await self.runComponents(options) {
-                        ProcessSupervisor.announceStart(of: self.role, on: self.board)
+                    let record = FindingRecord(ClusterLayout(options), .start)
+                    do {
+                        try await self.runComponents(options) {
+                            record.write([])
+                            ProcessSupervisor.announceStart(of: self.role, on: self.board)
+                        }
+                    } catch  where !Task.isCancelled {
+                        record.write([Finding(refusal: error, start: Remedies(options).start)])
+                        throw error
                     }
                 }
                 try await group.next()

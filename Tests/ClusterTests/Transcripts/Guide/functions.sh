@@ -1,11 +1,13 @@
 # shellcheck shell=bash
 # Functions for the tests of the guide and the examples.
 
-# follow PAGE: runs the `sh` blocks of a page of the guide. Each must succeed, and print all lines of the `text` blocks
-# that come before the next one.
+# follow PAGE [HEADING]: runs the `sh` blocks of a page of the guide, or of one section. Each must succeed, and print all
+# lines of the `text` blocks that come before the next one.
 follow() {
-    local blocks=$D/blocks/$1 block
-    mkdir -p $blocks && awk -v folder=$blocks '
+    local blocks=$D/blocks/$1${2//[^a-z]/} block
+    mkdir -p $blocks && awk -v folder=$blocks -v heading="$2" '
+        /^## / { section = substr($0, 4) }
+        heading != "" && section != heading { next }
         /^```/ { language = substr($0, 4); count += language == "sh"; next }
         language == "sh" || language == "text" { print > sprintf("%s/%02d.%s", folder, count, language) }
     ' "$ROOT/Sources/Guide.docc/$1.md" || return
@@ -19,6 +21,9 @@ follow() {
         fi
     done
 }
+
+# remedies: prints the kind and the remedy of each finding of `martlet status`.
+remedies() { martlet status -o json | jq -r '.attention[] | "\(.kind): \(.remedy)"'; }
 
 # example NAME [--remove]: runs an example as `make example` does.
 example() { MARTLET=$M MARTLET_FLAGS="--data-dir $D/data" "$ROOT/Sources/Examples/$1/run.sh" "${@:2}"; }

@@ -18,6 +18,7 @@ package struct ClusterCheck: Sendable {
             return
         }
         var configuration = configuration
+        try configuration.assume(configuration.savedRole)
         try configuration.avoidHostNetworks()
         self.node = NodeQuestions(options: try configuration.options(), logger: logger)
     }
@@ -57,7 +58,9 @@ package struct ClusterCheck: Sendable {
         let causes = NetworkCauses(options: options, host: HostFacts(options, isRunning: false))
         async let surroundings = Surroundings(causes)
         let findings = await Preflight(options: options).findings(isRunning: false) + causes.host.findings
-        return await [Trial("machine", "programs, kernel, ports, disks", findings: findings), surroundings.nameServers]
+        let obstacles = await StartObstacles(options: options, logger: self.node.logger).findings(isRunning: false)
+        let machine = Trial("machine", "programs, kernel, ports, disks, files", findings: findings + obstacles)
+        return await [machine, surroundings.nameServers]
     }
 
     private func afterStart() async -> [Trial] {

@@ -14,14 +14,13 @@ extension NodeStatus {
 
     /// All that needs attention, with causes before their effects.
     var findings: [Finding] {
-        self.host.findings + self.clockFindings + self.certificateFindings + self.componentFindings
-            + self.storeFindings + self.nodeFindings + self.podFindings + self.recordFindings
+        self.host.findings + self.clockFindings + self.certificateFindings + self.storeFindings
+            + self.componentFindings + self.nodeFindings + self.podFindings + self.recordFindings
     }
 
     private var componentFindings: [Finding] {
         guard self.process != nil else {
-            let remedy = "systemctl start martlet, or martlet up --detach; if that fails, `martlet check` says why"
-            return [Finding(.stopped, "Martlet is not running", remedy: remedy)]
+            return [Finding(.stopped, "Martlet is not running", steps: [self.remedies.start])]
         }
         var findings = self.components.compactMap { component in
             component.failure.map {
@@ -29,7 +28,7 @@ extension NodeStatus {
                     .componentUnhealthy,
                     "\(component.name) is unhealthy",
                     cause: $0,
-                    remedy: "see `martlet logs`; Martlet keeps restarting it"
+                    steps: [.wait("see `martlet logs`; Martlet keeps restarting it")]
                 )
             }
         }
@@ -43,7 +42,7 @@ extension NodeStatus {
                 )
             )
         }
-        guard let failure = self.apiFailure else { return findings + self.servingFindings }
+        guard let failure = self.apiFailure else { return findings + self.servingFindings + self.deletionFindings }
         let what = "the API does not serve"
         guard self.role == NodeRole.worker.rawValue else {
             return findings + [
@@ -51,13 +50,26 @@ extension NodeStatus {
                     .apiUnavailable,
                     what,
                     cause: failure,
-                    remedy: "mend the other findings first; then see `martlet logs`"
+                    steps: [.wait("mend the other findings first; then see `martlet logs`")]
                 )
             ]
         }
         // A worker's components wait for the API, so that they are the effect here.
+        guard !self.distrustsServer else {
+            let cause = "the cluster was restored from a backup with another CA, or rotated it while this node was away"
+            let steps = self.remedies.rejoinAsWorker(trustsNewCA: true)
+            return [Finding(.credentialsInvalid, "this node does not know the API's CA", cause: cause, steps: steps)]
+        }
         let remedy = "run `martlet status` on a control plane, and check that its firewall lets this machine in"
-        return [Finding(.apiUnavailable, what, cause: failure, remedy: remedy)] + findings
+        return [Finding(.apiUnavailable, what, cause: failure, steps: [.wait(remedy)])] + findings
+    }
+
+    private var deletionFindings: [Finding] {
+        guard self.isNodeDeleted else { return [] }
+        let cause = "it was deleted, or is not in a restored backup. If it is to stay away, run `martlet reset`"
+        return [
+            Finding(.nodeDeleted, "the cluster has no Node \(self.name)", cause: cause, steps: self.remedies.restart)
+        ]
     }
 
     private var servingFindings: [Finding] {
@@ -73,41 +85,8 @@ extension NodeStatus {
         ]
     }
 
-    private var storeFindings: [Finding] {
-        self.store.compactMap { member -> Finding? in
-            let name = "the store's member \(member.name)"
-            // The servers of an external etcd go by their URLs.
-            if member.name.contains("://"), let cause = member.failure ?? member.alarms.first {
-                return Finding(
-                    .etcdUnhealthy,
-                    "the etcd at \(member.name) is not healthy",
-                    cause: cause,
-                    remedy: "see that etcd's log"
-                )
-            }
-            if let failure = member.failure {
-                let step = "run `martlet status` on \(member.name)"
-                let isOwn = member.name == self.name
-                let hasQuorum = self.store.count { $0.failure == nil } * 2 > self.store.count
-                let removal = hasQuorum ? "delete its Node" : "run `martlet recover` here"
-                let remedy = isOwn ? "see `martlet logs`" : "\(step); if it is gone for good, \(removal)"
-                return Finding(.memberSilent, "\(name) does not answer", cause: failure, remedy: remedy)
-            }
-            let remedy = "delete objects that you do not need, or raise store.quotaBytes"
-            if let alarm = member.alarms.first {
-                let step = alarm.contains("NOSPACE") ? remedy : "start the other control planes, and see `martlet logs`"
-                return Finding(.storeFull, "\(name) reports an error", cause: alarm, remedy: step)
-            }
-            guard let size = member.sizeBytes, let quota = self.storeQuotaBytes, size > quota / 10 * 9 else {
-                return nil
-            }
-            return Finding(.storeFull, "\(name) uses \(size >> 20) MiB of its quota of \(quota >> 20)", remedy: remedy)
-        }
-    }
-
     private var nodeFindings: [Finding] {
         self.nodes.flatMap { node in
-            let remedy = "run `martlet status` on \(node.name)"
             let pressures = node.pressures.map {
                 Finding(
                     .nodePressure,
@@ -116,9 +95,9 @@ extension NodeStatus {
                 )
             }
             guard !node.isReady else { return pressures }
-            let step = node.name == self.name ? "see `martlet logs kubelet`" : remedy
+            let steps = node.name == self.name ? [.wait("see `martlet logs kubelet`")] : Self.bringBack(node.name)
             return [
-                Finding(.nodeNotReady, "the node \(node.name) is not ready", cause: node.message.nonEmpty, remedy: step)
+                Finding(.nodeNotReady, "the node \(node.name) is not ready", cause: node.message.nonEmpty, steps: steps)
             ]
         }
     }
@@ -147,23 +126,27 @@ extension NodeStatus {
             guard node.isReady, node.name != self.name, let skew = node.renewedAt.map({ $0 &- self.time }),
                 skew.magnitude > ServerGreeting.clockSkewSecondsMax
             else { return nil }
+            let text = "\(Self.setClock), on the one whose `date` is wrong"
+            let step = RemedyStep(action: .setClock, node: node.name, text: text)
             let what = "the clock of the node \(node.name) is \(offset(skew)) this machine's"
-            return Finding(
-                .clockWrong,
-                what,
-                cause: cause,
-                remedy: "\(Self.setClock), on the one whose `date` is wrong"
-            )
+            return Finding(.clockWrong, what, cause: cause, steps: [step])
         }
         if let skew = self.clockSkewSeconds, skew.magnitude > ServerGreeting.clockSkewSecondsMax {
             let what = "this machine's clock is \(offset(skew)) the control plane's"
-            findings.append(Finding(.clockWrong, what, cause: cause, remedy: Self.setClock))
+            findings.append(
+                Finding(.clockWrong, what, cause: cause, steps: [RemedyStep(action: .setClock, text: Self.setClock)])
+            )
         }
         guard let early = self.certificates.first(where: { $0.notBefore > self.time }) else { return findings }
         let what = "this machine's clock is \(offset(self.time &- early.notBefore)) the certificate \(early.name)"
         let reason = "the clock is wrong now, or was when the certificate was issued"
         return findings + [
-            Finding(.clockWrong, what, cause: reason, remedy: "\(Self.setClock); if it is right: martlet certs renew")
+            Finding(
+                .clockWrong,
+                what,
+                cause: reason,
+                steps: [RemedyStep(action: .setClock, text: "\(Self.setClock); if it is right: martlet certs renew")]
+            )
         ]
     }
 
@@ -175,12 +158,13 @@ extension NodeStatus {
                 return nil
             }
             let when = rest < 0 ? "expired \(TextColumns.age(0 &- rest)) ago" : "expires in \(TextColumns.age(rest))"
-            let renewal = self.role == NodeRole.worker.rawValue ? "run `martlet join` again" : "martlet certs renew"
+            let isWorker = self.role == NodeRole.worker.rawValue
+            let renewal = isWorker ? self.remedies.rejoinAsWorker() : [self.remedies.martlet("certs renew")]
             return Finding(
                 .certificateExpiring,
                 "the certificate \(certificate.name) \(when)",
                 cause: certificate.isAuthority ? nil : "the node was off when it was due, or the clock is wrong",
-                remedy: certificate.isAuthority ? "rotate it: see `martlet certs --help`" : renewal
+                steps: certificate.isAuthority ? [.manual("rotate it: see `martlet certs --help`")] : renewal
             )
         }
     }

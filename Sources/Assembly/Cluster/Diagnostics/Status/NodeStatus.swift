@@ -16,9 +16,18 @@ struct NodeStatus: Codable, Sendable {
         var sizeBytes: Int64?
         var isLeader = false
         var isLearner = false
+        /// True if it is in touch with a leader, and so a part of a quorum.
+        var knowsLeader = false
+        var clusterID: UInt64?
+        var revision: Int64?
         var alarms: [String] = []
+        /// True if values in its own state are damaged. `alarms` has those of all members.
+        var isDamaged = false
         /// The reason why it did not answer.
         var failure: String?
+
+        /// True if it answers, and has no damage.
+        var isSound: Bool { self.failure == nil && !self.isDamaged }
     }
 
     /// A Node of the cluster.
@@ -95,6 +104,12 @@ struct NodeStatus: Codable, Sendable {
     var apiFailure: String?
     /// The seconds by which this machine's clock is ahead of the API server's. Only a worker has it.
     var clockSkewSeconds: Int64?
+    /// True if a worker's API servers have a certificate from a CA that it does not know.
+    var distrustsServer = false
+    /// True if a worker's API server has no Node of its name.
+    var isNodeDeleted = false
+    /// The store's directory, if its disk hangs.
+    var hungDirectory: String?
     var store: [Member] = []
     var storeQuotaBytes: Int64?
     /// Nil if the API does not serve. The retention is zero if the history is turned off.
@@ -121,5 +136,7 @@ struct NodeStatus: Codable, Sendable {
     var pods: [Pod]?
     /// Nil if the node is stopped.
     var stuckPods: [StuckPod]?
+    /// The facts that the commands in remedies are made of.
+    var remedies = Remedies()
     var attention: [Finding] = []
 }

@@ -23,6 +23,15 @@ package struct StatusSurvey: Sendable {
         self.node = NodeQuestions(options: options, logger: logger)
     }
 
+    /// Refers to the node in a data directory, also while that directory's disk is away.
+    /// - Throws: `BootstrapError` if there is no such node.
+    package init(dataDirectory: String, logger: Logger) throws {
+        let isAway = DataDiskRecord(dataDirectory: dataDirectory).finding != nil
+        let options =
+            try isAway ? ClusterOptions(flags: ["--data-dir": dataDirectory]) : InstalledNode.options(in: dataDirectory)
+        self.init(options, logger: logger)
+    }
+
     /// Prints the status. Throws an `ExitCode` if something needs attention.
     package func run(output: DiagnosticOutput) async throws {
         let status = await self.status()
@@ -35,7 +44,11 @@ package struct StatusSurvey: Sendable {
         var status = self.blankStatus
         status.process = self.node.process
         let isRunning = status.process != nil
+        status.remedies = Remedies(self.options)
         async let preflight = Preflight(options: self.options).findings(isRunning: isRunning)
+        async let obstacles = StartObstacles(options: self.options, logger: self.node.logger).findings(
+            isRunning: isRunning
+        )
         status.host = await HostFacts.settled(self.options, isRunning: isRunning)
         status.certificates = NodeCertificates(self.options).validities
         status.awaitsServingCertificate =
@@ -53,8 +66,11 @@ package struct StatusSurvey: Sendable {
         let files =
             self.addManifests(to: &status) + ManifestDirectory(self.options).staticPodFindings
             + ImageArchives(directory: self.node.layout.images).findings
-        let reported = FindingRecord.Topic.allCases.flatMap { FindingRecord(self.node.layout, $0).findings }
-        status.attention = await preflight + reported + status.findings + files
+        let reported = FindingRecord.Topic.running.flatMap { FindingRecord(self.node.layout, $0).findings }
+        let refusals = await preflight + obstacles
+        // The remedy of an obstacle ends with a start, which by itself would only fail again.
+        let hasRemedy = await !obstacles.isEmpty
+        status.attention = refusals + status.findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
         if isRunning { status.attention += IngressAddOn.findings(self.options) }
         return status
     }
@@ -95,10 +111,11 @@ package struct StatusSurvey: Sendable {
         (status.host.firewalls, status.host.httpProxy) = (host.firewalls, host.httpProxy)
         let record = PublicationRecord.read(self.node.layout)
         status.publishedPorts = record?.entries
+        let start = [RemedyStep.martlet("up", in: self.options.dataDirectory)]
         let cause = "the host's process has ended, which also keeps the host's firewall rules"
         let ports =
-            record?.findings ?? [Finding(.portUnpublished, "no port is published", cause: cause, remedy: "martlet up")]
-        let stopped = [Finding(.stopped, "the cluster is not running", remedy: "martlet up")]
+            record?.findings ?? [Finding(.portUnpublished, "no port is published", cause: cause, steps: start)]
+        let stopped = [Finding(.stopped, "the cluster is not running", steps: start)]
         let isOff = cluster.nodes.allSatisfy { $0.holder == nil }
         status.attention = isOff ? stopped : host.networkFindings + ports + reports.flatMap(\.findings)
         return status
@@ -109,10 +126,11 @@ package struct StatusSurvey: Sendable {
         async let skew = self.clockSkew()
         async let inventory = try? self.node.inventory()
         async let ociRuntime = try? self.node.ociRuntime()
-        async let nodes = try? self.node.askAPI { [options] in try await Self.nodes($0, options: options) }
+        async let nodes = self.nodes()
         async let sleeping =
             self.options.isWorker ? nil : try? self.node.askAPI { try await SleepController.sleepingWorkloads($0) }
         async let failure = self.apiFailure()
+        async let isHung = HungThreads.isStoreHung(in: self.node.process.map(ProcessTree.forks(of:)) ?? [])
         async let history = try? self.node.askAPI {
             do {
                 return try await NodeStatus.History($0.json(APIRequest(path: "/martlet/history")))
@@ -120,8 +138,16 @@ package struct StatusSurvey: Sendable {
                 return NodeStatus.History(.null)
             }
         }
-        (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, nodes ?? [])
+        (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, (try? nodes.get()) ?? [])
         (status.apiFailure, status.sleeping) = await (failure, sleeping)
+        if await isHung { status.hungDirectory = self.node.layout.store }
+        if self.options.isWorker, case .failure(let error) = await nodes {
+            status.isNodeDeleted = (error as? StatusError)?.isNotFound == true
+            // A wrong clock makes a good certificate look bad, too.
+            let isClockRight = status.clockSkewSeconds?.magnitude ?? 0 <= ServerGreeting.clockSkewSecondsMax
+            status.distrustsServer =
+                isClockRight && (error as? TransportError)?.handshakeProblem == .untrustedCertificate
+        }
         if !self.options.isWorker {
             status.storeQuotaBytes = self.options.builtInStoreQuotaBytes
             status.history = await history
@@ -176,6 +202,14 @@ package struct StatusSurvey: Sendable {
         return try? await withTimeLimit { try await ServerGreeting(from: balancer, logger: logger).skewSeconds }
     }
 
+    private func nodes() async -> Result<[NodeStatus.Node], any Error> {
+        do {
+            return .success(try await self.node.askAPI { [options] in try await Self.nodes($0, options: options) })
+        } catch {
+            return .failure(error)
+        }
+    }
+
     private static func nodes(_ client: KubernetesClient, options: ClusterOptions) async throws -> [NodeStatus.Node] {
         let nodes: [CoreV1.Node]
         var leases: [CoordinationV1.Lease] = []
@@ -210,21 +244,7 @@ package struct StatusSurvey: Sendable {
         let others: [(name: String, urls: [String])] = store.others.map { ($0.name, [$0.url]) }
         let external = self.options.externalStore?.urls.map { (name: $0, urls: [$0]) }
         let all = external ?? [(self.options.nodeName, [])] + others
-        return await all.mapAtOnce { name, urls in
-            do {
-                let answer = try await withTimeLimit { try await store.withClient(of: urls) { try await $0.status() } }
-                let isLeader = answer.leader == answer.header.memberId
-                return .init(
-                    name: name,
-                    sizeBytes: answer.dbSize,
-                    isLeader: isLeader,
-                    isLearner: answer.isLearner,
-                    alarms: answer.errors
-                )
-            } catch {
-                return .init(name: name, failure: "\(error)")
-            }
-        }
+        return await all.mapAtOnce { name, urls in await store.survey(name, at: urls) }
     }
 
     /// - Parameter answer: the runtime's lists; nil to read its records instead.
@@ -242,22 +262,28 @@ package struct StatusSurvey: Sendable {
 
     private func addRecords(to status: inout NodeStatus) {
         let layout = self.node.layout
-        let backup = layout.lastBackup.lines
-        if backup.count == 2, let time = Int64(backup[0]) { status.lastBackup = .init(time: time, path: backup[1]) }
-        if let schedule = self.options.backupSchedule {
-            status.backupIntervalSeconds = schedule.intervalSeconds
-            let names = (try? Files.names(in: schedule.directory)) ?? []
-            if let last = BackupSchedule.backups(among: names, node: self.options.nodeName).last,
-                last.seconds > status.lastBackup?.time ?? 0
-            {
-                status.lastBackup = .init(time: last.seconds, path: "\(schedule.directory)/\(last.name)")
-            }
-        }
+        status.lastBackup = self.options.lastBackup
+        status.backupIntervalSeconds = self.options.backupSchedule?.intervalSeconds
         guard let path = CrashDirectory(path: layout.crashes).reports.last, let file = try? FileStatus(path) else {
             return
         }
         let summary = SavedLines(path: path).lines.filter { $0.hasPrefix("process: ") || $0.hasPrefix("cause: ") }
             .map { $0.drop { $0 != " " }.dropFirst() }.joined(separator: ", ")
         status.lastCrash = .init(time: Int64(file.modifiedSeconds), path: path, summary: summary)
+    }
+}
+
+extension ClusterOptions {
+    /// The newest backup that this node has made, by hand or by its schedule. Blocks.
+    var lastBackup: NodeStatus.Record? {
+        var records: [NodeStatus.Record] = []
+        let noted = ClusterLayout(self).lastBackup.lines
+        if noted.count == 2, let time = Int64(noted[0]) { records.append(.init(time: time, path: noted[1])) }
+        if let directory = self.backupSchedule?.directory,
+            let last = BackupSchedule.backups(among: (try? Files.names(in: directory)) ?? [], node: self.nodeName).last
+        {
+            records.append(.init(time: last.seconds, path: "\(directory)/\(last.name)"))
+        }
+        return records.max { $0.time < $1.time }
     }
 }

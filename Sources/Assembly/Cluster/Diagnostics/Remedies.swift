@@ -1,0 +1,91 @@
+internal import KubernetesClient
+internal import Linux
+
+/// The steps that bring a node back, with the commands that work for this very node. It does no I/O.
+struct Remedies: Codable, Sendable {
+    var dataDirectory = ClusterOptions.defaultDataDirectory
+    var nodeName = ""
+    /// True if systemd runs the node.
+    var isService = false
+    /// The path of the newest backup that this machine has.
+    var backup: String?
+    /// The path of the key of the scheduled backups.
+    var backupKeyFile: String?
+
+    var start: RemedyStep { self.isService ? .run("systemctl restart martlet") : self.martlet("up --detach") }
+    var restart: [RemedyStep] { self.isService ? [self.start] : [self.martlet("stop"), self.start] }
+
+    /// The restore of the newest backup. Without one, the command has the placeholder `BACKUP`.
+    var restore: RemedyStep {
+        let key = self.backup?.hasSuffix(".age") == true ? self.backupKeyFile : nil
+        let flag = key.map { " --key-file \(RemedyStep.quoted($0))" } ?? ""
+        return self.martlet("restore \(self.backup.map(RemedyStep.quoted) ?? "BACKUP")\(flag)")
+    }
+
+    /// Returns the step that runs a subcommand of `martlet` for this node, or for another one.
+    func martlet(_ arguments: String, on node: String? = nil) -> RemedyStep {
+        var step = RemedyStep.martlet(arguments, in: self.dataDirectory(of: node))
+        step.node = node
+        return step
+    }
+
+    /// Returns the steps with which a control plane sets its store aside, and joins that of the others.
+    /// - Parameters:
+    ///   - node: the control plane that joins; nil for this one.
+    ///   - sponsor: a control plane whose store has a quorum; nil for any that has.
+    func rejoin(_ node: String? = nil, through sponsor: String?) -> [RemedyStep] {
+        var upload = self.martlet("certs upload", on: sponsor)
+        upload.isOnControlPlane = sponsor == nil ? true : nil
+        return [self.martlet("stop", on: node), upload, self.runPrinted(on: node)]
+    }
+
+    /// Returns the steps with which this worker gets new certificates.
+    /// - Parameter trustsNewCA: true if the cluster has another CA than the one that the worker knows.
+    func rejoinAsWorker(trustsNewCA: Bool = false) -> [RemedyStep] {
+        var token = RemedyStep.run("martlet token create --node-name \(self.nodeName) --print-join-command")
+        token.isOnControlPlane = true
+        return [self.martlet("stop"), token, self.runPrinted(adding: trustsNewCA ? ["--trust-new-ca"] : [])]
+    }
+
+    /// Returns the steps for a control plane whose own store is of no use.
+    /// - Parameters:
+    ///   - others: the other members, as they answer now.
+    ///   - salvage: the step that may save what the store holds.
+    func replaceStore(others: [NodeStatus.Member], salvage: RemedyStep? = nil) -> [RemedyStep] {
+        let answering = others.filter { $0.failure == nil }
+        if let sponsor = answering.first(where: \.knowsLeader) { return self.rejoin(through: sponsor.name) }
+        guard !others.isEmpty else { return salvage.map { [$0, self.restore.only(if: .dataLost)] } ?? [self.restore] }
+        let heir = answering.max { $0.revision ?? 0 < $1.revision ?? 0 }?.name
+        let recovery = heir.map { [self.martlet("recover", on: $0)] + self.rejoin(through: $0) }
+        let silent = others.filter { $0.failure != nil }.map { RemedyStep(action: .restoreMachine, node: $0.name) }
+        guard !silent.isEmpty else { return recovery ?? [] }
+        // The next start finds the others, and rebuilds the store or says how to join them.
+        return silent + [self.start] + (recovery ?? [salvage ?? self.restore]).map { $0.only(if: .machineLost) }
+    }
+
+    private func runPrinted(on node: String? = nil, adding flags: [String] = []) -> RemedyStep {
+        let directory = self.dataDirectory(of: node)
+        let place =
+            directory == ClusterOptions.defaultDataDirectory ? [] : ["--data-dir", RemedyStep.quoted(directory)]
+        return RemedyStep(action: .runPrinted, node: node, arguments: (flags + place).joined(separator: " ").nonEmpty)
+    }
+
+    /// Other nodes are taken to have their data where this one has, except for those of `martlet up --nodes`.
+    private func dataDirectory(of node: String?) -> String {
+        guard let node, self.dataDirectory.hasSuffix("/nodes/\(self.nodeName)") else { return self.dataDirectory }
+        return "\(Files.parent(self.dataDirectory))/\(node)"
+    }
+}
+
+extension Remedies {
+    /// Looks up what the commands need to know of a node. Blocks.
+    init(_ options: ClusterOptions) {
+        self.init(
+            dataDirectory: options.dataDirectory,
+            nodeName: options.nodeName,
+            isService: ServiceUnit(options) != nil,
+            backup: options.lastBackup.flatMap { Files.exists($0.path) ? $0.path : nil },
+            backupKeyFile: options.backupSchedule?.keyFile
+        )
+    }
+}

@@ -1,0 +1,105 @@
+// The judgement of the store's members. It does no I/O.
+extension NodeStatus {
+    var storeFindings: [Finding] {
+        guard self.process != nil else { return [] }
+        // The servers of an external etcd go by their URLs.
+        guard !self.store.contains(where: { $0.name.contains("://") }) else {
+            return self.store.compactMap { member in
+                (member.failure ?? member.alarms.first).map {
+                    let what = "the etcd at \(member.name) is not healthy"
+                    return Finding(.etcdUnhealthy, what, cause: $0, remedy: "see that etcd's log")
+                }
+            }
+        }
+        let silence = self.silenceFindings
+        // Members that lack a leader add nothing to the finding that names the silent ones.
+        let errors = self.store.compactMap(self.finding(ofAnswering:)).filter {
+            $0.kind != .quorumLost || silence.isEmpty
+        }
+        return self.diskFindings + silence + errors
+    }
+
+    private var diskFindings: [Finding] {
+        guard let path = self.hungDirectory else { return [] }
+        let cause = "its disk has not answered for \(HungThreads.patience.components.seconds) s; `dmesg` may say why"
+        let step = RemedyStep(action: .restoreDisk, path: path)
+        return [Finding(.diskHung, "the store in \(path) cannot write", cause: cause, steps: [step])]
+    }
+
+    private var silenceFindings: [Finding] {
+        let silent = self.store.filter { $0.failure != nil && $0.name != self.name }
+        let returns = silent.map { RemedyStep(action: .restoreMachine, node: $0.name) }
+        let names = silent.map(\.name)
+        // This member serves no client until it has had a quorum, so its own silence does not count.
+        guard silent.isEmpty || (self.store.count - silent.count) * 2 > self.store.count else {
+            let recovery = [
+                self.remedies.martlet("recover"), .run("kubectl delete node \(names.joined(separator: " "))"),
+            ]
+            return [
+                Finding(
+                    .quorumLost,
+                    "the store has no quorum without \(names.joined(separator: " and "))",
+                    cause: silent.first?.failure,
+                    steps: returns + recovery.map { $0.only(if: .machineLost) }
+                )
+            ]
+        }
+        return self.store.compactMap { member in
+            guard let failure = member.failure else { return nil }
+            let own = [RemedyStep.wait("wait while Martlet restarts it; `martlet logs` says why it has ended")]
+            let steps = member.name == self.name ? own : Self.bringBack(member.name)
+            return Finding(
+                .memberSilent,
+                "the store's member \(member.name) does not answer",
+                cause: failure,
+                steps: steps
+            )
+        }
+    }
+
+    /// Returns the steps for another machine that does not answer.
+    static func bringBack(_ node: String) -> [RemedyStep] {
+        let text = "start or reconnect \(node), or run `martlet status` there if it is up"
+        let removal = RemedyStep.run("kubectl delete node \(node)").only(if: .machineLost)
+        return [RemedyStep(action: .restoreMachine, node: node, text: text), removal]
+    }
+
+    private func finding(ofAnswering member: Member) -> Finding? {
+        let name = "the store's member \(member.name)"
+        let room = RemedyStep(
+            action: .deleteObjects,
+            text: "delete objects that you do not need, or raise store.quotaBytes"
+        )
+        if member.isDamaged {
+            let cause = member.alarms.joined(separator: "; ")
+            return Finding(.storeDamaged, "\(name) has damaged values", cause: cause, steps: self.mend(member))
+        }
+        if let alarm = member.alarms.first(where: { $0.contains("NOSPACE") }) {
+            // A full disk raises the same alarm, and has a finding of its own on its machine.
+            let isOverQuota = self.store.contains(where: self.isNearQuota)
+            let space = RemedyStep.wait("free space on the control plane whose disk is full; writes then go on")
+            return Finding(.storeFull, "\(name) refuses writes", cause: alarm, steps: [isOverQuota ? room : space])
+        }
+        if let error = member.alarms.first {
+            let step = RemedyStep.wait("mend the other findings; the members then elect a leader by themselves")
+            return Finding(.quorumLost, "\(name) reports an error", cause: error, steps: [step])
+        }
+        guard self.isNearQuota(member), let size = member.sizeBytes, let quota = self.storeQuotaBytes else {
+            return nil
+        }
+        return Finding(.storeFull, "\(name) uses \(size >> 20) MiB of its quota of \(quota >> 20)", steps: [room])
+    }
+
+    private func isNearQuota(_ member: Member) -> Bool {
+        guard let size = member.sizeBytes, let quota = self.storeQuotaBytes else { return false }
+        return size > quota / 10 * 9
+    }
+
+    /// Returns the steps for a member with damaged values.
+    private func mend(_ member: Member) -> [RemedyStep] {
+        if let sponsor = self.store.first(where: { $0.isSound && $0.knowsLeader }) {
+            return self.remedies.rejoin(member.name == self.name ? nil : member.name, through: sponsor.name)
+        }
+        return [.manual("delete or replace the objects that it names"), self.remedies.restore.only(if: .dataLost)]
+    }
+}

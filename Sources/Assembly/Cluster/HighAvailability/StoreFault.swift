@@ -1,0 +1,63 @@
+internal import Logging
+internal import Store
+
+/// A reason why a control plane cannot go on with the store that it has.
+enum StoreFault: Error, Hashable {
+    /// The directory is empty, although it has held a store.
+    case missing
+    /// Files are damaged or incomplete, as the text says. A forced start can save a part of a salvageable store.
+    case damaged(String, isSalvageable: Bool = false)
+    /// The other members have removed this one.
+    case removed
+    /// A restore or a recovery has made a newer store of this cluster, on the named control plane if that is known.
+    case superseded(by: String?)
+
+    /// Returns nil for an error that is no such fault, such as a full disk.
+    init?(_ error: any Error) {
+        switch error {
+        case let fault as StoreFault: self = fault
+        case let error as StoreError where error.isOfRemovedMember: self = .removed
+        case let error as StoreError where error.isOfDamagedStore:
+            self = .damaged(error.message, isSalvageable: error.intactRevision != nil)
+        default: return nil
+        }
+    }
+
+    /// Returns the finding, with the remedy that fits the state of the other members now.
+    func finding(_ options: ClusterOptions, logger: Logger) async -> Finding {
+        let others = await (try? StoreMembership(options, logger: logger))?.surveyOthers() ?? []
+        let path = ClusterLayout(options).store
+        return self.finding(at: path, others: others, wasForced: options.forcesNewCluster, Remedies(options))
+    }
+
+    /// Returns the finding. It does no I/O.
+    /// - Parameter wasForced: true if a start with `--force-new-cluster` has met the fault.
+    func finding(at path: String, others: [NodeStatus.Member], wasForced: Bool, _ remedies: Remedies) -> Finding {
+        switch self {
+        case .missing:
+            let anew = remedies.replaceStore(others: others).map { $0.only(if: $0.condition ?? .dataLost) }
+            return Finding(
+                .storeMissing,
+                "\(path) holds no store",
+                cause: "its disk is not mounted, its files were removed, or a join or restore was interrupted",
+                steps: [RemedyStep(action: .restoreDisk, path: path), remedies.start] + anew
+            )
+        case .damaged(let cause, let isSalvageable):
+            var forced = remedies.martlet("up --detach --force-new-cluster")
+            forced.text = "run `\(forced.command ?? "")`, which discards everything after the damage"
+            let steps = remedies.replaceStore(others: others, salvage: isSalvageable && !wasForced ? forced : nil)
+            return Finding(.storeDamaged, "the store in \(path) is damaged", cause: cause, steps: steps)
+        case .removed:
+            let sponsor = others.first(where: \.knowsLeader)?.name
+            let what = "this control plane was removed from its cluster"
+            return Finding(.memberRemoved, what, steps: remedies.rejoin(through: sponsor))
+        case .superseded(let name):
+            return Finding(
+                .storeSuperseded,
+                "this control plane stands down, since its cluster has a newer store\(name.map { " on \($0)" } ?? "")",
+                cause: "a backup was restored there, or `martlet recover` was run, while this one was away",
+                steps: remedies.rejoin(through: name)
+            )
+        }
+    }
+}

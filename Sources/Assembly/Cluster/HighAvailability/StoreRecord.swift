@@ -1,0 +1,51 @@
+internal import Core
+internal import Linux
+
+/// The facts about a control plane's store that are kept outside of it, since they matter when it cannot be read.
+struct StoreRecord: Sendable {
+    private let layout: ClusterLayout
+    /// The cluster ID, and the time of the last rebuild in seconds since the epoch.
+    private var file: SavedLines { SavedLines(path: "\(self.layout.store).id") }
+    /// The successor's name. This file lies in the store's directory, so that it is set aside with the store.
+    private var succession: SavedLines { SavedLines(path: "\(self.layout.store)/superseded") }
+
+    init(_ layout: ClusterLayout) { self.layout = layout }
+
+    /// True once a store has been opened here. An empty directory is then an error, and never a new cluster.
+    var exists: Bool { Files.exists(self.file.path) }
+
+    /// The cluster ID of the store that was last opened.
+    var clusterID: UInt64? { self.file.lines.first.flatMap { UInt64($0) } }
+
+    /// The time at which the store was last rebuilt from its peers, in seconds since the epoch.
+    var rebuiltAt: Int64? { self.file.lines.dropFirst().first.flatMap { Int64($0) } }
+
+    /// The fault that keeps the store from being opened, as far as it can be told without trying.
+    func fault(of options: ClusterOptions) -> StoreFault? {
+        guard !options.isWorker, options.externalStore == nil, options.localNodes == nil else { return nil }
+        if !self.layout.hasStore, options.hasStore || self.exists {
+            let hasData = ["log", "state"].contains { Files.exists("\(self.layout.store)/\($0)") }
+            guard hasData else { return .missing }
+            return options.forcesNewCluster
+                ? nil : .damaged("\(self.layout.store)/identity is missing", isSalvageable: true)
+        }
+        guard Files.exists(self.succession.path), !options.forcesNewCluster else { return nil }
+        return .superseded(by: self.succession.lines.first)
+    }
+
+    /// Records a store that has been opened. One that was forced to become a new cluster has no successor any more.
+    func noteOpening(clusterID: UInt64) throws {
+        try Files.remove(self.succession.path)
+        try self.file.write(["\(clusterID)"] + self.file.lines.dropFirst())
+    }
+
+    func noteRebuild(at now: Instant) throws {
+        try self.file.write(self.file.lines.prefix(1) + ["\(now.secondsSinceEpoch)"])
+    }
+
+    /// Keeps the store from serving again, also while its successor cannot be reached.
+    /// - Parameter name: the successor's control plane; nil if it was found at the cluster's endpoint.
+    func noteSuccessor(_ name: String?) throws {
+        try Files.replace(self.succession.path, with: Array((name ?? "").utf8))
+    }
+}

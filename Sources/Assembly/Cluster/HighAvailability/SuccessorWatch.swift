@@ -1,0 +1,113 @@
+internal import Blocking
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import Store
+internal import Transport
+
+/// Makes a control plane stand down when a restore or a recovery has made a newer store of its cluster.
+///
+/// Both give the store another cluster ID and a far higher revision. Only a store that answers with the cluster's own
+/// CA, at the address of one of its control planes or at its endpoint, counts. A store never tells another to stand
+/// down, so that a trial of a backup on a further machine cannot stop the cluster that it was made of.
+///
+/// State: belongs to one task.
+struct SuccessorWatch {
+    /// Half of the least by which a restore raises the revision.
+    private static let revisionGap: Int64 = 500_000_000
+    /// The time for an answer. It delays the start of a control plane while another one is off.
+    private static let timeLimit = Duration.seconds(1)
+
+    private let identity: ClusterIdentity
+    private let member: StoreMember
+    private let logger: Logger
+    /// The connections that have worked, by URL.
+    private var clients: [String: EtcdStore] = [:]
+
+    init(_ identity: ClusterIdentity, member: StoreMember, logger: Logger) {
+        self.identity = identity
+        self.member = member
+        self.logger = logger
+    }
+
+    private var options: ClusterOptions { self.identity.options }
+
+    /// Looks again and again until the task is cancelled, and reports the older stores that it finds.
+    /// - Parameters:
+    ///   - formerMembers: returns the control planes that have a Node, but no member.
+    ///   - didLook: called after each look that has found no successor.
+    /// - Throws: `StoreFault` if there is a successor.
+    mutating func run(clock: any WallClock, formerMembers: () -> [StoreMembership.Peer], didLook: () -> Void)
+        async throws
+    {
+        let record = FindingRecord(ClusterLayout(self.options), .predecessors)
+        do {
+            while true {
+                let others = self.member.members.filter { $0.id != self.member.memberID }.compactMap(Self.peer)
+                let rivals = await self.survey(others + formerMembers()).filter {
+                    $0.failure == nil && $0.clusterID != self.member.clusterID
+                }
+                let revision = self.member.appliedRevision
+                if let successor = rivals.first(where: { $0.revision ?? 0 > revision }) {
+                    throw StoreFault.superseded(by: successor.name)
+                }
+                record.write(rivals.map { self.finding(ofPredecessor: $0.name) })
+                didLook()
+                try await clock.tick(every: NodeComponents.followInterval)
+            }
+        } catch {
+            for client in self.clients.values { await client.shutdown() }
+            record.write([])
+            throw error
+        }
+    }
+
+    /// Throws `StoreFault` if a successor serves at the cluster's virtual IP or load balancer. The member must have a
+    /// quorum, so that it is not merely behind, and must not serve yet, since it may then answer there itself.
+    func checkEndpoint() async throws {
+        guard let endpoint = self.options.endpoint, endpoint != self.options.ownEndpoint,
+            self.member.appliedRevision > 1
+        else { return }
+        var configuration = self.identity.clientConfiguration(.reconciler)
+        configuration.endpoint = .tcp(host: endpoint.host, port: endpoint.port)
+        let client = try KubernetesClient(configuration, logger: self.logger)
+        let version = try? await client.shutdown {
+            try await withTimeLimit(Self.timeLimit) {
+                try await client.list(CoreV1.Namespace.self, ListOptions(limit: 1)).resourceVersion
+            }
+        }
+        guard let revision = version.flatMap({ Int64($0) }), revision > self.member.appliedRevision + Self.revisionGap
+        else { return }
+        throw StoreFault.superseded(by: nil)
+    }
+
+    private static func peer(_ member: Etcd.Member) -> StoreMembership.Peer? {
+        member.clientURLs.first.map { (member.name, $0) }
+    }
+
+    private mutating func survey(_ peers: [StoreMembership.Peer]) async -> [NodeStatus.Member] {
+        for (_, url) in peers where self.clients[url] == nil {
+            // A new connection gets the certificates as they are now.
+            self.clients[url] = try? StoreMembership(self.options, logger: self.logger).client(of: [url], once: true)
+        }
+        let asked = peers.compactMap { peer in self.clients[peer.url].map { (peer: peer, client: $0) } }
+        let answers = await asked.mapAtOnce { await NodeStatus.Member($0.peer.name, $0.client, within: Self.timeLimit) }
+        let working = Set(zip(asked, answers).filter { $1.failure == nil }.map(\.0.peer.url))
+        for (url, client) in self.clients where !working.contains(url) {
+            self.clients[url] = nil
+            await client.shutdown()
+        }
+        return answers
+    }
+
+    private func finding(ofPredecessor name: String) -> Finding {
+        Finding(
+            .storeSuperseded,
+            "\(name) still serves the store that this one has replaced, so the cluster exists twice",
+            cause: "it has not reached this machine. If this is only a trial of a backup, leave \(name) alone",
+            steps: Remedies(self.options).rejoin(name, through: self.options.nodeName)
+        )
+    }
+}

@@ -1,0 +1,47 @@
+internal import Core
+internal import Linux
+internal import Logging
+
+/// The reasons why a node's own files keep it from starting, for `martlet status` and `martlet check`. It changes
+/// nothing: those that only a start can find are taken from the record of the last one.
+struct StartObstacles: Sendable {
+    let options: ClusterOptions
+    let logger: Logger
+
+    /// Returns the first obstacle, since the later ones are mostly its effects.
+    /// - Parameter isRunning: true for a node that has been started, whose store may still be refused.
+    func findings(isRunning: Bool) async -> [Finding] {
+        let layout = ClusterLayout(self.options)
+        if !isRunning {
+            do {
+                try self.check()
+            } catch {
+                return [Finding(refusal: error, start: Remedies(self.options).start)]
+            }
+            if let fault = StoreRecord(layout).fault(of: self.options) {
+                return [await fault.finding(self.options, logger: self.logger)]
+            }
+        }
+        return Array([FindingRecord.Topic.store, .start].flatMap { FindingRecord(layout, $0).findings }.prefix(1))
+    }
+
+    private func check() throws {
+        try self.options.checkIsSameNode()
+        for directory in OwnedDirectory.all(self.options) { try directory.checkCanClaim() }
+        guard self.options.isWorker else { return }
+        _ = try WorkerIdentity(options: self.options, logger: self.logger).checkedAuthority(
+            now: SystemWallClock().now()
+        )
+    }
+}
+
+extension ClusterOptions {
+    /// Throws if a start with these options would not go on with the node that has run on this machine.
+    func checkIsSameNode() throws {
+        if let finding = DataDiskRecord(dataDirectory: self.dataDirectory).finding {
+            throw BootstrapError(.file, finding)
+        }
+        try self.checkCanRestart()
+        try self.checkKeepsMemberAddress()
+    }
+}

@@ -1,0 +1,65 @@
+import Foundation
+import TestPaths
+import Testing
+
+@testable import Cluster
+
+/// The steps that mend a control plane's store, for each state of the other members.
+struct RemedyTests {
+    private static let off = NodeStatus.Member(name: "off", failure: "no answer")
+    private static let alone = NodeStatus.Member(name: "alone", clusterID: 1, revision: 7)
+
+    private static func led(_ name: String, cluster: UInt64 = 1) -> NodeStatus.Member {
+        NodeStatus.Member(name: name, knowsLeader: true, clusterID: cluster, revision: 9)
+    }
+
+    private func remedy(_ fault: StoreFault, others: [NodeStatus.Member], wasForced: Bool = false) -> String? {
+        let remedies = Remedies(backup: "/backups/new one.tar.age", backupKeyFile: "/key")
+        return fault.finding(at: "/store", others: others, wasForced: wasForced, remedies).remedy
+    }
+
+    @Test func aStoreIsForcedOnlyIfNoOtherHasItsData() {
+        let damaged = StoreFault.damaged("bad frame", isSalvageable: true)
+        let restore = "martlet restore '/backups/new one.tar.age' --key-file /key"
+        #expect(self.remedy(damaged, others: [])?.hasPrefix("run `martlet up --detach --force-new-cluster`") == true)
+        #expect(self.remedy(damaged, others: [], wasForced: true) == restore)
+        #expect(self.remedy(.damaged("no state"), others: []) == restore)
+        #expect(
+            self.remedy(damaged, others: [Self.off, Self.led("two")])
+                == "run `martlet stop`, then run `martlet certs upload` on two, then run the line that it prints here"
+        )
+        #expect(self.remedy(damaged, others: [Self.alone])?.hasPrefix("run `martlet recover` on alone, ") == true)
+        #expect(
+            self.remedy(damaged, others: [Self.off, Self.alone])?.hasPrefix(
+                "start or reconnect off, then run `martlet up --detach`; if that is not possible, run `martlet recover`"
+            ) == true
+        )
+    }
+
+    @Test func aMemberIsRebuiltOnlyFromASoundMajorityOfItsOwnCluster() {
+        func sponsor(_ others: NodeStatus.Member...) -> String? {
+            MemberRebuild.sponsor(among: others, clusterID: 1)?.name
+        }
+        var (damaged, learner) = (Self.led("damaged"), Self.led("learner"))
+        damaged.isDamaged = true
+        learner.isLearner = true
+        #expect(sponsor(Self.led("two"), Self.led("three")) == "two")
+        #expect(sponsor(Self.led("two")) == nil)
+        #expect(sponsor(Self.led("two"), Self.off) == nil)
+        #expect(sponsor(Self.led("two"), damaged) == nil)
+        #expect(sponsor(Self.led("two"), learner) == nil)
+        #expect(sponsor(Self.led("two", cluster: 2), Self.led("three", cluster: 2)) == nil)
+    }
+
+    @Test func findingsOfOtherVersionsAreRead() throws {
+        let text =
+            #"[{"what": "old", "remedy": "look"}, {"kind": "later", "what": "new", "steps": [{"action": "fly"}]}]"#
+        let findings = try JSONDecoder().decode([Finding].self, from: Data(text.utf8))
+        #expect(findings == [Finding(.other, "old", remedy: "look"), Finding(.other, "new")])
+    }
+
+    @Test func theGuideListsEveryKind() throws {
+        let page = try String(contentsOfFile: Repository.path("Sources/Guide.docc/Recovery.md"), encoding: .utf8)
+        #expect(Finding.Kind.allCases.filter { !page.contains("`\($0.rawValue)`") } == [])
+    }
+}
