@@ -9,7 +9,7 @@ RUN_PACKAGES := crun runc containernetworking-plugins nftables iptables iproute2
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
     libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 busybox-static $(RUN_PACKAGES)
 PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
-    openssl python3-venv shellcheck dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter
+    openssl python3-venv shellcheck dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
@@ -60,7 +60,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape soak pause outage simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format chaos compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape soak pause outage simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -210,6 +210,11 @@ critest: build ## Run the CRI validation suite of cri-tools, whose program is CR
 compare-node: test-deps build ## Disturb generated pods on Martlet and on the kubelet in KUBERNETES=directory, and print the differences; SEEDS=0-149.
 	$(SUDO) Tests/NodeComparison/compare.py --martlet $(CURRENT_PROGRAM) $(if $(KUBERNETES),--kubernetes '$(KUBERNETES)') \
 	    $(if $(filter command,$(origin SEEDS)),$(SEEDS),0-149)
+
+chaos: build ## Take real clusters through the faults of SEED, of SEEDS=1-200 or of a SCRIPT; FORMER=FILE to upgrade from, SHRINK=0.
+	$(call install,e2fsprogs)
+	$(TEST_AS_ROOT) Tests/Chaos/chaos.py --martlet $(CURRENT_PROGRAM) $(if $(FORMER),--former '$(FORMER)') \
+	    $(if $(SHRINK),--shrink $(SHRINK)) $(or $(SCRIPT),$(if $(filter command,$(origin SEEDS)),$(SEEDS),$(SEED)))
 
 compare-release: ## List what the running cluster's API lacks of a Kubernetes release, whose swagger.json is OPENAPI.
 	@[ -n "$(OPENAPI)" ] || { echo "name the release's api/openapi-spec/swagger.json with OPENAPI=FILE" >&2; exit 2; }

@@ -1,0 +1,37 @@
+#!/bin/bash
+# The first process of a machine. It runs in new namespaces, gives them the files of a machine of its own, and says so.
+#
+# Usage: boot.sh NAME DIRECTORY [MOUNT_POINT CGROUP]...
+#
+# DIRECTORY has the machine's system disk and its programs. Each CGROUP becomes the root of its hierarchy.
+set -euo pipefail
+name=$1 own=$2 disk=$2/system/files
+shift 2
+cd /
+hostname "$name"
+
+# A hierarchy that is only covered would still be in the mount table, where programs look for it.
+while [ $# -gt 0 ]; do
+    mount --mkdir --bind "$2" /run/hierarchy && umount --lazy "$1" && mount --move /run/hierarchy "$1" || exit
+    shift 2
+done
+
+mkdir -p "$disk"/{etc,etc.work,opt,opt.work,root,var/{backups,lib,log,tmp}}
+ln -sfn /run "$disk/var/run"
+for directory in etc opt; do
+    mount -t overlay -o "lowerdir=/$directory,upperdir=$disk/$directory,workdir=$disk/$directory.work" none /$directory
+done
+mount --bind "$disk/var" /var
+mount --bind "$disk/root" /root
+mount --rbind "$own/local" /usr/local
+
+# This also drops the other machines' disks, which could otherwise not be released.
+umount --lazy /run
+for directory in /run /tmp /dev/shm; do mount -t tmpfs -o mode=755 none $directory; done
+# A path that was overlooked here must not lead to the host's files.
+mount -o remount,bind,ro /
+mount --make-rshared /
+
+echo up
+# With SIGCHLD ignored, the kernel reaps orphans.
+exec env --ignore-signal=CHLD sleep infinity

@@ -1,0 +1,167 @@
+"""The machines of a sequence, what is wrong with them, and the commands that are run on them."""
+import json
+import re
+
+import network
+from backups import SCHEDULED, Backups, writes_in
+from machine import Machine
+from model import Violation
+from system import note, processes, wait_for
+from workload import Workload
+
+# Martlet's commands give up by themselves after two minutes without progress.
+COMMAND_SECONDS = 150
+# While this file exists on a machine, the command that copies its scheduled backups away fails.
+REMOTE_IS_DOWN = "/run/remote-is-down"
+
+
+def configuration(script, name):
+    """A machine's configuration file. It shortens the waits that would otherwise take most of a sequence's time."""
+    settings = {
+        "apiVersion": "martlet.io/v1", "kind": "ClusterConfiguration",
+        "controllers": {"nodeMonitorPeriod": "2s", "nodeMonitorGracePeriod": "25s"},
+        "kubelet": {"evictionPressureTransitionPeriod": "5s", "crashLoopBackOff": {"maxContainerRestartPeriod": "5s"}},
+    }
+    if script.has("fill-store"):
+        settings["store"] = {"quotaBytes": 20_000_000}
+    if script.shape.backups == "scheduled" and name == "node-1":
+        command = f"test ! -e {REMOTE_IS_DOWN}"
+        settings["backups"] = {"directory": SCHEDULED, "interval": "8s", "retention": 2, "command": command}
+    return json.dumps(settings)
+
+
+def printed_command(output):
+    """The last command that another one has printed, or None."""
+    lines = re.findall(r"^\s*(?:sudo )?(martlet .*)$", output.replace("\\\n", " "), re.MULTILINE)
+    return lines[-1] if lines else None
+
+
+class Cluster:
+    def __init__(self, script, cgroup):
+        self.shape = shape = script.shape
+        self.machines = [
+            Machine(
+                name, is_control_plane=index < shape.control_planes,
+                own_disk=shape.own_disk if index < shape.control_planes else None, cgroup=cgroup,
+                configuration=configuration(script, name), has_own_clock=script.has("jump-clock"),
+            )
+            for index, name in enumerate(shape.nodes)
+        ]
+        self.by_name = {machine.name: machine for machine in self.machines}
+        self.control_planes = self.machines[:shape.control_planes]
+        self.volume_machine = self.by_name[shape.volume]
+        self.workload = Workload(self)
+        self.backups = Backups()
+        # The causes that cannot be read off the machines, as pairs of a key of FITTING_KINDS and a machine.
+        self.marks = set()
+        # For each machine that is halfway into or out of the cluster, the function that repeats its command.
+        self.unfinished = {}
+        self.damaged_files = set()
+        self.has_killed = False
+
+    @property
+    def expected_machines(self):
+        """The machines on which the workload has to work."""
+        return [each for each in self.machines if each.is_member and not each.is_lost and each not in self.unfinished]
+
+    @property
+    def has_unfinished_work(self):
+        return any(not machine.is_lost for machine in self.unfinished)
+
+    def causes(self):
+        """The keys of FITTING_KINDS for all that may be wrong at the moment."""
+        causes = {cause for cause, _ in self.marks}
+        for machine in self.machines:
+            facts = {
+                "off": not machine.is_on, "pause": machine.is_paused, "partition": machine.is_partitioned,
+                "fill-disk": any(disk.is_full for disk in machine.disks), "jump-clock": machine.clock_offset,
+                "hang-disk": any(disk.is_hung for disk in machine.disks), "unmount-disk": machine.lacks_own_disk,
+                "left-behind": machine in self.workload.superseded,
+            }
+            causes |= {cause for cause, holds in facts.items() if holds and machine.is_member}
+        return causes | ({"unfinished"} if self.unfinished else set())
+
+    def runs_martlet(self, machine):
+        names = processes("comm")
+        return any(names.get(pid) == "martlet-api\n" for pid in machine.pids())
+
+    def bring_back(self, machine):
+        machine.is_lost = False
+        machine.set_partitioned(False)
+        if machine.is_paused:
+            machine.resume()
+        if not machine.is_on:
+            machine.power_on()
+
+    def set_up(self):
+        """Makes the cluster as the guide says."""
+        first, *others = self.machines
+        for machine in self.machines:
+            machine.power_on()
+        vip = f" --control-plane-vip {network.VIRTUAL_IP}" if len(self.control_planes) > 1 else ""
+        output = self.require(first, f"martlet init --upload-certs{vip}" if others else "martlet up --detach").output
+        first.is_member = True
+        self.workload.create()
+        for machine in others:
+            lines = re.findall(r"martlet join .*", output.replace("\\\n", " "))
+            self.require(machine, lines[0 if machine.is_control_plane else -1])
+            machine.is_member = True
+
+    def require(self, machine, command):
+        terminal = self.run(machine, command)
+        if not terminal.has_succeeded:
+            raise Violation("failed command", f"`{command}` failed on {machine} without a fault:\n{terminal.output}")
+        return terminal
+
+    def run(self, machine, command, seconds=COMMAND_SECONDS):
+        """Runs a command, kills it if it takes longer, and tells the model what it has announced."""
+        note(f"  {machine}$ {command}")
+        if match := re.search(r"\bmartlet (?:restore (?:-\S+ )*(\S+)|recover\b|up .*--force-new-cluster)", command):
+            return self._rewrite_history(machine, command, seconds, backup=match[1])
+        return self._run(machine, command, seconds)
+
+    def _run(self, machine, command, seconds):
+        terminal = machine.terminal(command)
+        if not terminal.wait(seconds):
+            terminal.kill()
+        status = "" if terminal.has_succeeded else f"[status {terminal.process.returncode}]"
+        if text := (terminal.output + status).strip():
+            note(f"    {text}")
+        return terminal
+
+    def _rewrite_history(self, machine, command, seconds, backup):
+        """Runs a restore of the file `backup`, or a recovery if that is None."""
+        workload = self.workload
+        file = backup and machine.file(backup.strip("'"))
+        content = file.read_bytes() if file and file.is_file() else b""
+        # No client writes meanwhile, since it could not know to which history its write belongs.
+        with workload.lock:
+            terminal = self._run(machine, command, seconds)
+            is_certain = terminal.has_succeeded
+            if "nothing was changed" in terminal.output.lower() and not is_certain:
+                return terminal
+            if not backup:
+                if "--force-new-cluster" in command:
+                    workload.writes.held_by.pop(machine.name, None)
+                workload.writes.recover(machine.name, is_certain)
+            elif (saved := writes_in(content)) is not None:
+                workload.writes.restore(saved, is_certain)
+                self._restore_volume(machine, content, "--volumes" in command, is_certain)
+            elif is_certain:
+                raise Violation("bad backup", f"{backup} was restored, although it is not whole")
+            self.marks |= {("left-behind", each) for each in self.machines if each is not machine}
+            if is_certain:
+                machine.is_member = True
+                workload.supersede(machine)
+            else:
+                self.marks.add(("unfinished", machine))
+            workload.begin_round()
+        return terminal
+
+    def _restore_volume(self, machine, content, replaces, is_certain):
+        records = next((each.records for each in self.backups.kept if each.content == content), None)
+        if replaces and records is not None:
+            self.workload.records.restore(records, is_certain and machine is self.volume_machine)
+
+    def await_starts(self, seconds):
+        wait_for(lambda: not any(machine.is_starting for machine in self.machines if machine.is_awake), seconds)

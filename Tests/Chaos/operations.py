@@ -1,0 +1,148 @@
+"""The steps that an operator takes unprompted. Each must succeed unless it is interrupted or meets a fault."""
+import functools
+
+from cluster import COMMAND_SECONDS, printed_command
+from faults import need, need_awake
+from model import Violation
+
+ROTATIONS = {
+    "secrets": "secrets rotate", "ca": "certs rotate-ca", "store-ca": "certs rotate-store-ca",
+    "sa-key": "certs rotate-sa-key",
+}
+# Martlet has to refuse the last two, and to start as before afterwards.
+SETTINGS = {
+    "valid": "--pod-max-pids 2048", "port-in-use": "--kubelet-port 10053", "immutable": "--cluster-domain other.test",
+}
+# While something is wrong, a command may wait for minutes. The operator then loses patience, and interrupts it.
+IMPATIENT_SECONDS = 60
+
+
+def attempt(cluster, machine, command, interrupted=None, may_fail=False):
+    """Runs a command, and returns true if it has succeeded."""
+    need_awake(machine)
+    is_troubled = bool(cluster.causes())
+    if not (interrupted or may_fail or is_troubled):
+        return bool(cluster.require(machine, command))
+    seconds = interrupted or (IMPATIENT_SECONDS if is_troubled else COMMAND_SECONDS)
+    has_succeeded = cluster.run(machine, command, seconds).has_succeeded
+    if not has_succeeded and (interrupted or is_troubled):
+        cluster.marks.add(("unfinished", machine))
+    return has_succeeded
+
+
+def need_member(cluster, machine, *, as_control_plane=False):
+    need(machine in cluster.expected_machines, f"{machine} is not in the cluster")
+    need(machine.is_control_plane or not as_control_plane, f"{machine} is a worker")
+
+
+def stop(cluster, machine):
+    need_member(cluster, machine)
+    attempt(cluster, machine, "martlet stop")
+    cluster.marks.add(("stop", machine))
+
+
+def start(cluster, machine):
+    need_member(cluster, machine)
+    need_awake(machine)
+    machine.start_martlet()
+    # From now on, "Martlet is not running" does not explain why it is not.
+    cluster.marks.discard(("stop", machine))
+
+
+def backup(cluster, machine, volumes="no", interrupted=None):
+    need_member(cluster, machine, as_control_plane=True)
+    workload, path = cluster.workload, cluster.backups.next_path()
+    need(machine not in workload.superseded, f"{machine} is left behind")
+    writes, records = workload.writes.required, workload.records.required if volumes == "yes" else None
+    if attempt(cluster, machine, f"martlet backup {path}{' --volumes' * (volumes == 'yes')}", interrupted):
+        cluster.backups.keep(machine, path, writes, records)
+
+
+def restore(cluster, machine, age=0, volumes="no", disks="same", interrupted=None):
+    """Restores the newest backup, or one that is `age` backups older."""
+    need_member(cluster, machine, as_control_plane=True)
+    need_awake(machine)
+    with_volumes = volumes == "yes" or disks == "new"
+    # A backup's volumes are bound to the name of their node.
+    kept = [each for each in cluster.backups.kept if not with_volumes or each.has_volume_of(machine)]
+    need(kept, f"no backup has the volumes of {machine}")
+    chosen = kept[-1 - age % len(kept)]
+    if disks == "new":
+        need(len(cluster.machines) == 1, "only a cluster's single node is replaced")
+        replace_disks(cluster, machine)
+    command = f"martlet restore {cluster.backups.bring(chosen, machine)}{' --volumes' * with_volumes}"
+    # It must be refused while other control planes have a quorum.
+    has_peers = sum(each.is_control_plane for each in cluster.expected_machines) > 1
+    if attempt(cluster, machine, command, interrupted, may_fail=has_peers):
+        cluster.unfinished.pop(machine, None)
+    elif disks == "new":
+        # An empty machine cannot know what it is meant to become.
+        cluster.unfinished[machine] = lambda: finish_restore(cluster, machine, command)
+
+
+def replace_disks(cluster, machine):
+    with cluster.workload.lock:
+        machine.power_off(syncs=False)
+        for disk in machine.disks:
+            disk.erase()
+        cluster.backups.forget_disk_of(machine)
+        cluster.workload.records.required = frozenset()
+        machine.is_member = machine.lacks_own_disk = False
+        machine.power_on()
+
+
+def finish_restore(cluster, machine, command):
+    if cluster.run(machine, command).has_succeeded:
+        del cluster.unfinished[machine]
+
+
+def recover(cluster, machine, interrupted=None):
+    need_member(cluster, machine, as_control_plane=True)
+    attempt(cluster, machine, "martlet recover", interrupted, may_fail=True)
+
+
+def leave(cluster, machine, interrupted=None):
+    need(machine.is_member or machine in cluster.unfinished, f"{machine} is not in the cluster")
+    need(machine is not cluster.volume_machine, f"{machine} has the volume")
+    others = set(cluster.expected_machines) & set(cluster.control_planes) - set(cluster.workload.superseded) - {machine}
+    need(others, "no control plane would be left")
+    is_repeated = machine in cluster.unfinished
+    if attempt(cluster, machine, "martlet leave", interrupted) or is_repeated and not machine.has_node:
+        machine.is_member = False
+        cluster.unfinished.pop(machine, None)
+        cluster.workload.superseded.pop(machine, None)
+    else:
+        cluster.unfinished[machine] = functools.partial(leave, cluster, machine)
+
+
+def join(cluster, machine, interrupted=None):
+    need_awake(machine)
+    sponsor = cluster.workload.working_control_plane(besides=machine)
+    need(sponsor, "no other control plane works")
+    invitation = "certs upload" if machine.is_control_plane else "token create --print-join-command"
+    answer = cluster.run(sponsor, f"martlet {invitation}", IMPATIENT_SECONDS)
+    if not answer.has_succeeded and not cluster.causes():
+        raise Violation("failed command", f"`martlet {invitation}` failed on {sponsor} without a fault")
+    need(answer.has_succeeded, "there is no invitation")
+    if attempt(cluster, machine, printed_command(answer.output), interrupted):
+        machine.is_member = True
+        cluster.unfinished.pop(machine, None)
+    elif not machine.is_member or machine in cluster.unfinished:
+        cluster.unfinished[machine] = functools.partial(join, cluster, machine)
+
+
+def rotate(cluster, machine, key="secrets", interrupted=None):
+    need_member(cluster, machine, as_control_plane=True)
+    attempt(cluster, machine, f"martlet {ROTATIONS[key]}", interrupted)
+
+
+def upgrade(cluster, machine, interrupted=None):
+    need_member(cluster, machine)
+    need_awake(machine)
+    machine.install("current")
+    attempt(cluster, machine, "martlet upgrade apply", interrupted)
+
+
+def change_setting(cluster, machine, setting="valid", interrupted=None):
+    stop(cluster, machine)
+    attempt(cluster, machine, f"martlet up --detach {SETTINGS[setting]}", interrupted, may_fail=setting != "valid")

@@ -1,0 +1,40 @@
+"""A client that follows objects for as long as the sequence lasts, as an operator's informer does."""
+import itertools
+import threading
+import time
+
+from api import Unavailable
+
+
+class Watcher:
+    """It lists once, and again only when a server tells it to. If revisions go back unannounced, it stays wrong."""
+
+    def __init__(self, path, servers):
+        self.path = path
+        self.servers = servers
+        self.names = frozenset()
+        self.version = None
+        threading.Thread(target=self._run, daemon=True).start()
+
+    def _run(self):
+        for turn in itertools.count():
+            try:
+                if servers := self.servers():
+                    self._follow(servers[turn % len(servers)])
+            except Unavailable as error:
+                if error.status in (410, 504):
+                    self.version = None
+            time.sleep(0.2)
+
+    def _follow(self, server):
+        if not self.version:
+            answer = server.request("GET", self.path)
+            self.names = frozenset(item["metadata"]["name"] for item in answer["items"])
+            self.version = answer["metadata"]["resourceVersion"]
+        for event in server.watch(f"{self.path}?watch=1&timeoutSeconds=1&resourceVersion={self.version}"):
+            if event["type"] == "ERROR":
+                raise Unavailable("the watch has failed", event["object"].get("code"))
+            metadata = event["object"]["metadata"]
+            name = {metadata["name"]}
+            self.names = self.names - name if event["type"] == "DELETED" else self.names | name
+            self.version = metadata["resourceVersion"]

@@ -1,0 +1,137 @@
+"""The parts of Tests/Chaos that do no I/O. A fault in them would let `make chaos` pass what it should report."""
+import pathlib
+import re
+import sys
+import unittest
+
+TESTS = pathlib.Path(__file__).resolve().parents[1]
+sys.path.append(str(TESTS / "Chaos"))
+
+import findings
+from generator import generate
+from model import Records, Violation, Writes
+from script import VERBS, Script, ScriptError
+from shrinker import shrink
+
+
+class ScriptTests(unittest.TestCase):
+    def test_a_seed_always_gives_the_same_script_which_can_be_read_back(self):
+        for seed in range(300):
+            self.assertEqual(Script.parse(str(generate(seed))), generate(seed))
+
+    def test_200_seeds_take_every_step_on_both_shapes(self):
+        verbs = {1: set(), 3: set()}
+        for script in map(generate, range(200)):
+            verbs[script.shape.control_planes] |= {step.verb for step in script.steps}
+        self.assertEqual(verbs[3], set(VERBS))
+        self.assertEqual(verbs[1], set(VERBS) - {"partition", "lose", "recover", "leave", "join"})
+
+    def test_the_fixed_sequences_can_be_read(self):
+        scripts = [Script.parse(file.read_text()) for file in (TESTS / "Chaos/Sequences").iterdir()]
+        self.assertTrue(scripts and all(script.steps for script in scripts))
+
+    def test_a_mistake_names_its_line(self):
+        for line in ["explode node-1", "pause node-2", "pause", "damage node-1 how=gently", "write count=many"]:
+            with self.assertRaisesRegex(ScriptError, f"^{line}: "):
+                Script.parse(f"cluster # one node\n{line}")
+
+
+class ShrinkerTests(unittest.TestCase):
+    SCRIPT = Script.parse("""cluster control-planes=3 workers=1 own-disk=store backups=scheduled volume=node-4
+        pause node-1
+        backup node-2 interrupted=0.5
+        heal
+        stop node-3
+        restore node-2
+        blackout""")
+
+    def test_only_what_the_failure_needs_is_left(self):
+        def fails(script):
+            return script.has("backup") and script.has("restore") and script.shape.own_disk == "store"
+
+        expected = Script.parse("cluster own-disk=store\nbackup node-1\nrestore node-1")
+        self.assertEqual(shrink(self.SCRIPT, fails, 100), expected)
+
+    def test_the_effort_is_bounded(self):
+        for tries in [0, 3]:
+            played = []
+            self.assertEqual(shrink(self.SCRIPT, played.append, tries), self.SCRIPT)
+            self.assertEqual(len(played), tries)
+
+
+class ModelTests(unittest.TestCase):
+    def setUp(self):
+        """Two writes are acknowledged, and the third has timed out."""
+        self.writes = Writes()
+        self.writes.acknowledge(self.writes.begin(), "node-1", revision=10)
+        self.writes.acknowledge(self.writes.begin(), "node-2", revision=11)
+        self.writes.begin()
+
+    def broken_rule(self, *seen):
+        try:
+            return self.writes.audit("node-3", frozenset(seen))
+        except Violation as violation:
+            return violation.rule
+
+    def test_only_an_acknowledged_write_must_stay(self):
+        self.assertEqual([self.broken_rule(1, 2), self.broken_rule(1, 2, 3)], [None, None])
+        self.assertEqual(self.broken_rule(1, 3), "lost write")
+
+    def test_a_restore_goes_back_to_exactly_its_backup(self):
+        self.writes.restore({1}, is_certain=True)
+        rules = [self.broken_rule(1), self.broken_rule(), self.broken_rule(1, 3)]
+        self.assertEqual(rules, [None, "lost write", "undone write"])
+
+    def test_an_interrupted_restore_has_happened_or_not_until_that_is_decided(self):
+        self.writes.restore({1}, is_certain=False)
+        self.assertEqual([self.broken_rule(1), self.broken_rule(1, 2)], [None, None])
+        self.assertIsNotNone(self.broken_rule(1, 3))
+        self.writes.decide({1, 2})
+        self.assertEqual(self.broken_rule(1), "lost write")
+
+    def test_a_recovery_keeps_what_its_member_had(self):
+        self.writes.recover("node-1", is_certain=True)
+        self.assertEqual([self.broken_rule(1), self.broken_rule(2)], [None, "lost write"])
+
+    def test_no_revision_comes_twice_even_after_a_restore(self):
+        self.writes.restore({1}, is_certain=True)
+        with self.assertRaisesRegex(Violation, "repeated revision"):
+            self.writes.acknowledge(self.writes.begin(), "node-1", revision=11)
+
+    def test_a_volume_loses_only_what_a_restore_announces(self):
+        records = Records()
+        for _ in range(2):
+            records.acknowledge(records.begin())
+        self.assertRaises(Violation, records.audit, {1})
+        records.restore(frozenset({1}), is_certain=True)
+        records.audit({1})
+        self.assertRaises(Violation, records.audit, set())
+
+
+class FindingTests(unittest.TestCase):
+    SILENT = findings.Finding("node-1", {"kind": "memberSilent", "what": "a member does not answer", "steps": [
+        {"action": "restoreMachine", "node": "node-2"},
+        {"action": "run", "command": "mctl delete node node-2", "condition": "machineLost"},
+    ]})
+    STOPPED = findings.Finding("node-3", {"kind": "stopped", "what": "", "steps": [{"action": "run", "command": "up"}]})
+
+    def first_actions(self, lost):
+        def is_useful(_, action):
+            return action.node not in lost
+
+        remedies = findings.choices([self.STOPPED, self.SILENT], lambda remedy: remedy.subjects <= lost, is_useful)
+        return [str(remedy.actions[0]) for remedy in remedies]
+
+    def test_a_remedy_with_a_condition_comes_last_and_only_if_that_holds(self):
+        self.assertEqual(self.first_actions(set()), ["restoreMachine on node-2", "run `up` on node-3"])
+        removal = "run `mctl delete node node-2` on node-1"
+        self.assertEqual(self.first_actions({"node-2"}), ["run `up` on node-3", removal])
+
+    def test_a_finding_explains_only_its_own_causes(self):
+        self.assertEqual(findings.explaining([self.STOPPED, self.SILENT], {"pause"}), [self.SILENT])
+        self.assertEqual(findings.explaining([self.STOPPED, self.SILENT], {"fill-disk", "damage"}), [])
+
+    def test_the_kinds_are_those_of_the_program(self):
+        source = (TESTS.parent / "Sources/Assembly/Cluster/Diagnostics/Finding+Kind.swift").read_text()
+        kinds = set(re.findall(r"\w+", " ".join(re.findall(r"^ +case (.*)", source, re.MULTILINE))))
+        self.assertEqual(set().union(*findings.FITTING_KINDS.values()) - kinds, set())
