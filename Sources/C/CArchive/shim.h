@@ -1,6 +1,8 @@
 #pragma once
 #include <archive.h>
 #include <archive_entry.h>
+/* Swift's Glibc module lacks the calls for extended attributes. */
+#include <sys/xattr.h>
 
 /* archive_set_error is variadic, which Swift cannot call: this copies one archive's error to another. */
 static inline void archive_set_error_text(struct archive *to, struct archive *from) {

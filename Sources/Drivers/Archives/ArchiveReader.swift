@@ -64,7 +64,7 @@ package final class ArchiveReader {
     }
 
     private let stage: Stage
-    private let tar: TarEntries
+    let tar: TarEntries
     /// The position and length of the current entry's content in the uncompressed stream.
     private var content: (start: Int64, size: Int64) = (0, 0)
 

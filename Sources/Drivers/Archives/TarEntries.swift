@@ -3,6 +3,8 @@ internal import CArchive
 /// An iterator over the tar entries of a libarchive reader. Confined to the thread that created it.
 final class TarEntries {
     let raw: OpaquePointer
+    /// The header that `next` has read last, with its names as bytes. It is valid until the next call.
+    private(set) var header: OpaquePointer?
     private let subject: String
 
     /// - Parameter subject: the name of the input in error messages.
@@ -20,6 +22,7 @@ final class TarEntries {
     func next() throws(ArchiveError) -> ArchiveEntry? {
         var pointer: OpaquePointer?
         let status = archive_read_next_header(self.raw, &pointer)
+        self.header = pointer
         if status == ARCHIVE_EOF { return nil }
         guard status == ARCHIVE_OK || status == ARCHIVE_WARN, let pointer else {
             throw ArchiveError(self.raw, "read \(self.subject) header")

@@ -11,7 +11,7 @@ package final class TarWriter {
         init(_ write: @escaping (UnsafeRawBufferPointer) throws -> Void) { self.write = write }
     }
 
-    private let raw: OpaquePointer
+    let raw: OpaquePointer
     private let sink: Sink
 
     /// Writes into a pipe or a file.
@@ -20,12 +20,23 @@ package final class TarWriter {
     }
 
     /// Hands the stream to `write`, which takes all of the bytes or throws.
-    package init(write: @escaping (UnsafeRawBufferPointer) throws -> Void) throws(ArchiveError) {
+    package convenience init(write: @escaping (UnsafeRawBufferPointer) throws -> Void) throws(ArchiveError) {
+        // Long names and large sizes are kept, and names are bytes, whatever the locale.
+        try self.init(format: "gnutar", options: "", write: write)
+    }
+
+    /// - Parameter options: those of the format, as archive_write_set_options(3) takes them.
+    init(
+        format: String,
+        options: String,
+        write: @escaping (UnsafeRawBufferPointer) throws -> Void
+    ) throws(ArchiveError) {
         guard let raw = archive_write_new() else { throw ArchiveError("libarchive is out of memory") }
         self.raw = raw
         self.sink = Sink(write)
-        // Long names and large sizes are kept, and names are bytes, whatever the locale.
-        archive_write_set_format_gnutar(raw)
+        guard archive_write_set_format_by_name(raw, format) == ARCHIVE_OK,
+            archive_write_set_options(raw, options) == ARCHIVE_OK
+        else { throw ArchiveError(raw, "choose the format \(format)") }
         let opened = archive_write_open(
             raw,
             Unmanaged.passUnretained(self.sink).toOpaque(),
@@ -74,7 +85,11 @@ package final class TarWriter {
         archive_entry_set_gid(pointer, Int64(entry.group))
         archive_entry_set_size(pointer, entry.size)
         archive_entry_set_mtime(pointer, entry.modified.seconds, entry.modified.nanoseconds)
-        guard archive_write_header(self.raw, pointer) >= ARCHIVE_WARN else {
+        try self.begin(header: pointer)
+    }
+
+    func begin(header: OpaquePointer) throws(ArchiveError) {
+        guard archive_write_header(self.raw, header) >= ARCHIVE_WARN else {
             throw self.failure("write an archive's header")
         }
     }
