@@ -8,7 +8,7 @@ export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 RUN_PACKAGES := crun runc containernetworking-plugins nftables iptables iproute2 haproxy ca-certificates tzdata
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
     libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 busybox-static $(RUN_PACKAGES)
-PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
+PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
     openssl python3-venv shellcheck dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt

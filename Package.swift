@@ -541,7 +541,7 @@ let package = Package(
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient",
                 "Store", "APIServer", "Kubelet", "LocalVolumes", "Cluster", "MartletCommands", "Benchmarks",
-                "CommandLineTool", "TestSupport", arguments, logging, nio,
+                "Archives", "CommandLineTool", "TestSupport", arguments, logging, nio,
             ],
             exclude: ["Browser", "Functions", "README.md", "Transcripts", "shared-cluster.yaml"]
         ),

@@ -6,7 +6,7 @@ internal import Core
 struct RestoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
-        abstract: "Start a control plane from a backup, on this or on another machine.",
+        abstract: "Start a control plane from a backup, here or on another machine, or bring back a worker's volumes.",
         discussion: """
             A node that is on this machine is stopped with its pods, and its store and keys are moved aside. Its \
             volumes and images stay. Volumes that only the backup has are restored. A machine that is no node of the \
@@ -16,6 +16,9 @@ struct RestoreCommand: AsyncParsableCommand {
             gates, ingress and load balancer settings, and the API server's settings are those of the backup. \
             --control-plane-endpoint and --control-plane-vip replace the backup's load balancer and virtual IP; this \
             node's IP as the endpoint does away with both.
+
+            The backup of a worker holds only its volumes. Restore it on that worker, or on its replacement before \
+            that joins under the same name. The node is stopped only for --volumes.
 
             In a cluster of `martlet up --nodes`, all nodes are stopped, the control plane that made the backup is \
             restored, and the others join it again. After a reset, first make that cluster anew.

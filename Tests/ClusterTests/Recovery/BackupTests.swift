@@ -5,6 +5,7 @@ import KubernetesAPI
 import Linux
 import LocalVolumes
 import Logging
+import TestSupport
 import Testing
 import Wire
 
@@ -46,6 +47,30 @@ final class BackupTests {
         #expect(try self.decrypted(self.encrypted(plain)) == plain)
     }
 
+    /// Runs Debian's age, which reads passphrases only from a terminal.
+    private func age(_ arguments: String, prompts: Int) async throws {
+        let input = String(repeating: Self.passphrase + "\n", count: prompts)
+        let command = "cd \(self.root) && age \(arguments)"
+        try await Program.required("script").run(["--quiet", "--return", "-c", command, "/dev/null"], input: input)
+    }
+
+    /// A file that ends with a full chunk is the case in which implementations differ.
+    @Test(.needs("/usr/bin/age"), arguments: [0, 65_536, 150_000]) func ageOpensWhatMartletEncrypts(size: Int)
+        async throws
+    {
+        let plain = (0..<size).map { UInt8($0 % 251) }
+        _ = try self.encrypted(plain)
+        try await self.age("--decrypt out > plain", prompts: 1)
+        #expect(try Files.read("\(self.root)/plain") == plain)
+    }
+
+    @Test(.needs("/usr/bin/age")) func martletOpensWhatAgeEncrypts() async throws {
+        let plain = (0..<131_072).map { UInt8($0 % 251) }
+        try Files.write(plain, to: "\(self.root)/plain")
+        try await self.age("--passphrase --output sealed plain", prompts: 2)
+        #expect(try self.decrypted(Files.read("\(self.root)/sealed")) == plain)
+    }
+
     @Test func changedFilesAndOtherKeysAreRefused() throws {
         let sealed = try self.encrypted([UInt8](repeating: 7, count: 65_537))
         var changed = sealed
@@ -62,18 +87,6 @@ final class BackupTests {
     {
         try self.write(text, to: "key")
         #expect(throws: BootstrapError.self) { try BackupKey(path: "\(self.root)/key") }
-    }
-
-    @Test func aBackupIsHandedOverUntilTheCommandSucceeds() async throws {
-        for name in ["martlet-a-1.tar", "martlet-a-2.tar.age"] { try self.write("", to: name) }
-        let command = "cd \(self.root); basename \"$1\" >> calls; test -e online"
-        let schedule = BackupSchedule(directory: self.root, intervalSeconds: 60, retention: 2, command: command)
-        await #expect(throws: (any Error).self) {
-            try await schedule.handOverNewest(node: "a", clock: SystemWallClock())
-        }
-        try self.write("", to: "online")
-        for _ in 1...2 { try await schedule.handOverNewest(node: "a", clock: SystemWallClock()) }
-        #expect(Files.line("\(self.root)/calls") == "martlet-a-2.tar.age\nmartlet-a-2.tar.age")
     }
 
     @Test(arguments: [
@@ -133,6 +146,33 @@ final class BackupTests {
                 "the backup has no PersistentVolume for later; its data stay on disk",
             ]
         )
+        #expect(
+            ManualBackup.omissions(among: volumes, saved: ["old": ["fine"]]) == [
+                "the volumes of the node worker are not in it: run `martlet backup --volumes` there, too",
+                "the volume lost is not in it: its node had no data for it",
+            ]
+        )
+    }
+
+    @Test func keysThatAreTruncatedAreOfNoUseInABackup() async throws {
+        let options = try ClusterOptions(flags: ["--data-dir": self.root, "--node-ip": "192.0.2.1"])
+        _ = try await ClusterIdentity.prepare(options, now: ClusterAuthority.clockStart, logger: Logger(label: ""))
+        try EncryptionKeys.make(ClusterLayout(options).encryption)
+        let keys = try SharedKeys(directory: ClusterLayout(options).pki)
+        var unencrypted = keys
+        unencrypted.files[SharedKeys.encryptionName] = """
+            {apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration,
+             resources: [{resources: [secrets], providers: [{identity: {}}]}]}
+            """
+        for sound in [keys, unencrypted] { #expect(await sound.fault() == nil) }
+        for name in SharedKeys.requiredNames {
+            let text = try #require(keys.files[name])
+            for count in [0, text.count - 40] {
+                var damaged = keys
+                damaged.files[name] = String(text.prefix(count))
+                #expect(await damaged.fault()?.contains("pki/\(name)") == true, "\(count) bytes of \(name)")
+            }
+        }
     }
 
     @Test(arguments: ["ca.crt", "ca.key", "etcd/ca.crt", "sa.key"])

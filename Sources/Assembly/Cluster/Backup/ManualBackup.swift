@@ -5,7 +5,7 @@ internal import Linux
 internal import LocalVolumes
 package import Logging
 
-/// One backup of a running control plane, made on request (`martlet backup`).
+/// One backup of a running control plane or of a worker's volumes, made on request (`martlet backup`).
 package struct ManualBackup {
     /// The file to write, or a directory to write one into.
     private let path: String
@@ -13,6 +13,10 @@ package struct ManualBackup {
     private let volumes: Bool
     private let keyFile: String?
     private let logger: Logger
+    /// The number of backups to keep, if this one is of the node's `BackupSeries`.
+    package var retention: Int?
+    /// True if a local node includes the volumes of all nodes of its cluster.
+    package var isOfAllNodes = false
 
     /// Takes the destination and the choices of the command line. Nothing is written before `run`.
     package init(path: String, volumes: Bool, keyFile: String?, logger: Logger) {
@@ -26,37 +30,26 @@ package struct ManualBackup {
     /// - Throws: `BootstrapError` if the control plane is not running, or if the path holds something else.
     package func run(_ options: ClusterOptions) async throws {
         if let cluster = LocalCluster(options) { return try await self.run(on: cluster.servingControlPlane()) }
-        try options.role.checkIsControlPlane()
-        let store = try StoreMembership(options, logger: self.logger)
-        guard ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil else {
-            throw BootstrapError(.notReady, "the control plane is not running: `martlet up --detach` starts it")
-        }
+        let (store, nodes) = (try self.store(of: options), try self.nodes(with: options))
         let key = try self.keyFile.map(BackupKey.init)
-        let name = BackupSchedule.fileName(
-            node: options.nodeName,
-            now: SystemWallClock().now(),
-            isEncrypted: key != nil
-        )
-        let path = Files.kind(of: "\(self.path)/.") == .directory ? "\(self.path)/\(name)" : self.path
-        // The archive is renamed into place, which would replace a device such as /dev/stdout.
-        guard !self.path.isEmpty, [nil, .file].contains(Files.kind(of: path)) else {
-            throw BootstrapError(.badOption, "\"\(self.path)\" is neither a regular file nor a directory")
+        let (path, seconds) = try self.destination(node: options.nodeName, isEncrypted: key != nil)
+        let series = self.retention.map { _ in BackupSeries(options, directory: self.path) }
+        let writer = BackupWriter(options: options, store: store, nodesWithVolumes: self.volumes ? nodes : [], key: key)
+        let (file, warnings) = try await writer.write(to: path) { file, size in
+            let inode = file.nodesWithVolumes.isEmpty ? nil : Files.identity(of: ClusterLayout(options).volumes)?.inode
+            let name = String(path.trimmingPrefix("\(self.path)/"))
+            let revision = file.cluster?.revision ?? 0
+            try series?.add(
+                .init(name: name, seconds: seconds, sizeBytes: size, revision: revision, volumesInode: inode ?? 0)
+            )
         }
-        guard Files.kind(of: "\(Files.parent(path))/.") == .directory else {
-            throw BootstrapError(.badOption, "there is no directory \(Files.parent(path)) for the backup")
-        }
-        guard try !Files.exists(path) || BackupArchive.isReplaceable(path) else {
-            throw BootstrapError(.badOption, "\(path) exists and is no backup: choose another name")
-        }
-        let writer = BackupWriter(options: options, store: store, includesVolumes: self.volumes, key: key)
-        let (archive, warnings) = try await writer.write(to: path)
         let place = path.hasPrefix("/") ? path : "\(CurrentProcess.directory ?? "")/\(path)"
         try? ClusterLayout(options).lastBackup.write(["\(SystemWallClock().now().secondsSinceEpoch)", place])
+        if let retention { try series?.prune(keeping: retention) }
         let console = Console()
-        let count = archive.volumes.count { !VolumeDirectory.isSnapshot($0) }
-        let volumes = self.volumes ? " and \(count) volume\(count == 1 ? "" : "s") of the node \(options.nodeName)" : ""
-        console.line("saved revision \(archive.revision)\(volumes) in \(path)")
-        for warning in warnings + (self.volumes ? await self.omissions(options) : []) {
+        console.line("saved \(file.summary(countsNoVolumes: self.volumes)) in \(path)")
+        let omissions = self.volumes && store != nil ? await self.omissions(in: file, of: nodes, options) : []
+        for warning in warnings + omissions + [series?.remarkOnOthers].compactMap(\.self) {
             console.line(BackupSchedule.warningPrefix + warning)
         }
         if let path = options.userEncryptionPath {
@@ -64,30 +57,89 @@ package struct ManualBackup {
                 "\(BackupSchedule.warningPrefix)its Secrets cannot be read without \(path), which is not in it"
             )
         }
-        if !self.volumes, VolumeDirectory(root: ClusterLayout(options).volumes).holdsData {
-            console.line("The data of this node's volumes are not in it: --volumes includes them.")
+        if !self.volumes, nodes.contains(where: { VolumeDirectory(root: ClusterLayout($0).volumes).holdsData }) {
+            let owner = nodes.count == 1 ? "this node's" : "the nodes'"
+            console.line("The data of \(owner) volumes are not in it: --volumes includes them.")
         }
+    }
+
+    /// Returns the store of a running control plane, or nil on a worker.
+    private func store(of options: ClusterOptions) throws -> StoreMembership? {
+        if options.isWorker {
+            guard !self.volumes else { return nil }
+            let remedy = "--volumes saves its volumes, and a control plane's backup has the cluster's objects"
+            throw BootstrapError(.badOption, "this machine is a worker: \(remedy)")
+        }
+        let store = try StoreMembership(options, logger: self.logger)
+        guard ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil else {
+            throw BootstrapError(.notReady, "the control plane is not running: `martlet up --detach` starts it")
+        }
+        return store
+    }
+
+    /// Returns the nodes whose volumes belong into the backup.
+    private func nodes(with options: ClusterOptions) throws -> [ClusterOptions] {
+        guard self.isOfAllNodes, let host = options.hostDirectory else { return [options] }
+        return try LocalCluster(installed: InstalledNode.options(in: host)).nodes.map(\.options)
+    }
+
+    /// Returns the path of the archive, and the time of the backup in seconds since the epoch.
+    private func destination(node: String, isEncrypted: Bool) throws -> (path: String, seconds: Int64) {
+        let now = SystemWallClock().now()
+        // After the clock has gone back, the name for this second may be that of another backup.
+        let paths = (0...).lazy.map { (later: Int) in
+            "\(self.path)/\(BackupSchedule.fileName(node: node, now: now + .seconds(later), isEncrypted: isEncrypted))"
+        }
+        if Files.kind(of: "\(self.path)/.") == .directory, !self.path.isEmpty,
+            let path = paths.first(where: { Files.kind(of: $0) == nil })
+        {
+            return (path, now.secondsSinceEpoch)
+        }
+        guard self.retention == nil else { throw BootstrapError(.badOption, "\(self.path) is no directory") }
+        // The archive is renamed into place, which would replace a device such as /dev/stdout.
+        guard !self.path.isEmpty, [nil, .file].contains(Files.kind(of: self.path)) else {
+            throw BootstrapError(.badOption, "\"\(self.path)\" is neither a regular file nor a directory")
+        }
+        guard Files.kind(of: "\(Files.parent(self.path))/.") == .directory else {
+            throw BootstrapError(.badOption, "there is no directory \(Files.parent(self.path)) for the backup")
+        }
+        guard try !Files.exists(self.path) || BackupFile.isReplaceable(self.path) else {
+            throw BootstrapError(.badOption, "\(self.path) exists and is no backup: choose another name")
+        }
+        return (self.path, now.secondsSinceEpoch)
     }
 
     /// Runs the command in the network of a local node, where its store listens, but with the host's files.
     private func run(on node: LocalNode) async throws {
         let flags = (self.volumes ? ["--volumes"] : []) + (self.keyFile.map { ["--key-file=\($0)"] } ?? [])
-        let arguments = ["backup", "--data-dir", node.options.dataDirectory] + flags + ["--", self.path]
-        Console().line(String(try await node.martlet(arguments, onlyNetwork: true).dropLast()))
+        let command = ["backup", "save", "--all-nodes", "--data-dir", node.options.dataDirectory]
+        let output = try await node.martlet(command + flags + ["--", self.path], onlyNetwork: true)
+        Console().line(String(output.dropLast()))
     }
 
-    /// Warnings about the local volumes of other nodes.
-    private func omissions(_ options: ClusterOptions) async -> [String] {
+    /// Returns warnings about the cluster's local volumes that are not in the backup.
+    private func omissions(in file: BackupFile, of nodes: [ClusterOptions], _ options: ClusterOptions) async -> [String]
+    {
         do {
             let logger = self.logger
             let volumes = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
                 try await $0.list(CoreV1.PersistentVolume.self).items
             }
-            return Set(volumes.compactMap(\.localNode)).subtracting([options.nodeName]).sorted().map {
-                "the volumes of the node \($0) are not in it: save volumes/ in the data directory of that node"
-            }
+            let saved = nodes.map { ($0.nodeName, Set(file.volumes(of: $0.nodeName))) }
+            return Self.omissions(among: volumes, saved: Dictionary(saved) { $1 })
         } catch {
             return ["cannot tell whether other nodes have volumes, which are not in it: \(error)"]
         }
+    }
+
+    /// - Parameter saved: the volumes in the backup, for each node that it covers.
+    static func omissions(among volumes: [CoreV1.PersistentVolume], saved: [String: Set<String>]) -> [String] {
+        let others = Set(volumes.compactMap(\.localNode)).subtracting(saved.keys).sorted()
+        let lost = volumes.filter { volume in
+            let handle = volume.spec.persistentVolumeSource.csi?.volumeHandle ?? ""
+            return volume.localNode.flatMap { saved[$0] }?.contains(handle) == false
+        }
+        return others.map { "the volumes of the node \($0) are not in it: run `martlet backup --volumes` there, too" }
+            + lost.map { "the volume \($0.metadata.name) is not in it: its node had no data for it" }
     }
 }

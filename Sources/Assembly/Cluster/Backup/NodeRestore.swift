@@ -25,11 +25,28 @@ package struct NodeRestore {
     }
 
     /// Replaces the node on this machine, if there is one, and starts the restored control plane in the background.
+    /// The backup of a worker only brings its volumes back.
     /// - Throws: `BootstrapError` if the archive is unusable, contradicts the settings, or the store has a quorum.
     package func run(_ configuration: ClusterConfiguration) async throws {
+        let (console, logger) = (Console(), self.logger)
+        if try BackupFile.isOfWorker(self.path, key: self.keyFile.map(BackupKey.init)) {
+            return try await WorkerRestore(
+                path: self.path,
+                keyFile: self.keyFile,
+                replaces: self.volumes,
+                confirmation: self.confirmation,
+                console: console,
+                logger: logger
+            ).run(configuration)
+        }
+        try await self.restoreControlPlane(configuration, console: console, logger: logger)
+    }
+
+    private func restoreControlPlane(_ configuration: ClusterConfiguration, console: Console, logger: Logger)
+        async throws
+    {
         var configuration = configuration
         let own = try Self.ownOptions(&configuration)
-        let (console, logger) = (Console(), self.logger)
         if let cluster = (try? InstalledNode.options(in: own.dataDirectory)).flatMap(LocalCluster.init) {
             return try await LocalRestore(
                 cluster: cluster,
@@ -45,6 +62,7 @@ package struct NodeRestore {
         let archive = try await console.step("archive") {
             try BackupArchive(path: self.path, key: self.keyFile.map(BackupKey.init), unpackingSnapshotTo: snapshot)
         }
+        try await archive.warnOfFaults(on: console, replacesNode: installed != nil)
         let plan = try self.plan(archive, own: own, isNamed: configuration.isAsked("--node-name"), installed: installed)
         var flags = try Self.flags(configuration, own: own, backup: archive.flags)
         flags["--node-name"] = plan.nodeName
@@ -193,9 +211,7 @@ package struct NodeRestore {
         let (volumes, nodes) = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
             (try await $0.list(CoreV1.PersistentVolume.self).items, try await $0.list(CoreV1.Node.self).items)
         }
-        if !plan.kept.isEmpty {
-            console.line("The volumes on this machine kept their present data; --volumes takes the backup's instead.")
-        }
+        if !plan.kept.isEmpty { console.line(RestorePlan.keptRemark) }
         let present = try VolumeDirectory(root: ClusterLayout(options).volumes).items()
         for warning in plan.warnings(about: volumes, present: present) { console.line("Warning: \(warning).") }
         let others = nodes.map(\.metadata.name).filter { $0 != options.nodeName }
@@ -206,8 +222,8 @@ package struct NodeRestore {
             The backup has other nodes: \(others.joined(separator: ", ")). Workers that still run come back by \
             themselves if this machine has an address of a former control plane, and the CA is the same. Otherwise run \
             `martlet stop` on each, and the line of `martlet token create --node-name NAME --print-join-command`. For \
-            a node that is gone for good, `kubectl delete node NAME` has its pods replaced. Their volumes are not \
-            in the backup: copy any that were lost back by hand.
+            a node that is gone for good, `kubectl delete node NAME` has its pods replaced. Their volumes were \
+            not restored: on a worker that has lost any, run `martlet restore` with its own backup.
             """
         )
     }

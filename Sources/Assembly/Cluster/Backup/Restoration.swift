@@ -1,6 +1,5 @@
 internal import Core
 internal import Linux
-internal import LocalVolumes
 internal import Logging
 
 /// Replaces the node on this machine with a verified backup, without deleting any of that node's data.
@@ -22,17 +21,14 @@ struct Restoration {
     /// Restores the node's files, and leaves the node ready to be started.
     func run(as options: ClusterOptions) async throws {
         let layout = ClusterLayout(options)
-        let (store, volumes) = (try StoreDirectory(layout), VolumeDirectory(root: layout.volumes))
+        let store = try StoreDirectory(layout)
+        let volumes = VolumeRestoration(from: self.archive.file, plan: self.plan, into: layout.volumes)
         defer {
             try? Files.removeTree(store.staging)
-            try? volumes.discardStaged()
+            volumes.discardStaged()
         }
         try await self.console.step("revision \(self.archive.revision)") { try store.stage(self.snapshot, as: options) }
-        if !self.plan.unpacked.isEmpty {
-            try await self.console.step("volumes") {
-                try volumes.stage(self.plan.unpacked) { try self.archive.unpack(volumes: self.plan.unpacked, in: $0) }
-            }
-        }
+        try await volumes.stage(console: self.console)
         if let installed {
             // Otherwise a pod that is not in the backup could share its volume with a restored pod.
             let plan = try ResetPlan(installed)
@@ -42,12 +38,8 @@ struct Restoration {
         try await Preflight(options: options, replacesCluster: true).check()
         try OwnedDirectory.state(options).claim(flags: options.flags)
         try await ProcessLock(path: layout.pidFile).holding {
-            let now = SystemWallClock().now()
-            try self.replace(store, as: options, now: now)
-            guard !self.plan.unpacked.isEmpty else { return }
-            let aside = "\(volumes.root)/.replaced-\(now.secondsSinceEpoch)"
-            try volumes.adopt(self.plan.unpacked, movingAsideTo: aside)
-            if Files.exists(aside) { self.console.line("The former data of the volumes are kept in \(aside).") }
+            try self.replace(store, as: options, now: SystemWallClock().now())
+            try volumes.adopt(console: self.console)
         }
     }
 

@@ -5,6 +5,9 @@ internal import LocalVolumes
 ///
 /// Local volumes are bound to the name of their node, so the name decides whether their data can be used.
 struct RestorePlan: Equatable {
+    /// The sentence for a restore that has left volumes as they are.
+    static let keptRemark = "The volumes on this machine kept their present data; --volumes takes the backup's instead."
+
     /// The name of the node that made the backup.
     let formerName: String
     /// The name that this machine's node gets.

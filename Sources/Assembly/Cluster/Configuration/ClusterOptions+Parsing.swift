@@ -42,6 +42,7 @@ extension ClusterOptions {
         }
         self.logFormat = format
         self.backupSchedule = try node.backup.schedule()
+        if self.isWorker, self.backupSchedule?.includesVolumes == false { self.backupSchedule = nil }
         if self.isWorker, !self.isNodeAddressFixed {
             self.nodeAddress = self.endpoint.flatMap(self.address(towards:)) ?? self.nodeAddress
         }

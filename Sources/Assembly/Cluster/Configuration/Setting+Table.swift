@@ -145,7 +145,7 @@ extension Setting {
             ]
         )
         + Self.section(
-            .controlPlane,
+            .node,
             [
                 ("backups.directory", "backup-dir", .path),
                 ("backups.interval", "backup-interval", .text),

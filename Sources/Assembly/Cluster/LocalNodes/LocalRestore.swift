@@ -1,9 +1,8 @@
 internal import Core
 internal import Linux
-internal import LocalVolumes
 
 /// The restore of a cluster of local nodes: all stop, the control plane that made the backup is restored, and the
-/// others join it again. Each keeps its volumes and images.
+/// others join it again. Each keeps its images, and gets the volumes back that only the backup has.
 struct LocalRestore {
     /// The settings that the nodes' machines and the host's process were made for.
     private static let fixedFlags = ["--pod-cidr", "--service-cidr", "--secure-port"]
@@ -11,7 +10,7 @@ struct LocalRestore {
     let cluster: LocalCluster
     let path: String
     let keyFile: String?
-    /// True if the backup also replaces the volumes that its node still has.
+    /// True if the backup also replaces the volumes that the nodes still have.
     let volumes: Bool
     let confirmation: ConfirmationFlag
 
@@ -31,7 +30,9 @@ struct LocalRestore {
                 unpackingSnapshotTo: snapshot
             )
         }
+        try await archive.warnOfFaults(on: console, replacesNode: true)
         let node = try self.node(for: archive)
+        let others = try self.volumesOfOthers(in: archive.file)
         let installed = (try? InstalledNode.options(in: node.options.dataDirectory)) ?? node.options
         let restored = try ClusterOptions(flags: archive.flags)
         for line in NodeRestore.differences(of: archive, restored, from: installed, rejoinsNodes: true) {
@@ -39,15 +40,24 @@ struct LocalRestore {
         }
         console.line("This stops all nodes with their pods, and takes all objects back to the backup.")
         try self.confirmation.ask(console, refusal: "nothing was changed")
+        defer { for volumes in others { volumes.discardStaged() } }
+        for volumes in others { try await volumes.stage(console: console) }
         try await console.step("pods of the nodes") { try await self.cluster.stopPods() }
         try await console.step("nodes") { try await self.cluster.stop() }
         try await console.step("network") { try await self.cluster.makeNetwork(console: console) }
         for node in self.cluster.nodes { try await self.cluster.powerOn(node) }
-        let report = try await console.step(node.name) { try await self.restore(node) }
+        let report = try await console.step(node.name) {
+            try await self.restore(node, replacesVolumes: self.volumes && !archive.volumes.isEmpty)
+        }
         // The rest of that report is advice on the other nodes, which is followed here.
         for line in report.split(separator: "\n\n").prefix(1).flatMap({ $0.split(separator: "\n") })
         where line.contains(" volume") || line.hasPrefix("The former") {
             console.line(String(line))
+        }
+        for volumes in others { try volumes.adopt(console: console) }
+        for worker in self.cluster.nodes where !worker.isControlPlane { try BackupSeries.end(of: worker.options) }
+        if !self.volumes, others.contains(where: { !$0.present.isEmpty }), !report.contains(RestorePlan.keptRemark) {
+            console.line(RestorePlan.keptRemark)
         }
         try await self.cluster.join(self.cluster.nodes.filter { $0.name != node.name }, through: node, console: console)
         try Files.remove(self.cluster.restoreMark.path)
@@ -70,26 +80,33 @@ struct LocalRestore {
             let remedy = "restore it into a cluster that `martlet up --nodes` has made with the backup's values"
             throw BootstrapError(.badOption, "in this cluster \(differences.joined(separator: "; ")): \(remedy)")
         }
-        _ = try RestorePlan(
-            formerName: name,
-            givenName: name,
-            ownName: name,
-            saved: archive.volumes,
-            present: VolumeDirectory(root: ClusterLayout(node.options).volumes).items(),
-            replacesVolumes: self.volumes
-        )
         return node
+    }
+
+    /// Plans the restore of the volumes of all nodes but the one that made the backup, which restores its own.
+    private func volumesOfOthers(in file: BackupFile) throws -> [VolumeRestoration] {
+        guard !self.volumes || !file.nodesWithVolumes.isEmpty else {
+            throw BootstrapError(.badOption, "the backup holds no volumes: leave out --volumes. Nothing was changed")
+        }
+        return try file.nodesWithVolumes.filter { $0 != file.nodeName }.map { name in
+            guard let node = self.cluster.nodes.first(where: { $0.name == name }) else {
+                let text = "the backup has volumes of \(name), which this cluster lacks"
+                throw BootstrapError(.badOption, "\(text): `martlet node add` adds a node. Nothing was changed")
+            }
+            let root = ClusterLayout(node.options).volumes
+            return try VolumeRestoration(from: file, of: name, into: root, replaces: self.volumes)
+        }
     }
 
     /// Runs `martlet restore` on the node, and returns what it printed. From the moment that its store is replaced
     /// until the others have joined, their stores are another cluster's, so a mark keeps them from being started.
-    private func restore(_ node: LocalNode) async throws -> String {
+    private func restore(_ node: LocalNode, replacesVolumes: Bool) async throws -> String {
         let endpoint =
             self.cluster.virtualIP.map { "--control-plane-vip=\($0)" }
             ?? "--control-plane-endpoint=\(node.options.ownEndpoint)"
         let arguments =
             ["restore", Self.absolute(self.path), "--force", endpoint] + node.ownArguments
-            + (self.keyFile.map { ["--key-file", Self.absolute($0)] } ?? []) + (self.volumes ? ["--volumes"] : [])
+            + (self.keyFile.map { ["--key-file", Self.absolute($0)] } ?? []) + (replacesVolumes ? ["--volumes"] : [])
         let (mark, identity) = (self.cluster.restoreMark, "\(ClusterLayout(node.options).store)/identity")
         let (wasMarked, store) = (!mark.lines.isEmpty, Files.identity(of: identity)?.inode)
         try mark.write([Self.absolute(self.path)])
@@ -102,7 +119,7 @@ struct LocalRestore {
     }
 
     /// Commands on a node begin at `/`.
-    private static func absolute(_ path: String) -> String {
+    static func absolute(_ path: String) -> String {
         path.hasPrefix("/") ? path : "\(CurrentProcess.directory ?? "")/\(path)"
     }
 }

@@ -28,7 +28,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The kubelet's root directory, which holds the pods' volumes. They are mounted below `kubeletDirectory`.
     package var kubelet: String { "\(self.dataDirectory)/kubelet" }
     /// The persistent volumes and snapshots of the local driver.
-    var volumes: String { "\(self.dataDirectory)/volumes" }
+    var volumes: String { Self.volumes(in: self.dataDirectory) }
     /// Manifests of static pods, and those that a control plane applies.
     package var manifests: String { "\(self.dataDirectory)/manifests" }
     /// The `ManifestRecord`.
@@ -91,6 +91,9 @@ package struct ClusterLayout: Hashable, Sendable {
     var accessLog: String { "\(self.dataDirectory)/ingress/access.log" }
     /// The API server's audit log.
     package var auditLog: String { "\(self.dataDirectory)/audit/audit.log" }
+
+    /// Returns the `volumes` of a data directory.
+    static func volumes(in directory: String) -> String { "\(directory)/volumes" }
 
     /// Returns the `hostNames` of a data directory.
     static func hostNames(in directory: String) -> SavedLines { SavedLines(path: "\(directory)/host-names") }

@@ -27,8 +27,9 @@ extension ControlPlaneNode {
             components.append(("leader-election", self.campaignForLease))
         }
         if let schedule = self.options.backupSchedule {
-            let (options, logger) = (self.options, self.logger.of("backup"))
-            components.append(("backup", { try await schedule.run(of: options, clock: self.clock, logger: logger) }))
+            let logger = self.logger.of("backup")
+            let backups = BackupScheduler(schedule: schedule, options: self.options, clock: self.clock, logger: logger)
+            components.append(("backup", backups.run))
         }
         return components
     }

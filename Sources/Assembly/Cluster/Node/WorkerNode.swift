@@ -28,6 +28,11 @@ struct WorkerNode: Sendable {
                     try await balancer.run { bound.finish() }
                 }
             }
+            if let schedule = self.options.backupSchedule {
+                let (clock, logger) = (self.clock, self.logger.of("backup"))
+                let backups = BackupScheduler(schedule: schedule, options: self.options, clock: clock, logger: logger)
+                group.addTask { try await self.supervisor.run("backup", logger: logger, backups.run) }
+            }
             group.addTask {
                 for await _ in binding {}
                 try await self.supervisor.runNode(logger: self.logger, didBecomeReady: didBecomeReady) { ready in

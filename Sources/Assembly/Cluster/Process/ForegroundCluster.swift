@@ -33,8 +33,10 @@ struct ForegroundCluster {
         self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")
         for remark in self.configuration.choices + self.configuration.remarks { self.console.line("Note: \(remark)") }
         for line in NodeProxies(ClusterLayout(self.options)).summary { self.console.line(line) }
-        self.options.backupSchedule?.warnOfUnusableKey(on: self.console)
-        for topic in FindingRecord.Topic.allCases { FindingRecord(ClusterLayout(self.options), topic).write([]) }
+        BackupSchedule.prepare(for: self.options, console: self.console)
+        for topic in FindingRecord.Topic.allCases where topic != .backup {
+            FindingRecord(ClusterLayout(self.options), topic).write([])
+        }
         let board = try ProcessBoard()
         // The clock is created before the forks, so that the timers of all processes fire together.
         let clock = CoalescingClock.system

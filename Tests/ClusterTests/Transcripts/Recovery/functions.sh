@@ -8,3 +8,12 @@ said() {
 
 # fake_martlet VERSION: writes the program `fake`, which can only say that it has this version of Kubernetes.
 fake_martlet() { printf '#!/bin/sh\necho "martlet 9 (Kubernetes %s)"\n' $1 > fake && chmod +x fake; }
+
+# with_busybox COMMAND: runs a command as on a machine whose tar and find are those of BusyBox.
+with_busybox() {
+    local name status
+    for name in tar find; do mount --bind "$(command -v busybox)" /usr/bin/$name || return; done
+    "$@"
+    status=$?
+    umount --lazy /usr/bin/{tar,find} && return $status
+}

@@ -1,7 +1,7 @@
 internal import FoundationEssentials
 internal import Linux
 
-/// The findings that a part of the node makes itself, in a file of the state directory that `martlet status` reads.
+/// The findings that a part of the node makes itself, in a file that `martlet status` reads.
 struct FindingRecord: Sendable {
     /// The part of the node that keeps a record.
     enum Topic: String, CaseIterable {
@@ -19,7 +19,10 @@ struct FindingRecord: Sendable {
 
     private let path: String
 
-    init(_ layout: ClusterLayout, _ topic: Topic) { self.path = "\(layout.health).\(topic.rawValue).json" }
+    init(_ layout: ClusterLayout, _ topic: Topic) {
+        // A reboot mends no backup, and the next attempt may take hours to fail. So that record is with the data.
+        self.path = topic == .backup ? "\(layout.lastBackup.path).json" : "\(layout.health).\(topic.rawValue).json"
+    }
 
     /// The recorded findings; none if the record is missing or damaged.
     var findings: [Finding] {

@@ -34,6 +34,7 @@ extension NodeStatus {
         let ports = (self.publishedPorts ?? []).map {
             ["\($0.failure == nil ? "✓" : "✗") \($0.mapping.place)", "to the nodes' port \($0.mapping.nodePort)"]
         }
+        let backups = [self.text(self.lastBackup), self.lastBackup?.summary].compactMap(\.self)
         let isWorker = self.role == NodeRole.worker.rawValue
         return [
             ("components", TextColumns(rows: grid).lines),
@@ -47,7 +48,7 @@ extension NodeStatus {
             ("published", TextColumns(rows: ports).lines),
             ("certificates", [false, true].compactMap(self.firstExpiry)),
             ("manifests", TextColumns(rows: manifests).lines),
-            ("last backup", isWorker ? [] : [self.text(self.lastBackup)]),
+            ("last backup", isWorker && self.lastBackup == nil ? [] : backups),
             ("last crash", [self.text(self.lastCrash)]),
             ("disks", self.host.disks.map { "\($0.freeBytes >> 20) MiB free at \($0.path)" }),
             ("firewall", [self.host.firewalls.joined(separator: ", ").nonEmpty ?? "none"]),

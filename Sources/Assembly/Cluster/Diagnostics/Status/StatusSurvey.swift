@@ -279,11 +279,16 @@ extension ClusterOptions {
         var records: [NodeStatus.Record] = []
         let noted = ClusterLayout(self).lastBackup.lines
         if noted.count == 2, let time = Int64(noted[0]) { records.append(.init(time: time, path: noted[1])) }
-        if let directory = self.backupSchedule?.directory,
-            let last = BackupSchedule.backups(among: (try? Files.names(in: directory)) ?? [], node: self.nodeName).last
-        {
+        guard let directory = self.backupSchedule?.directory else { return records.first }
+        let series = BackupSeries(self, directory: directory)
+        if let last = series.entries.last {
             records.append(.init(time: last.seconds, path: "\(directory)/\(last.name)"))
         }
-        return records.max { $0.time < $1.time }
+        // A file's name proves nothing, but it is all there is if the store and the note are lost.
+        let named = BackupSchedule.backups(among: (try? Files.names(in: directory)) ?? [], node: self.nodeName)
+        if records.isEmpty { records = named.map { .init(time: $0.seconds, path: "\(directory)/\($0.name)") } }
+        var newest = records.max { $0.time < $1.time }
+        newest?.summary = series.remarkOnOthers
+        return newest
     }
 }

@@ -1,0 +1,127 @@
+internal import Blocking
+internal import Core
+internal import Linux
+internal import Logging
+internal import Logs
+
+/// The component that follows a `BackupSchedule`, and records its failures for `martlet status`.
+struct BackupScheduler: Sendable {
+    /// The pause between two passes doubles from the first to the second, so that a restart shows its effect soon.
+    private static let (pauseSecondsMin, pauseSecondsMax): (Int64, Int64) = (5, 60)
+    /// The minimum timeout of the command. The timeout is the backup interval if that is longer.
+    private static let commandSecondsMin: Int64 = 3600
+    /// The exit status with which timeout(1) says that the time was up.
+    private static let timedOutStatus: Int32 = 124
+    /// The backups' directory may be a share that hangs.
+    private static let threads = BlockingWork.Pool("backups", threadsMax: 1)
+
+    let schedule: BackupSchedule
+    let options: ClusterOptions
+    let clock: any WallClock
+    let logger: Logger
+    /// The `martlet` that makes the backups. A separate process keeps their writes and memory out of the API server.
+    var program = Program(path: Program.ownPath)
+
+    private var series: BackupSeries { BackupSeries(self.options, directory: self.schedule.directory) }
+
+    /// Makes passes until cancelled.
+    func run() async throws {
+        var pause = Self.pauseSecondsMin
+        while true {
+            try await self.clock.tick(every: .seconds(min(pause, self.schedule.intervalSeconds)))
+            pause = min(2 * pause, Self.pauseSecondsMax)
+            try await self.pass()
+        }
+    }
+
+    /// Makes a backup if there is none from the last interval, and hands the newest to the command unless that has
+    /// succeeded for it. Throws only if cancelled.
+    func pass() async throws {
+        do {
+            try await self.makeIfDue()
+            self.logger.succeeded(to: "make the scheduled backup")
+            self.report(nil, as: .backupFailed)
+        } catch {
+            try Task.checkCancellation()
+            self.logger.failed(to: "make the scheduled backup", cause: error, level: .error, patience: .zero)
+            let cause = "\(error)"
+            let step =
+                cause.contains("(errno \(ErrorNumber.noSpace))")
+                ? RemedyStep(action: .freeSpace, path: self.schedule.directory)
+                : .manual("mend that; Martlet tries again every minute")
+            let finding = Finding(.backupFailed, "the scheduled backup fails", cause: cause, steps: [step])
+            self.report(finding, as: .backupFailed)
+        }
+        do {
+            try await self.handOverNewest()
+            self.logger.succeeded(to: "run --backup-command")
+            self.report(nil, as: .backupCommandFailed)
+        } catch {
+            try Task.checkCancellation()
+            self.logger.failed(to: "run --backup-command", cause: error, level: .error, patience: .zero)
+            let what = "--backup-command fails, so the newest backup is only in \(self.schedule.directory)"
+            let remedy = "mend the command or its destination; Martlet tries again every minute"
+            self.report(
+                Finding(.backupCommandFailed, what, cause: "\(error)", remedy: remedy),
+                as: .backupCommandFailed
+            )
+        }
+    }
+
+    /// Replaces the finding of one kind. The other stays, since its next attempt may take hours.
+    private func report(_ finding: Finding?, as kind: Finding.Kind) {
+        let record = FindingRecord(ClusterLayout(self.options), .backup)
+        let findings = record.findings.filter { $0.kind != kind } + [finding].compactMap(\.self)
+        record.write(findings.sorted { $0.kind.rawValue > $1.kind.rawValue })
+    }
+
+    private func makeIfDue() async throws {
+        let newest = try await BlockingWork.run(Self.threads) {
+            try Files.makeDirectories(self.schedule.directory, mode: 0o700)
+            return self.series.entries.last
+        }
+        // A backup dated in the future, by a clock that was ahead, must not delay the next one.
+        if let newest,
+            (0..<self.schedule.intervalSeconds).contains(self.clock.now().secondsSinceEpoch &- newest.seconds)
+        {
+            return
+        }
+        var arguments = ["backup", "save", self.schedule.directory, "--data-dir", self.options.dataDirectory]
+        arguments += ["--scheduled-retention", "\(self.schedule.retention)"]
+        if self.schedule.includesVolumes { arguments.append("--volumes") }
+        if let keyFile = self.schedule.keyFile { arguments += ["--key-file", keyFile] }
+        let outcome = try await self.program.outcome(arguments, outputBytesMax: 4 << 20)
+        guard outcome.status == 0 else {
+            let complaint = Self.complaint(outcome)
+            let cause = complaint.firstRange(of: "Error: ").map { String(complaint[$0.upperBound...]) }
+            throw BootstrapError(.process, cause ?? complaint)
+        }
+        for line in String(decoding: outcome.output, as: UTF8.self).split(separator: "\n")
+        where line.hasPrefix(BackupSchedule.warningPrefix) {
+            self.logger.warning("scheduled backup needs attention", metadata: ["reason": "\(line)"])
+        }
+    }
+
+    /// Runs the command unless it has succeeded for the newest backup, which a file remembers across restarts.
+    private func handOverNewest() async throws {
+        guard let command = self.schedule.command else { return }
+        let record = SavedLines(path: "\(self.schedule.directory)/.handed-over-\(self.options.nodeName)")
+        let (newest, last) = try await BlockingWork.run(Self.threads) { (self.series.entries.last?.name, record.lines) }
+        guard let newest, last != [newest] else { return }
+        let seconds = max(self.schedule.intervalSeconds, Self.commandSecondsMin)
+        let shell = ["/bin/sh", "-c", "exec > /dev/null; \(command)", "sh", "\(self.schedule.directory)/\(newest)"]
+        // timeout(1) ends the command's children, too. BusyBox's has only the short option.
+        let outcome = try await Program.required("timeout").outcome(["-k", "10", "\(seconds)"] + shell)
+        guard outcome.status == 0 else {
+            let hint = outcome.status == Self.timedOutStatus ? "; its time limit is \(seconds) seconds" : ""
+            throw BootstrapError(.process, Self.complaint(outcome) + hint)
+        }
+        try await BlockingWork.run(Self.threads) { try record.write([newest]) }
+    }
+
+    /// Returns a program's status and the last lines of its errors, which is where programs say why they give up.
+    private static func complaint(_ outcome: Child.Outcome) -> String {
+        let lines = String(decoding: outcome.errors.suffix(2000), as: UTF8.self).split(separator: "\n").suffix(5)
+        return "exit status \(outcome.status)" + (lines.isEmpty ? "" : ": " + lines.joined(separator: "; "))
+    }
+}

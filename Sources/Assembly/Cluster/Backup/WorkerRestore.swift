@@ -1,0 +1,100 @@
+internal import Core
+internal import Linux
+internal import Logging
+
+/// The restore of a worker's backup, which holds only volumes: on that worker, or on a machine that is to replace it.
+struct WorkerRestore {
+    /// The settings that say which node is meant. No other has a meaning here.
+    private static let locatingFlags = ["--data-dir", "--state-dir", "--kubeconfig", "--node-name"]
+
+    let path: String
+    let keyFile: String?
+    /// True if the backup also replaces the volumes that the machine still has.
+    let replaces: Bool
+    let confirmation: ConfirmationFlag
+    let console: Console
+    let logger: Logger
+
+    /// Puts the volumes back. The node is stopped meanwhile only if volumes that it has are replaced.
+    func run(_ configuration: ClusterConfiguration) async throws {
+        let given = configuration.commandLine.flags
+        if let flag = given.keys.filter({ !Self.locatingFlags.contains($0) }).min() {
+            throw BootstrapError(.badOption, "\(self.path) holds only the volumes of a worker: leave out \(flag)")
+        }
+        let file = try await self.console.step("archive") {
+            try BackupFile(path: self.path, key: self.keyFile.map(BackupKey.init), snapshot: nil)
+        }
+        let directory = configuration.flags["--data-dir"] ?? SettingsFile.dataDirectory
+        let last = try? InstalledNode.options(in: directory)
+        if let cluster = last.flatMap(LocalCluster.init) {
+            return try await self.run(on: cluster.node(named: file.nodeName))
+        }
+        // A reset that keeps the volumes leaves the settings of the last start behind.
+        let installed = last.flatMap { Files.exists(ClusterLayout($0).pki) ? $0 : nil }
+        for name in [installed?.nodeName, given["--node-name"]].compactMap(\.self) where name != file.nodeName {
+            throw BootstrapError(
+                .badOption,
+                "the backup's volumes are bound to the node \(file.nodeName), and the node \(name) could not use them: "
+                    + "restore them on \(file.nodeName), or on a machine that has not joined yet. Nothing was changed"
+            )
+        }
+        for fault in await file.faults() { self.console.line("Warning: the backup is incomplete: \(fault).") }
+        try await self.restore(file, in: directory, installed: installed)
+    }
+
+    private func restore(_ file: BackupFile, in directory: String, installed: ClusterOptions?) async throws {
+        let name = file.nodeName
+        let root = ClusterLayout.volumes(in: directory)
+        let volumes = try VolumeRestoration(from: file, of: name, into: root, replaces: self.replaces)
+        let user = self.replaces && !volumes.present.isEmpty ? installed : nil
+        if user != nil { try self.confirmReplacing(on: name) }
+        defer { volumes.discardStaged() }
+        try await volumes.stage(console: self.console)
+        let wasRunning = user.flatMap { ProcessLock.holder(path: ClusterLayout($0).pidFile) } != nil
+        if let user {
+            try await self.stop(user)
+            try await ProcessLock(path: ClusterLayout(user).pidFile).holding {
+                try BackupSeries.end(of: user)
+                try volumes.adopt(console: self.console)
+            }
+        } else {
+            try volumes.adopt(console: self.console)
+        }
+        self.console.line("Restored \(volumes.unpacked.count) of the volumes and snapshots of \(name) in \(root).")
+        if !self.replaces, !volumes.present.isEmpty { self.console.line(RestorePlan.keptRemark) }
+        if installed == nil {
+            self.console.line(
+                "To use them, join this machine as \(name), with the line that `martlet token create --node-name "
+                    + "\(name) --print-join-command` prints on a control plane."
+            )
+        }
+        guard let user, wasRunning else { return }
+        try await BackgroundProcess(layout: ClusterLayout(user), console: self.console).start(user.upArguments)
+        try await ServiceUnit(user)?.takeOver(console: self.console, logger: self.logger)
+    }
+
+    private func confirmReplacing(on node: String) throws {
+        self.console.line("This stops \(node) with its pods, and takes its volumes back to the backup.")
+        try self.confirmation.ask(self.console, refusal: "nothing was changed")
+    }
+
+    private func stop(_ node: ClusterOptions) async throws {
+        try await ClusterTeardown(options: node, plan: ResetPlan(node), console: self.console, logger: self.logger)
+            .stopWithPods()
+        // After a reboot, there is no directory for the lock.
+        try OwnedDirectory.state(node).claim(flags: node.flags)
+    }
+
+    /// Runs the command on a local node.
+    private func run(on node: LocalNode) async throws {
+        if self.replaces { try self.confirmReplacing(on: node.name) }
+        let arguments =
+            ["restore", LocalRestore.absolute(self.path), "--force", "--data-dir", node.options.dataDirectory]
+            + (self.keyFile.map { ["--key-file", LocalRestore.absolute($0)] } ?? [])
+            + (self.replaces ? ["--volumes"] : [])
+        for line in try await node.martlet(arguments).split(separator: "\n")
+        where line.contains(" volume") && !line.hasPrefix("This stops") {
+            self.console.line(String(line))
+        }
+    }
+}
