@@ -431,7 +431,7 @@ let package = Package(
             "StoreTests",
             [
                 "Core", "Documents", "Wire", "RPCMessages", "Raft", "MVCC", "Identity", "Transport", "RPC", "Store",
-                "TestSupport", "TransportTestSupport", nio, crypto, logging,
+                "Storage", "TestSupport", "TransportTestSupport", nio, crypto, logging,
             ]
         ),
         tests(

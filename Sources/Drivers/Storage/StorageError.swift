@@ -31,6 +31,9 @@ package struct StorageError: Error, Sendable {
     /// True if written data cannot be read back: detected corruption, or `EIO` from the disk.
     package var isDamage: Bool { self.code == .corrupt || self.errno == EIO }
 
+    /// True if there is a directory in the place of a file, or the other way round.
+    package var isOfWrongFileType: Bool { self.errno == EISDIR || self.errno == ENOTDIR }
+
     /// Returns the error for a failed system call: `.full` if space ran out, otherwise `.inputOutput`.
     static func refused(_ call: String, _ number: Int32 = Glibc.errno) -> StorageError {
         StorageError(number == ENOSPC || number == EDQUOT ? .full : .inputOutput, call, errno: number)

@@ -67,6 +67,7 @@ import Testing
                         started += 1
                     } catch let error as StoreError {
                         #expect(error.message.contains(store.path), "\(comment): \(error)")
+                        #expect(error.isOfDamagedStore, "\(comment): \(error)")
                         refused += 1
                     }
                 }

@@ -1,6 +1,7 @@
 import Foundation
-import Store
 import Testing
+
+@testable import Store
 
 /// A store whose log is damaged while what it has applied is whole.
 @Suite struct LostLogTests {
@@ -36,7 +37,10 @@ import Testing
         let message = refusal?.message ?? ""
         #expect(message.contains("\(segment) at offset "), "\(message)")
         #expect(message.contains("revision \(store.revision)"), "\(message)")
-        #expect(message.contains("`martlet store --data-dir \(store.path) --force-new-cluster`"), "\(message)")
+        #expect(refusal?.intactRevision == store.revision)
+        #expect(!message.contains("--force-new-cluster"), "only `martlet store` adds its flags")
+        let said = try await MartletProcess.run(["store", "--data-dir", store.path]).errors
+        #expect(said.contains("martlet store --data-dir \(store.path) --force-new-cluster`"), "\(said)")
 
         let forced = try await WrittenStore.open(store.path, forcesNewCluster: true)
         #expect(try await store.check(forced) == 0)
@@ -83,7 +87,7 @@ import Testing
         let store = try await WrittenStore(9)
         try Data([1, 2, 3]).write(to: URL(fileURLWithPath: store.path + "/identity"))
         let refusal = await #expect(throws: StoreError.self) { _ = try await WrittenStore.open(store.path) }
-        #expect(refusal?.message.contains("--force-new-cluster") == true, "\(refusal?.message ?? "")")
+        #expect(refusal?.advice?.contains("--force-new-cluster") == true, "\(refusal?.message ?? "")")
         let forced = try await WrittenStore.open(store.path, forcesNewCluster: true)
         #expect(try await store.check(forced) == 0)
         await forced.shutdown()

@@ -170,7 +170,9 @@ final class LMDBEnvironment: Sendable {
         // LMDB reports a short write, which a full disk causes, as EIO.
         case EIO where Self.isFull(path):
             throw StorageError(.full, "\(call) \(path)", errno: ENOSPC)
-        case MDB_CORRUPTED, MDB_PAGE_NOTFOUND, MDB_INVALID, MDB_VERSION_MISMATCH, MDB_PANIC:
+        // An appended key that does not sort last gives MDB_KEYEXIST, which keeps revisions strictly increasing.
+        case MDB_CORRUPTED, MDB_PAGE_NOTFOUND, MDB_INVALID, MDB_VERSION_MISMATCH, MDB_PANIC, MDB_INCOMPATIBLE,
+            MDB_KEYEXIST:
             throw StorageError(.corrupt, "\(call) \(path)\(reason)", errno: errno)
         default: throw StorageError(.inputOutput, "\(call) \(path)\(reason)", errno: errno)
         }

@@ -136,6 +136,16 @@ struct LMDBInspection {
 
     // MARK: Nodes
 
+    /// Returns the bytes that a whole leaf page holds for a key; nil if it has none. The page may be damaged.
+    static func value(of key: [UInt8], inLeaf page: [UInt8]) -> [UInt8]? {
+        let lower = min(Int(page.span.littleEndian16(at: 12)), page.count - 1)
+        for place in stride(from: Self.headerSize, to: lower, by: 2) {
+            guard let node = Node(page, at: Int(page.span.littleEndian16(at: place)), isLeaf: true) else { return nil }
+            if node.key == key { return Array(page[node.value]) }
+        }
+        return nil
+    }
+
     private struct Node {
         let flags: UInt16
         let key: [UInt8]

@@ -23,6 +23,8 @@ struct LMDBMeta {
         }
     }
 
+    /// The offset of the main tree, which lists the named ones.
+    static let mainTreeOffset = 88
     private static let size = 152
     private static let magic: UInt32 = 0xBEEF_C0DE
     private static let version: UInt32 = 1
@@ -79,6 +81,6 @@ struct LMDBMeta {
         else { throw .corrupt(path, at: offset, "the meta page is corrupt") }
         self.pageCount = Int(lastPage) + 1
         self.free = Tree(bytes, at: 40)
-        self.main = Tree(bytes, at: 88)
+        self.main = Tree(bytes, at: Self.mainTreeOffset)
     }
 }

@@ -17,6 +17,13 @@ package struct LogContents: Sendable {
     /// The index of the last entry.
     package var lastIndex: LogIndex { self.entries.last?.index ?? self.base.index }
 
+    /// The term of the entry at an index, which may be the base; nil outside of the log.
+    package func term(at index: LogIndex) -> Term? {
+        guard index != self.base.index else { return self.base.term }
+        let offset = index.distance(from: self.base.index) - 1
+        return self.entries.indices.contains(offset) ? self.entries[offset].term : nil
+    }
+
     /// Applies the next record of the log. Returns false if its entry would leave a gap.
     mutating func take(_ record: LogRecord) -> Bool {
         switch record {

@@ -11,6 +11,9 @@ internal import MVCC
 ///
 /// Frames begin at multiples of 16, so that a header never straddles two sectors of 512 bytes: it is written or not,
 /// but never torn. The salt is drawn for each segment, so that nothing a client stores can pass for a frame.
+///
+/// A frame without a payload is a segment's end mark. It says that the next segment exists. Every segment keeps room for
+/// it, so a file that ends right behind another frame has been truncated.
 enum LogFrame {
     static let headerSize = 16
     static let sectorSize = 512

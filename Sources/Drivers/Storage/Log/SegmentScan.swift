@@ -9,6 +9,8 @@ struct SegmentScan {
     var last: Range<Int>
     /// The byte range of a torn write, which must be cleared first.
     var torn: Range<Int>?
+    /// True if the last frame is the end mark, so that another segment must follow.
+    var isContinued = false
 
     /// Reads a segment into `contents`. Returns nil if its creation was interrupted, which is allowed only for the last
     /// one. Throws `.corrupt`, naming file and offset, for anything that an interrupted write can not explain.
@@ -27,6 +29,9 @@ struct SegmentScan {
             contents.base = header.base
             contents.entries = []
             contents.hardState = header.hardState
+        }
+        guard header.base.index == contents.lastIndex else {
+            throw .corrupt(name, at: 0, "it follows entry \(header.base.index), not entry \(contents.lastIndex)")
         }
         var scan = SegmentScan(header: header, end: start, last: 0..<start, torn: nil)
         try scan.readFrames(bytes, name: name, isLast: isLast, into: &contents)
@@ -71,6 +76,7 @@ struct SegmentScan {
                 }
                 self.last = offset..<next
                 self.end = next
+                self.isContinued = payload.isEmpty
             case .empty:
                 try self.finish(bytes, name: name, isLast: isLast, resumeAt: offset)
                 return

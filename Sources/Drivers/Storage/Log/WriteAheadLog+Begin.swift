@@ -63,7 +63,7 @@ extension WriteAheadLog {
         }
         let name = SegmentHeader.name(header.sequence)
         let file = try disk.open(name + ".new")
-        try file.allocate(max(settings.segmentSize, bytes.count))
+        try file.allocate(max(settings.segmentSize, bytes.count + LogFrame.headerSize))
         try file.write(bytes, at: 0)
         try file.sync()
         try disk.rename(name + ".new", to: name)

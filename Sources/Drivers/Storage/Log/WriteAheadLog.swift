@@ -68,14 +68,17 @@ package final class WriteAheadLog {
     ///
     /// The rest of a write that a crash interrupted is cleared away; it was never acknowledged. Any other damage is
     /// refused with `.corrupt`, naming file and offset: entries are never skipped.
+    /// - Parameter mayBegin: false if the log is known to exist, so that its absence is damage too.
     package static func open(
         _ disk: any Disk,
-        settings: Settings = Settings()
+        settings: Settings = Settings(),
+        mayBegin: Bool = true
     ) throws(StorageError) -> (log: WriteAheadLog, contents: LogContents) {
         let sequences = try Self.sequences(on: disk)
         var contents = LogContents()
         var sealed: [(sequence: UInt64, lastIndex: LogIndex)] = []
         var active: Segment?
+        var needsSegment = !mayBegin
         for (position, sequence) in sequences.enumerated() {
             let name = SegmentHeader.name(sequence)
             try Self.checkFollows(sequences.prefix(position), name)
@@ -90,8 +93,15 @@ package final class WriteAheadLog {
                 isFirst: position == 0
             )
             guard let scan else {
+                guard !needsSegment else { throw .corrupt(name, at: 0, "the segment is empty") }
                 try disk.remove(name)
                 break
+            }
+            needsSegment = scan.isContinued
+            // Older versions kept no room for the end mark, but their segments have at least the usual size.
+            let hasRoom = scan.end + LogFrame.headerSize <= bytes.count
+            guard scan.isContinued || hasRoom || bytes.count >= settings.segmentSize else {
+                throw .corrupt(name, at: bytes.count, "the file is truncated")
             }
             if let before = active { sealed.append((before.header.sequence, scan.header.base.index)) }
             active = Segment(header: scan.header, file: file, size: bytes.count, end: scan.end)
@@ -105,6 +115,10 @@ package final class WriteAheadLog {
             try file.write(Array(bytes[scan.last]), at: scan.last.lowerBound)
             try file.sync()
             try disk.sync()
+        }
+        guard !needsSegment else {
+            let missing = active.map { SegmentHeader.name($0.header.sequence + 1) } ?? "*.wal"
+            throw StorageError(.corrupt, "\(missing) is missing")
         }
         let first: Segment
         if let active {
@@ -120,6 +134,11 @@ package final class WriteAheadLog {
         }
         let log = WriteAheadLog(disk: disk, settings: settings, sealed: sealed, active: first, contents: contents)
         return (log, contents)
+    }
+
+    /// True if the directory has a segment.
+    package static func exists(on disk: any Disk) throws(StorageError) -> Bool {
+        try !Self.sequences(on: disk).isEmpty
     }
 
     static func sequences(on disk: any Disk) throws(StorageError) -> [UInt64] {
@@ -140,7 +159,7 @@ package final class WriteAheadLog {
     ) throws(StorageError) -> Segment {
         let file = try disk.open(SegmentHeader.name(header.sequence))
         let frame = LogFrame.encode(header.encoded(), salt: 0, offset: 0)
-        let size = max(settings.segmentSize, frame.count + LogFrame.size(ofPayload: payload))
+        let size = max(settings.segmentSize, frame.count + Self.room(forPayload: payload))
         do throws(StorageError) {
             try file.allocate(size)
         } catch {
@@ -152,6 +171,11 @@ package final class WriteAheadLog {
         try file.sync()
         try disk.sync()
         return Segment(header: header, file: file, size: size, end: frame.count)
+    }
+
+    /// The bytes that a segment must have left for a frame, which the end mark may follow.
+    private static func room(forPayload count: Int) -> Int {
+        LogFrame.size(ofPayload: count) + LogFrame.headerSize
     }
 
     /// Appends a group in one write and makes it durable.
@@ -183,7 +207,7 @@ package final class WriteAheadLog {
         if let hardState { LogRecord.hardState(hardState).encode(into: &frame) }
         for entry in entries { LogRecord.entry(entry).encode(into: &frame) }
         let payload = frame.count - LogFrame.headerSize
-        if self.active.end + LogFrame.size(ofPayload: payload) > self.active.size { try self.roll(payload: payload) }
+        if self.active.end + Self.room(forPayload: payload) > self.active.size { try self.roll(payload: payload) }
         LogFrame.seal(&frame, salt: self.active.header.salt, offset: self.active.end)
         try self.zeroAhead(ofFrame: frame.count)
         try self.active.file.write(frame, at: self.active.end)
@@ -260,6 +284,21 @@ package final class WriteAheadLog {
         )
         let next = try Self.makeSegment(self.disk, settings: self.settings, header: header, payload: payload)
         self.sealed.append((self.active.header.sequence, self.last.index))
-        self.active = next
+        let former = exchange(&self.active, with: next)
+        try Self.markEnd(of: former)
+    }
+
+    /// Writes the end mark of a segment whose successor is durable. Without it, a log that has lost its last segment
+    /// would look like an intact, shorter one. A segment that has no room for it stays unmarked.
+    private static func markEnd(of segment: Segment) throws(StorageError) {
+        let mark = LogFrame.encode([], salt: segment.header.salt, offset: segment.end)
+        guard segment.end + mark.count <= segment.size else { return }
+        do throws(StorageError) {
+            try segment.file.write(mark, at: segment.end)
+        } catch {
+            guard error.code == .full else { throw error }
+            return
+        }
+        try segment.file.sync()
     }
 }

@@ -18,7 +18,7 @@ package final class Checkpoint {
     /// The bytes that go to the disk at a time, and thus the most that a sync of the log has to wait for.
     private static let stepBytes = 64 << 10
     /// LMDB's page size, which is the machine's.
-    private static let pageSize = Int(sysconf(Int32(_SC_PAGESIZE)))
+    static let pageSize = Int(sysconf(Int32(_SC_PAGESIZE)))
 
     /// The last log entry that it contains.
     package let applied: (index: LogIndex, term: Term)
@@ -111,8 +111,8 @@ package final class Checkpoint {
         let names = try disk.names()
         guard names.contains(StateFile.dataName) else { return }
         guard trustsFile || Self.names.contains(where: names.contains) else {
-            // The file's creation never finished, and the log has everything. Set it aside rather than remove it, in
-            // case somebody lost the checkpoint: then the log refuses to start without the state.
+            // The file's creation never finished: for a member that has run, `checkIsComplete` has ruled out a lost
+            // checkpoint. Set it aside all the same, since nothing that may hold data is ever removed.
             try disk.rename(StateFile.dataName, to: StateFile.unfinishedName)
             return
         }
@@ -152,14 +152,15 @@ package final class Checkpoint {
     /// Reads the stored checkpoint: the boot ID at the time of writing, and the two meta pages.
     private static func read(in disk: PosixDisk) throws(StorageError) -> (boot: [UInt8], pages: [UInt8]) {
         for name in Self.names {
-            if let checkpoint = Self.read(name, in: disk) { return checkpoint }
+            if let checkpoint = Self.read(at: "\(disk.path)/\(name)") { return checkpoint }
         }
         throw .corrupt("\(disk.path)/\(Self.names[0])", at: 0, "checkpoint is corrupt")
     }
 
-    private static func read(_ name: String, in disk: PosixDisk) -> (boot: [UInt8], pages: [UInt8])? {
+    /// Reads one copy of the checkpoint; nil if it is missing or damaged.
+    static func read(at path: String) -> (boot: [UInt8], pages: [UInt8])? {
         let (head, pageBytes) = (8 + Self.bootBytes, 2 * Self.pageSize)
-        guard let bytes = try? ForeignFile.open("\(disk.path)/\(name)").read(at: 0, count: head + pageBytes + 4),
+        guard let bytes = try? ForeignFile.open(path).read(at: 0, count: head + pageBytes + 4),
             bytes.count == head + pageBytes + 4, bytes.span.bigEndian64(at: 0) == Self.magic,
             Checksum.of(bytes.dropLast(4)) == bytes.span.bigEndian32(at: head + pageBytes)
         else { return nil }

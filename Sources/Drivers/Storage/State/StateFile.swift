@@ -7,7 +7,7 @@ internal import MVCC
 package final class StateFile: Sendable {
     static let dataName = "state.mdb"
     /// The name of a state file that is set aside because it has no checkpoint.
-    package static let unfinishedName = "state.mdb.unfinished"
+    static let unfinishedName = "state.mdb.unfinished"
     static let treesMax = 16
 
     let environment: LMDBEnvironment
@@ -48,8 +48,21 @@ package final class StateFile: Sendable {
         withExtendedLifetime(checkpoint) {}
     }
 
-    /// Renames a damaged state file, so that the next open creates a new one.
+    /// Throws `.corrupt` if the state of a member that has run lacks a file, for which opening would make a new state.
+    /// - Parameter trustsFile: true if the checkpoint may be missing.
+    package static func checkIsComplete(in disk: PosixDisk, trustsFile: Bool) throws(StorageError) {
+        let names = try disk.names()
+        guard names.contains(Self.dataName) else {
+            throw StorageError(.corrupt, "\(disk.path)/\(Self.dataName) is missing")
+        }
+        guard trustsFile || Checkpoint.names.contains(where: names.contains) else {
+            throw StorageError(.corrupt, "\(disk.path)/\(Checkpoint.names[0]) is missing")
+        }
+    }
+
+    /// Renames a damaged state file, if there is one, so that the next open creates a new one.
     package static func setAside(in disk: PosixDisk) throws(StorageError) {
+        guard try disk.names().contains(Self.dataName) else { return }
         try disk.rename(Self.dataName, to: Self.dataName + ".damaged")
         try disk.sync()
     }
@@ -89,9 +102,6 @@ package final class StateFile: Sendable {
     package func makeCheckpoint() throws(StorageError) -> Checkpoint {
         try Checkpoint(of: self.environment, view: self.view(), disk: self.disk, order: self.checkpointOrder)
     }
-
-    /// True if a state file without a checkpoint was set aside.
-    package var hasUnfinished: Bool { (try? self.disk.names().contains(Self.unfinishedName)) ?? false }
 
     /// The file's path.
     package var path: String { self.environment.path }

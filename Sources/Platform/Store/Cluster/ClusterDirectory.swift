@@ -73,11 +73,10 @@ struct ClusterDirectory: Sendable {
         for url in others {
             guard let list = await self.ask(url) else { continue }
             guard let member = list.members.first(where: { Set($0.peerURLs) == own }) else {
-                throw StoreError(
-                    .memberNotFound,
-                    "the cluster does not know of a member with peer URLs \(own.sorted().joined(separator: ",")): "
-                        + "add it with `etcdctl member add` first"
-                )
+                let urls = own.sorted().joined(separator: ",")
+                var error = StoreError(.memberNotFound, "the cluster does not know of a member with peer URLs \(urls)")
+                error.advice = "add it with `etcdctl member add` first"
+                throw error
             }
             let identity = MemberIdentity(member: member.id, cluster: list.header.clusterId)
             return Findings(identity: identity, membership: Membership(voters: []), members: list.members)

@@ -20,6 +20,8 @@ extension StoreError {
             self.init(.corrupt, error.message, cause: error)
         case let error as MVCCError:
             self.init(error)
+        case let error as WireError:
+            self.init(.corrupt, "a member record is corrupt", cause: error)
         default:
             self.init(.inputOutput, "the store failed", cause: error)
         }

@@ -97,9 +97,18 @@ extension StoreError: CustomStringConvertible {
 
     /// True if the member in this process does not open, or has stopped, because its files are damaged or incomplete.
     ///
-    /// It is false for a full disk, a lock, missing permissions and a failed write. It is also false where the member
-    /// goes on: for a read of one damaged value, and for a write that a CORRUPT alarm refuses.
+    /// It is false for a full disk, a lock, missing permissions and a running member's failed write. It is also false
+    /// where the member goes on: for a read of one damaged value, and for a write that a CORRUPT alarm refuses.
     package var isOfDamagedStore: Bool { self.code == .corrupt && self.message != EtcdText.corrupt && !self.isRemote }
+
+    /// The error with its advice added to the message.
+    var withAdvice: StoreError {
+        guard let advice else { return self }
+        var error = self
+        error.message += "; \(advice)"
+        error.advice = nil
+        return error
+    }
 
     package var description: String {
         let cause = self.cause.map { String(describing: $0) } ?? ""

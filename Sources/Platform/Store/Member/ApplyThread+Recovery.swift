@@ -20,7 +20,9 @@ extension ApplyThread {
             }
             if failure.code == .damaged {
                 if let count = try self.goRoundDamage(failure, in: waiting) { return count }
-                failure.message += "; the other members have the data: remove this one, and add it again"
+                // The member stops, so it is no longer one value that is unusable.
+                failure.code = .corrupt
+                failure.advice = "the other members have the data: remove this one, and add it again"
             }
         } catch {
             // Report the original failure, not the one from the recovery.

@@ -24,7 +24,7 @@ struct ForcedCluster {
         let members = try view.membership()?.all ?? [own]
         // A new state may have been rolled back to before its first entry; then the log has everything.
         guard applied.index > .zero || members != [own] else { return }
-        if members == [own], try self.logGoesOn(from: applied.index) { return }
+        if members == [own], try self.logGoesOn(from: applied) { return }
         let log = try WriteAheadLog.salvage(self.logDisk, after: applied.index)
         var entries = log.entries.filter { $0.index > applied.index }
         if entries.first?.index != applied.index.next { entries = [] }
@@ -45,10 +45,10 @@ struct ForcedCluster {
     }
 
     /// True if the log is intact, and either has the entry after the applied one or ends at the applied one.
-    private func logGoesOn(from applied: LogIndex) throws -> Bool {
+    private func logGoesOn(from applied: (index: LogIndex, term: Term)) throws -> Bool {
         do throws(StorageError) {
-            let log = try WriteAheadLog.open(self.logDisk, settings: self.settings).contents
-            return (log.base.index...log.lastIndex).contains(applied)
+            let log = try WriteAheadLog.open(self.logDisk, settings: self.settings, mayBegin: false).contents
+            return log.term(at: applied.index) == applied.term
         } catch {
             guard error.isDamage else { throw error }
             return false

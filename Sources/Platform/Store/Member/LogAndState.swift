@@ -16,16 +16,30 @@ struct LogAndState {
         self.memberRecords = try view.memberRecords()
         var contents = contents
         let applied = view.numbers.applied
-        if let end = try view.snapshotEnd(), end.index == applied.index, !contents.holds(end) {
+        guard contents.hardState.commitIndex <= contents.lastIndex else {
+            let committed = contents.hardState.commitIndex
+            throw StoreError(.corrupt, "entry \(committed) is committed, the WAL ends at \(contents.lastIndex)")
+        }
+        // Raft takes no snapshot of what it knows to be committed.
+        let settled = max(contents.base.index, contents.hardState.commitIndex)
+        if let end = try view.snapshotEnd(), end.index == applied.index, end.index > settled,
+            contents.term(at: end.index) != end.term
+        {
             // The member stopped between installing a snapshot and starting its log over.
             try log.startOver(base: end, hardState: nil)
-            contents.hardState.commitIndex = max(contents.hardState.commitIndex, end.index)
+            contents.hardState.commitIndex = end.index
             contents.base = end
             contents.entries = []
         }
-        guard applied.index <= contents.lastIndex, applied.index >= contents.base.index else {
+        guard let term = contents.term(at: applied.index) else {
             let range = "\(contents.base.index.rawValue)...\(contents.lastIndex.rawValue)"
             throw StoreError(.corrupt, "the applied index is \(applied.index.rawValue), the WAL has \(range)")
+        }
+        guard term == applied.term else {
+            throw StoreError(
+                .corrupt,
+                "entry \(applied.index) was applied in term \(applied.term), the WAL has \(term)"
+            )
         }
         self.contents = contents
     }
@@ -42,15 +56,5 @@ struct LogAndState {
             entries: self.contents.entries,
             appliedIndex: self.numbers.applied.index
         )
-    }
-}
-
-extension LogContents {
-    /// True if the log contains the entry or has compacted it.
-    fileprivate func holds(_ entry: (index: LogIndex, term: Term)) -> Bool {
-        if entry.index < self.base.index { return true }
-        if entry.index == self.base.index { return entry.term == self.base.term }
-        let offset = entry.index.distance(from: self.base.index) - 1
-        return offset < self.entries.count && self.entries[offset].term == entry.term
     }
 }

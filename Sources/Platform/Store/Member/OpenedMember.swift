@@ -37,6 +37,7 @@ struct OpenedMember {
         let logDisk = try surroundings.logDisk ?? PosixDisk(path: "\(configuration.dataDirectory)/log")
         let state = try StateOpening(
             configuration: configuration,
+            directory: self.directory,
             logDisk: logDisk,
             logSettings: settings,
             logger: logger
@@ -46,12 +47,13 @@ struct OpenedMember {
             try ForcedCluster(directory: self.directory, logDisk: logDisk, state: state, settings: settings).make()
         }
         let advice = RecoveryAdvice(configuration: configuration, state: state)
-        let (log, contents) = try advice.adding { try WriteAheadLog.open(logDisk, settings: settings) }
+        let isNew = try !MemberIdentity.isThere(in: self.directory) && state.view().numbers.applied.index == .zero
+        let (log, contents) = try advice.adding { try WriteAheadLog.open(logDisk, settings: settings, mayBegin: isNew) }
         if contents.tornBytes > 0 {
             logger.info("repaired a torn write in the WAL", metadata: ["store.log.bytes": "\(contents.tornBytes)"])
         }
         let directory = self.directory
-        self.identity = try advice.adding { try Self.identify(in: directory, state, findings) }
+        self.identity = try advice.adding { try Self.identify(in: directory, state, log: contents, findings) }
         try self.directory.sync()
         let opened = try advice.adding { try LogAndState(log: log, contents: contents, state: state) }
         for (id, record) in opened.memberRecords { try self.book.set(record, of: id) }
@@ -139,14 +141,17 @@ struct OpenedMember {
     private static func identify(
         in directory: PosixDisk,
         _ state: StateFile,
+        log: LogContents,
         _ findings: ClusterDirectory.Findings?
     ) throws -> MemberIdentity {
         let known = try MemberIdentity(in: directory)
         let identity = known ?? findings?.identity ?? .drawn()
         let view = try state.view()
         if known != nil, try view.membership() != nil { return identity }
-        guard view.numbers.applied.index == .zero || known != nil else {
-            throw StoreError(.corrupt, "\(directory.path) holds a database but no member ID")
+        // After a power cut, only the log may show that a young member has run.
+        let hasRun = view.numbers.applied.index > .zero || log.lastIndex > .zero || log.hardState != HardState()
+        guard known != nil || !hasRun else {
+            throw StoreError(.corrupt, "\(directory.path)/identity is missing")
         }
         let change = try state.change()
         try (findings ?? .sole(identity)).note(in: change)

@@ -90,7 +90,7 @@ extension StoreMember: KeyValueStore {
     package var writeObstacle: String? {
         if self.status.isDiskFull { return "the disk is full: writes are blocked until space is freed" }
         // A damaged value stops nobody from writing.
-        return self.status.alarms.all.first.map { "the alarm \($0.kind.name) is raised: see `etcdctl alarm list`" }
+        return self.status.alarms.all.first.map { "the alarm \($0.kind.name) is raised: writes are refused" }
     }
 
     package func compact(at revision: Int64) async throws {

@@ -37,8 +37,8 @@ package final class StoreMember: Sendable {
 
     /// Opens the member in its directory, or makes a new one there, and brings the state up to date with the log.
     ///
-    /// Refuses to start on a log or state that is damaged, naming the file, the offset and how to recover. Waits for
-    /// room if the disk is full.
+    /// Refuses to start on a log or state that is damaged, or on a directory that has lost a part. The error then
+    /// `isOfDamagedStore`, and names the file and the offset. Waits for room if the disk is full.
     package static func open(
         _ configuration: StoreMemberConfiguration,
         logger: Logger
@@ -86,11 +86,9 @@ package final class StoreMember: Sendable {
     private func loneliness(_ error: StoreError) -> StoreError {
         let count = self.book.members.count
         guard count > 1 else { return error }
-        return StoreError(
-            .unavailable,
-            "this is one of \(count) members: name them with --initial-cluster, "
-                + "or go on without them by --force-new-cluster"
-        )
+        var explained = StoreError(.unavailable, "this is one of \(count) members, but was started alone")
+        explained.advice = "name them with --initial-cluster, or go on without them by --force-new-cluster"
+        return explained
     }
 
     /// Determines the member's identity, if its data directory has none yet.
@@ -123,7 +121,7 @@ package final class StoreMember: Sendable {
             try opened.start()
             self.init(opened, configuration, logger: logger)
         } catch {
-            throw StoreError(storage: error)
+            throw RecoveryAdvice(configuration: configuration).explaining(error)
         }
     }
 

@@ -22,7 +22,7 @@ package struct StoreMemberConfiguration: Sendable {
     /// True to force a new single-member cluster from the data on disk, whatever became of the log and the other
     /// members.
     package var forcesNewCluster = false
-    /// The command that starts the member, shown to users with a flag added.
+    /// The command that starts the member, which `StoreServer.run` shows in its advice with a flag added.
     package var startCommand: String
     /// The authentication settings, used once authentication is enabled.
     package var auth = StoreAuthConfiguration()

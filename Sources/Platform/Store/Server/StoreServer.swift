@@ -108,7 +108,21 @@ package final class StoreServer: Sendable {
     }
 
     /// Opens a member in its directory, serves it until the task is cancelled and closes it.
+    ///
+    /// It is for `martlet store`, so its errors give advice in terms of etcd's flags and tools.
     package static func run(
+        _ configuration: Configuration,
+        member: StoreMemberConfiguration,
+        logger: Logger
+    ) async throws {
+        do {
+            try await Self.openAndServe(configuration, member: member, logger: logger)
+        } catch let error as StoreError {
+            throw error.withAdvice
+        }
+    }
+
+    private static func openAndServe(
         _ configuration: Configuration,
         member memberConfiguration: StoreMemberConfiguration,
         logger: Logger
