@@ -1,4 +1,5 @@
 import Core
+import Foundation
 import Store
 import Transport
 
@@ -37,4 +38,12 @@ func withServedStore(
     }
     await member.shutdown()
     withExtendedLifetime(directory) {}
+}
+
+/// Saves a snapshot of the store that is served at a port.
+func saveSnapshot(of port: Int, to path: String) async throws {
+    let client = try EtcdStore(endpoints: [.tcp(host: "127.0.0.1", port: port)], logger: silentLogger)
+    var bytes = Data()
+    try await ensuring({ try await client.snapshot { bytes += $0 } }, then: { await client.shutdown() })
+    try bytes.write(to: URL(fileURLWithPath: path))
 }

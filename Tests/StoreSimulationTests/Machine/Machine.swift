@@ -64,6 +64,8 @@ final class Machine: @unchecked Sendable {
         configuration.clock = self.clock
         configuration.epochClock = self.clock
         configuration.forcesNewCluster = self.forcesNewCluster
+        // The checks know only of revisions that follow each other.
+        configuration.forcesAsEtcd = true
         self.willStart(self.directory)
         let threads = SimulatedThreads(self.scheduler, delay: .zero ... .milliseconds(40))
         var surroundings = MemberSurroundings()

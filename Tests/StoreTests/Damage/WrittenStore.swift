@@ -42,6 +42,7 @@ struct WrittenStore {
         configuration.segmentBytes = 16 << 10
         configuration.checkpointBytes = 64 << 10
         configuration.forcesNewCluster = forcesNewCluster
+        configuration.forcesAsEtcd = true
         return try await StoreMember.open(configuration, logger: silentLogger)
     }
 

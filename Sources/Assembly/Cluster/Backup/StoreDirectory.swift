@@ -9,9 +9,6 @@ internal import Store
 /// directory as a store, so it is moved out first and moved in last.
 struct StoreDirectory {
     private static let (identity, asidePrefix, stagingName) = ("identity", "replaced-", "restoring")
-    /// The number that is added to a restored store's revision. It exceeds what any cluster writes between two backups,
-    /// so clients from before the restore find their revisions compacted.
-    private static let revisionBump: Int64 = 1_000_000_000
 
     let path: String
     /// The path prefix of replaced and staged stores. They are beside the directory, or inside it if it is a mount
@@ -28,18 +25,27 @@ struct StoreDirectory {
     /// The place where a new store is made before `adoptStaged` moves it in.
     var staging: String { self.prefix + Self.stagingName }
 
-    /// Makes a store in `staging` from a verified snapshot, with this node as its only member.
+    /// Makes a store in `staging` from a verified snapshot, with this node as its only member. It begins above
+    /// all revisions that clients have seen, so that they list again.
     /// - Parameter dropsAuthentication: true to leave out etcd's users and roles.
     func stage(_ snapshot: String, as options: ClusterOptions, dropsAuthentication: Bool = false) throws {
         try Files.removeTree(self.staging)
         var restore = StoreRestore(path: snapshot, dataDirectory: self.staging)
-        restore.revisionBump = Self.revisionBump
+        restore.replacedRevision = try self.highestRevision()
         restore.dropsAuthentication = dropsAuthentication
         restore.identity.name = options.nodeName
         restore.identity.peerURLs = [options.storePeerURL]
         restore.identity.initialCluster = "\(options.nodeName)=\(options.storePeerURL)"
         restore.identity.clusterToken = BootstrapToken().text
         _ = try restore.run()
+    }
+
+    /// The highest revision of the store and of those that were moved aside; 0 if none can be read.
+    private func highestRevision() throws -> Int64 {
+        let parent = Files.parent(self.prefix + Self.asidePrefix)
+        let paths = try Files.names(inOptional: parent).map { "\(parent)/\($0)" }
+        let replaced = paths.filter { $0.hasPrefix(self.prefix + Self.asidePrefix) }
+        return ([self.path] + replaced).compactMap(SuccessorRevision.known(in:)).max() ?? 0
     }
 
     /// Moves the store aside, if there is one, with copies of the node's keys and flags: it is of no use without the

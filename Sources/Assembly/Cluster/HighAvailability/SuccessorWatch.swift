@@ -16,7 +16,7 @@ internal import Transport
 /// State: belongs to one task.
 struct SuccessorWatch {
     /// Half of the least by which a restore raises the revision.
-    private static let revisionGap: Int64 = 500_000_000
+    private static let revisionGap = SuccessorRevision.leadMin / 2
     /// The time for an answer. It delays the start of a control plane while another one is off.
     private static let timeLimit = Duration.seconds(1)
 

@@ -44,6 +44,7 @@ struct StoreCommand: AsyncParsableCommand {
         var member = StoreMemberConfiguration(dataDirectory: self.dataDir)
         if let quotaBackendBytes { member.quotaBytes = quotaBackendBytes }
         member.forcesNewCluster = self.forceNewCluster
+        member.forcesAsEtcd = true
         member.startCommand = CommandLine.arguments.joined(separator: " ")
         member.cluster = try self.cluster.configuration(
             name: self.name,

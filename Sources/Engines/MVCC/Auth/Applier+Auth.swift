@@ -25,7 +25,8 @@ extension Applier {
         guard self.auth.isEnabled else { return false }
         switch command {
         case .put, .delete, .transaction, .revokeLease, .auth: return true
-        case .compact, .grantLease, .checkpointLeases, .setMember, .alarm, .setDowngrade, .authenticate, .authorized:
+        case .compact, .grantLease, .checkpointLeases, .setMember, .alarm, .setDowngrade, .authenticate, .authorized,
+            .bumpRevision:
             return false
         }
     }

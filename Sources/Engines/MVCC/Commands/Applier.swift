@@ -24,7 +24,8 @@ package struct Applier<Space: KeyspaceWriter> {
     /// The error that prevents a full response to the current command, which is applied anyway: data needed only for
     /// reporting is damaged. It may be intact on other members, and their state must be the same.
     var untold: MVCCError?
-    /// True if some watch events cannot be delivered because the data needed to report them is damaged.
+    /// True if some watch events cannot be delivered because the data needed to report them is damaged, or because
+    /// revisions were skipped.
     package internal(set) var hidesChanges = false
 
     /// Creates an applier for a keyspace and its leases.
@@ -81,6 +82,8 @@ package struct Applier<Space: KeyspaceWriter> {
             return .operation(try self.execute(plan))
         case .compact(let revision):
             return try self.compact(revision)
+        case .bumpRevision(let revision):
+            return try self.bump(to: revision)
         case .grantLease(let id, let timeToLive):
             guard !self.leases.contains(id) else { throw MVCCError(.leaseExists, "lease \(id)") }
             try self.space.setLease(id, timeToLive: timeToLive, remaining: 0)
@@ -119,6 +122,13 @@ package struct Applier<Space: KeyspaceWriter> {
         }
         try self.space.setCompactRevision(revision)
         return .compacted(revision)
+    }
+
+    private mutating func bump(to target: Int64) throws(MVCCError) -> CommandResult {
+        let revision = max(target, self.space.currentRevision + 1)
+        try self.space.setCurrentRevision(revision)
+        self.hidesChanges = true
+        return try self.compact(revision)
     }
 
     // MARK: Transactions

@@ -9,6 +9,7 @@ extension Command {
         case grantLease = 5
         case revokeLease = 6
         case checkpointLeases = 7
+        case bumpRevision = 8
         case setMember = 32
         case alarm = 33
         case setDowngrade = 34
@@ -40,6 +41,9 @@ extension Command {
             transaction.write(to: &writer)
         case .compact(let revision):
             writer.write(Tag.compact.rawValue)
+            writer.write(revision)
+        case .bumpRevision(let revision):
+            writer.write(Tag.bumpRevision.rawValue)
             writer.write(revision)
         case .grantLease(let id, let timeToLive):
             writer.write(Tag.grantLease.rawValue)
@@ -94,6 +98,10 @@ extension Command {
         case .delete: self = .delete(try DeleteOperation(from: &reader))
         case .transaction: self = .transaction(try Transaction(from: &reader, depth: 0))
         case .compact: self = .compact(try reader.number())
+        case .bumpRevision:
+            let revision = try reader.number()
+            guard revision <= Revision.startMax else { throw ByteReader.broken }
+            self = .bumpRevision(to: revision)
         case .grantLease: self = .grantLease(id: try reader.number(), timeToLive: try reader.number())
         case .revokeLease: self = .revokeLease(id: try reader.number())
         case .checkpointLeases:

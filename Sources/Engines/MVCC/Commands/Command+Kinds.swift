@@ -4,7 +4,7 @@ extension Command {
         switch self {
         case .put, .grantLease: true
         case .delete, .compact, .revokeLease, .checkpointLeases, .setMember, .alarm, .setDowngrade, .auth,
-            .authenticate:
+            .authenticate, .bumpRevision:
             false
         case .authorized(_, let command): command.addsData
         case .transaction(let transaction): transaction.addsData
@@ -15,7 +15,7 @@ extension Command {
     package var concernsKeyspace: Bool {
         switch self {
         case .put, .delete, .transaction, .compact, .grantLease, .revokeLease: true
-        case .checkpointLeases, .setMember, .alarm, .setDowngrade, .auth, .authenticate: false
+        case .checkpointLeases, .setMember, .alarm, .setDowngrade, .auth, .authenticate, .bumpRevision: false
         case .authorized(_, let command): command.concernsKeyspace
         }
     }

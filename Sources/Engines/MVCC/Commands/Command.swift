@@ -5,6 +5,8 @@ package enum Command: Hashable, Sendable {
     case transaction(Transaction)
     /// Discards the history that only revisions below this one need.
     case compact(Int64)
+    /// Skips ahead to this revision, or else to the next one, and compacts everything before it.
+    case bumpRevision(to: Int64)
     case grantLease(id: Int64, timeToLive: Int64)
     case revokeLease(id: Int64)
     /// Checkpoints the remaining TTLs of leases, so that they survive a leader change.

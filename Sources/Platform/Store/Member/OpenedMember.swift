@@ -44,7 +44,13 @@ struct OpenedMember {
         ).open(trustsMemory: surroundings.trustsMemory)
         self.state = state
         if configuration.forcesNewCluster {
-            try ForcedCluster(directory: self.directory, logDisk: logDisk, state: state, settings: settings).make()
+            try ForcedCluster(
+                directory: self.directory,
+                logDisk: logDisk,
+                state: state,
+                settings: settings,
+                isSuccessor: !configuration.forcesAsEtcd
+            ).make()
         }
         let advice = RecoveryAdvice(configuration: configuration, state: state)
         let isNew = try !MemberIdentity.isThere(in: self.directory) && state.view().numbers.applied.index == .zero
@@ -53,6 +59,7 @@ struct OpenedMember {
             logger.info("repaired a torn write in the WAL", metadata: ["store.log.bytes": "\(contents.tornBytes)"])
         }
         let directory = self.directory
+        try advice.adding { try ForcedCluster.adoptClusterID(from: contents, in: directory) }
         self.identity = try advice.adding { try Self.identify(in: directory, state, log: contents, findings) }
         try self.directory.sync()
         let opened = try advice.adding { try LogAndState(log: log, contents: contents, state: state) }

@@ -22,6 +22,9 @@ package struct StoreMemberConfiguration: Sendable {
     /// True to force a new single-member cluster from the data on disk, whatever became of the log and the other
     /// members.
     package var forcesNewCluster = false
+    /// True if a forced cluster keeps its revision and its ID, as in etcd. Otherwise it is a successor of the former
+    /// one: it gets a new ID, and begins at a `SuccessorRevision` with all before it compacted.
+    package var forcesAsEtcd = false
     /// The command that starts the member, which `StoreServer.run` shows in its advice with a flag added.
     package var startCommand: String
     /// The authentication settings, used once authentication is enabled.

@@ -10,7 +10,7 @@ struct PeerService: Sendable {
 
     func register(on router: GRPCRouter) {
         router.registerClientStreaming(StorePeer.PeerService.raft) { batches, context in
-            try self.checkCluster(context)
+            guard self.isOwnCluster(context) else { throw try await self.refusal(of: batches) }
             return try await self.receive(batches)
         }
         router.registerClientStreaming(StorePeer.PeerService.snapshot) { chunks, context in
@@ -53,10 +53,22 @@ struct PeerService: Sendable {
         }
     }
 
+    private func isOwnCluster(_ context: RPCContext) -> Bool {
+        context.metadata.first(Peer.clusterKey) == String(self.member.clusterID)
+    }
+
     private func checkCluster(_ context: RPCContext) throws {
-        guard context.metadata.first(Peer.clusterKey) == String(self.member.clusterID) else {
-            throw StoreError(.clusterMismatch, EtcdText.clusterMismatch)
+        guard self.isOwnCluster(context) else { throw StoreError(.clusterMismatch, EtcdText.clusterMismatch) }
+    }
+
+    /// Returns the error for messages from another cluster. A member that was left behind when this cluster was forced
+    /// still has the former ID. It must learn of its removal, or it could go on with others that were left behind.
+    private func refusal(of batches: RPCReader<StorePeer.RaftBatch>) async throws -> any Error {
+        guard let first = try await batches.next()?.messages.first, self.member.book.isRemoved(NodeID(first.from))
+        else {
+            return StoreError(.clusterMismatch, EtcdText.clusterMismatch)
         }
+        return GRPCStatus(.failedPrecondition, EtcdText.memberRemoved)
     }
 
     private func receive(_ batches: RPCReader<StorePeer.RaftBatch>) async throws -> StorePeer.RaftAnswer {

@@ -18,7 +18,7 @@ final class EtcdLoad {
 
     private(set) var records = 0
     private(set) var leases = 0
-    private(set) var revision: Int64
+    private var revision: Int64
 
     init(
         _ database: EtcdDatabase,
@@ -36,7 +36,7 @@ final class EtcdLoad {
     }
 
     /// Loads the whole database, and marks the state as applied up to `applied`.
-    func run(applied: (index: LogIndex, term: Term), revisionBump: Int64 = 0) throws {
+    func run(applied: (index: LogIndex, term: Term)) throws {
         let walk = BoltWalk(self.database.file)
         try walk.visitBuckets { name, bucket in
             switch name {
@@ -54,11 +54,8 @@ final class EtcdLoad {
             let (isEnabled, revision) = (self.summary.hasAuthentication, max(1, self.summary.authRevision))
             try self.change.setAuthRecord(.settings(isEnabled: isEnabled, revision: revision))
         }
-        let (bumped, overflows) = self.revision.addingReportingOverflow(revisionBump)
-        guard !overflows else { throw self.damage("revision \(self.revision) is too large to be bumped") }
-        self.revision = bumped
         self.change.setCurrentRevision(self.revision)
-        self.change.setCompactRevision(revisionBump > 0 ? self.revision : self.summary.compactRevision)
+        self.change.setCompactRevision(self.summary.compactRevision)
         // What etcd had not yet removed is removed here once the member runs.
         self.change.setSweptRevision(self.summary.finishedCompaction)
         self.change.setApplied(index: applied.index, term: applied.term)

@@ -1,3 +1,4 @@
+internal import Core
 internal import MVCC
 internal import Raft
 internal import Storage
@@ -24,9 +25,10 @@ package struct StoreRestore: Sendable {
     package var skipsHashCheck = false
     /// True to drop users and roles and leave authentication disabled.
     package var dropsAuthentication = false
-    /// A number to add to the snapshot's revision. Everything up to the result is marked as compacted, so clients that
-    /// have seen later revisions relist (etcdutl's `--bump-revision` with `--mark-compacted`).
-    package var revisionBump: Int64 = 0
+    /// The highest known revision of the stores that the restored one replaces, or 0 if none is known. The store then
+    /// begins at a `SuccessorRevision` with all before it compacted, so that former clients list again (etcdutl's
+    /// `--bump-revision` with `--mark-compacted`). Nil keeps the snapshot's revision.
+    package var replacedRevision: Int64?
     /// The identity of the restored member.
     package var identity = RestoredIdentity()
 
@@ -94,8 +96,7 @@ package struct StoreRestore: Sendable {
         let state = try self.copyState(to: PosixDisk(path: "\(directory)/state"))
         let change = try state.change()
         try change.beginAnew(applied: Self.base, dropsAuthentication: self.dropsAuthentication)
-        try findings.note(in: change)
-        try change.commit()
+        try self.finish(change, as: findings)
         try state.makeCheckpoint().persist()
         let view = try state.view()
         return Summary(
@@ -140,16 +141,30 @@ package struct StoreRestore: Sendable {
     ) throws -> Summary {
         let state = try StateFile(disk: PosixDisk(path: "\(directory)/state"))
         let load = try EtcdLoad(database, summary, into: state, dropsAuthentication: self.dropsAuthentication)
-        try load.run(applied: Self.base, revisionBump: self.revisionBump)
-        let change = try state.change()
-        try findings.note(in: change)
-        try change.commit()
+        try load.run(applied: Self.base)
+        try self.finish(state.change(), as: findings)
         try state.makeCheckpoint().persist()
+        let view = try state.view()
         return Summary(
-            revision: load.revision,
-            compactRevision: self.revisionBump > 0 ? load.revision : summary.compactRevision,
+            revision: view.currentRevision,
+            compactRevision: view.compactRevision,
             records: load.records,
             leases: load.leases
         )
+    }
+
+    /// Gives the restored state its members and its first revision, and commits it.
+    private func finish(_ change: KeyspaceChange, as findings: ClusterDirectory.Findings) throws {
+        try findings.note(in: change)
+        if let replacedRevision {
+            let known = max(replacedRevision, change.currentRevision)
+            let revision = SuccessorRevision.first(after: known, now: SystemWallClock().now())
+            change.setCurrentRevision(revision)
+            change.setCompactRevision(revision)
+        }
+        guard change.currentRevision <= Revision.startMax else {
+            throw SnapshotError(.damaged, "\(self.path): revision \(change.currentRevision) is too large")
+        }
+        try change.commit()
     }
 }
