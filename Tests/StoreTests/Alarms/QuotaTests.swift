@@ -1,5 +1,8 @@
-import Store
+import MVCC
+import TestSupport
 import Testing
+
+@testable import Store
 
 /// A store that is full, and the way out of it.
 @Suite(.enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"))
@@ -47,15 +50,32 @@ struct QuotaTests {
         }
     }
 
-    @Test func aMemberCanDisarmItsAlarmOnlyWithRoom() async throws {
-        try await withServedStore(configure: { $0.quotaBytes = 2 << 20 }) { port, member in
-            let etcdctl = Etcdctl(endpoint: "127.0.0.1:\(port)")
-            let last = try await Self.fill(member)
-            #expect(try await etcdctl.run("alarm", "list").text.contains("alarm:NOSPACE"))
-            #expect(try await !member.disarmSpaceAlarmIfThereIsRoom())
-            #expect(try await etcdctl.run("compact", "--physical", "\(last)").status == 0)
-            #expect(try await member.disarmSpaceAlarmIfThereIsRoom())
-            #expect(try await etcdctl.run("put", "k", "v").text == "OK\n")
+    @Test func anEmptiedStoreTakesWritesAgainByItself() async throws {
+        try await withServedStore(configure: { $0.quotaBytes = 2 << 20 }) { _, member in
+            for key in 0..<60 as Range<UInt8> { _ = try? await member.put([key], [UInt8](repeating: 1, count: 50_000)) }
+            try await eventually { member.writeObstacle != nil }
+            for _ in 0..<2 {
+                try await member.reclaimSpaceOnce()
+                try await member.waitForSweep(through: member.currentRevision())
+            }
+            #expect(member.writeObstacle != nil, "present values fill it")
+            for key in 0..<60 as Range<UInt8> { _ = try await member.delete([key], expectedModRevision: nil) }
+            let clock = ManualWallClock()
+            async let _ = member.reclaimSpace(clock: clock)
+            try await clock.waitForSleeper()
+            try await member.waitForSweep(through: member.currentRevision())
+            clock.advance(by: .seconds(1))
+            try await eventually { member.writeObstacle == nil }
+            _ = try await member.put([1], [1])
+        }
+    }
+
+    @Test func theAlarmOfALostMemberIsDisarmedByAnother() async throws {
+        try await withServedStore { _, member in
+            _ = try await member.submit(.alarm(.activate(Alarm(.noSpace, of: member.memberID ^ 1))))
+            await #expect(throws: StoreError.self) { try await member.put([1], [1]) }
+            try await member.reclaimSpaceOnce()
+            _ = try await member.put([1], [1])
         }
     }
 

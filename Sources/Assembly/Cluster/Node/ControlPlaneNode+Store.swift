@@ -111,13 +111,7 @@ extension ControlPlaneNode {
 
     /// Lets a store that was full take writes again, once objects were deleted or its quota was raised.
     private func watchQuota(of member: StoreMember) async throws {
-        let logger = self.logger.of("store")
-        while true {
-            await Self.attempt(logger) {
-                if try await member.disarmSpaceAlarmIfThereIsRoom() { logger.notice("the store has room again") }
-            }
-            try await self.clock.tick(every: .seconds(10))
-        }
+        try await member.reclaimSpace(clock: self.clock)
     }
 
     /// Makes the keys for Secrets if the cluster is new, and throws if those that it has do not fit the store.

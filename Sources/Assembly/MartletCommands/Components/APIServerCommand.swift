@@ -100,6 +100,7 @@ struct APIServerCommand: AsyncParsableCommand {
         let member = try await StoreMember.open(configuration, logger: logger)
         let result = await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("store") { try await member.waitForEnd() }
+            group.addPart("quota watch") { try await member.reclaimSpace(clock: SystemWallClock()) }
             group.addPart("API server") { try await body(member) }
             defer { group.cancelAll() }
             return await group.nextResult()

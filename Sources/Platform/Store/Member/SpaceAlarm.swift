@@ -1,3 +1,6 @@
+package import Core
+internal import Logging
+internal import Logs
 internal import MVCC
 internal import Storage
 internal import Synchronization
@@ -41,13 +44,39 @@ final class SpaceAlarm: Sendable {
 }
 
 extension StoreMember {
-    /// Disarms this member's NOSPACE alarm if a twentieth of its quota is free again. etcd leaves that to an operator.
-    /// - Returns: true if it did so.
-    package func disarmSpaceAlarmIfThereIsRoom() async throws -> Bool {
-        guard self.status.alarms.contains(Alarm(.noSpace, of: self.memberID)),
-            try self.state.sizeInUse() < self.quotaBytes / 20 * 19
-        else { return false }
-        _ = try await self.submit(.alarm(.deactivate(member: self.memberID, kind: .noSpace)))
-        return true
+    /// Lets a full store take writes again as soon as objects are deleted or the quota is raised. etcd leaves that to
+    /// an operator. Runs until the task is cancelled.
+    package func reclaimSpace(clock: any WallClock) async throws {
+        while true {
+            do {
+                try await self.reclaimSpaceOnce()
+                self.logger.succeeded(to: "reclaim space in the store")
+            } catch {
+                self.logger.failed(to: "reclaim space in the store", cause: error)
+            }
+            try await clock.tick(every: .seconds(self.status.now.hasSpaceAlarm ? 1 : 10))
+        }
+    }
+
+    /// Disarms the NOSPACE alarms if a twentieth of the quota is free, and otherwise drops the history.
+    ///
+    /// The alarms of other members are disarmed too, since those may be off or gone. All members hold the same data,
+    /// and one that is full nevertheless raises its alarm again.
+    func reclaimSpaceOnce() async throws {
+        guard self.status.now.hasSpaceAlarm else { return }
+        guard try self.state.sizeInUse() < self.quotaBytes / 20 * 19 else { return try await self.dropHistory() }
+        _ = try await self.submit(.alarm(.deactivate(member: 0, kind: .noSpace)))
+        self.logger.notice("the store has room again")
+    }
+
+    /// Compacts up to the present, because a deleted value takes its space until then.
+    private func dropHistory() async throws {
+        let numbers = try self.view().numbers
+        guard numbers.compactRevision < numbers.currentRevision else { return }
+        do {
+            try await self.compact(at: numbers.currentRevision)
+        } catch let error as StoreError where error.code == .compacted {
+            // Another member came first.
+        }
     }
 }
