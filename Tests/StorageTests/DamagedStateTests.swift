@@ -111,7 +111,7 @@ import Testing
             let said = "the value of \"\(name)\" is damaged: overwrite or delete the key"
             #expect(refusal?.message == "\(state.path): \(said)")
             #expect(try state.view().value(of: values[4].key) == values[4])
-            #expect(state.isDamaged())
+            #expect(state.damagedKeys() == [key])
             let mending = try state.change()
             var applier = Applier(space: mending, leases: LeaseBook())
             _ = try applier.apply(.put(PutOperation(key: key, value: [1])))
@@ -119,7 +119,7 @@ import Testing
             while try compaction.step(in: mending, records: 1_000) {}
             try mending.commit()
             #expect(try state.view().value(of: key)?.value == [1])
-            #expect(!state.isDamaged())
+            #expect(state.damagedKeys().isEmpty && state.damage.findings.isEmpty)
         }
     }
 

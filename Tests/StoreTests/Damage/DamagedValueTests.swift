@@ -1,6 +1,8 @@
 import Foundation
 import MVCC
+import RPC
 import Testing
+import Wire
 
 @testable import Store
 
@@ -14,6 +16,7 @@ import Testing
         let store = try await WrittenStore(20)
         let member = try await WrittenStore.open(store.path)
         let value = Array("what was written".utf8)
+        _ = try await member.put(Self.key, Array("what was there before".utf8))
         _ = try await member.put(Self.key, value)
         await member.shutdown()
         let state = URL(fileURLWithPath: store.path + "/state/state.mdb")
@@ -76,11 +79,46 @@ import Testing
             var events = other.makeAsyncIterator()
             let batch = try await events.next()
             #expect(batch?.events.map(\.value.value) == [[1]])
-
-            try await member.compact(at: member.currentRevision())
-            try await member.waitForSweep(through: member.currentRevision())
             #expect(try await Self.health(port) == #"{"health":"true","reason":""}"#)
         }
+    }
+
+    @Test func isNamedByASnapshotAndInTheStatus() async throws {
+        let store = try await Self.rottenStore()
+        try await withServedStore(dataDirectory: store.path) { port, member in
+            let refusal = await #expect(throws: (any Error).self) {
+                try await saveSnapshot(of: port, to: store.path + "/snapshot.db")
+            }
+            #expect("\(refusal as Any)".contains("/rotten"))
+            #expect(member.damagedKeys == ["/rotten"])
+            try await EtcdKind.withClient(of: port) { client in
+                let status = try await client.call(Etcd.MaintenanceService.status, Etcd.StatusRequest())
+                #expect(status.errors == ["memberID:\(member.memberID) alarm:CORRUPT ", #"damaged key: "/rotten""#])
+            }
+        }
+    }
+
+    /// Compaction cannot find the version before the damaged one, which must not come back with a restore.
+    @Test(arguments: [false, true]) func doesNotStopSnapshotsOnceItIsDeleted(isCompacted: Bool) async throws {
+        let store = try await Self.rottenStore()
+        let target = try TemporaryDirectory()
+        var revision: Int64 = 0
+        try await withServedStore(dataDirectory: store.path) { port, member in
+            _ = try await member.delete(Self.key, expectedModRevision: nil)
+            _ = try await member.put([1], [1])
+            _ = try await member.delete([1], expectedModRevision: nil)
+            revision = try await member.currentRevision()
+            if isCompacted { try await member.compact(at: revision) }
+            try await member.waitForSweep(through: revision)
+            try await saveSnapshot(of: port, to: target.path + "/snapshot.db")
+            #expect(member.alarms.isEmpty)
+        }
+        _ = try StoreRestore(path: target.path + "/snapshot.db", dataDirectory: target.path + "/restored").run()
+        let restored = try await WrittenStore.open(target.path + "/restored")
+        #expect(try await restored.get(Self.key).value == nil)
+        #expect(try await store.check(restored) == 0)
+        #expect(try await restored.currentRevision() == revision)
+        await restored.shutdown()
     }
 
     /// A transaction that rests on the value is refused, and those beside it are not.

@@ -9,8 +9,15 @@ package final class DamageReport: Sendable {
         case head([UInt8])
     }
 
+    /// A description of a damaged piece.
+    struct Finding {
+        var message: String
+        /// The key whose present value was lost with the piece; nil for an older version.
+        var key: [UInt8]?
+    }
+
     private struct State {
-        var known: [Piece: String] = [:]
+        var known: [Piece: Finding] = [:]
         var tell: @Sendable (_ message: String) -> Void = { _ in }
     }
 
@@ -25,7 +32,7 @@ package final class DamageReport: Sendable {
     }
 
     /// The pieces that were found damaged.
-    var pieces: [Piece] { self.state.withLock { Array($0.known.keys) } }
+    var findings: [Piece: Finding] { self.state.withLock { $0.known } }
 
     /// Sets the callback for newly found damage. It runs on the reader's thread and must not block.
     package func handle(by tell: @escaping @Sendable (_ message: String) -> Void) {
@@ -33,13 +40,15 @@ package final class DamageReport: Sendable {
     }
 
     /// Records a damaged piece and returns the error for reading it. `describe` is called only for a new piece.
-    func refuse(_ piece: Piece, _ describe: () -> String) -> MVCCError {
+    func refuse(_ piece: Piece, _ describe: () -> Finding) -> MVCCError {
         let (known, isFull) = self.state.withLock { ($0.known[piece], $0.known.count >= Self.knownMax) }
-        if let known { return MVCCError(.damaged, known) }
+        if let known { return MVCCError(.damaged, known.message) }
         guard !isFull else { return MVCCError(.damaged, "\(self.path): too many damaged records to list") }
-        let message = "\(self.path): \(describe())"
+        let finding = describe()
+        let message = "\(self.path): \(finding.message)"
         let tell = self.state.withLock { state in
-            state.known.updateValue(message, forKey: piece) == nil ? state.tell : { _ in }
+            state.known.updateValue(Finding(message: message, key: finding.key), forKey: piece) == nil
+                ? state.tell : { _ in }
         }
         tell(message)
         return MVCCError(.damaged, message)

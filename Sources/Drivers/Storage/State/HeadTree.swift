@@ -138,8 +138,8 @@ struct HeadTree {
 
     private func refusal(of key: [UInt8]) -> MVCCError {
         self.damage.refuse(.head(key)) {
-            "the index entry of \(String(decoding: key, as: UTF8.self).debugDescription) is damaged: "
-                + "the next start rebuilds the index"
+            let name = String(decoding: key, as: UTF8.self).debugDescription
+            return .init(message: "the index entry of \(name) is damaged: the next start rebuilds the index", key: key)
         }
     }
 

@@ -6,18 +6,19 @@ extension KeyspaceView {
     func refusal(of revision: Revision) -> MVCCError {
         self.damage.refuse(.record(revision)) {
             guard let key = self.key(changedLastAt: revision) else {
-                return "an older value, of revision \(revision.main), is damaged"
+                return .init(message: "an older value, of revision \(revision.main), is damaged")
             }
-            return "the value of \(key.debugDescription) is damaged: overwrite or delete the key"
+            let name = String(decoding: key, as: UTF8.self).debugDescription
+            return .init(message: "the value of \(name) is damaged: overwrite or delete the key", key: key)
         }
     }
 
-    /// Finds the key last changed at a revision. It scans the whole index, since the record itself cannot be trusted.
-    private func key(changedLastAt revision: Revision) -> String? {
-        var found: String?
+    /// Finds the key whose value is of a revision. It scans the whole index, since the record itself cannot be trusted.
+    private func key(changedLastAt revision: Revision) -> [UInt8]? {
+        var found: [UInt8]?
         try? self.heads.visit(KeyRange(key: [], rangeEnd: [0])) { key, head in
-            guard head.modified == revision else { return true }
-            found = key.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
+            guard head.modified == revision, !head.isTombstone else { return true }
+            found = key.withUnsafeBufferPointer { Array($0) }
             return false
         }
         return found
@@ -35,14 +36,29 @@ extension KeyspaceView {
             return true
         }
     }
+
+    /// True if a key has been written or deleted since a piece of it was found damaged.
+    fileprivate func hasReplaced(_ piece: DamageReport.Piece, of key: [UInt8]) -> Bool {
+        guard case .record(let revision) = piece else { return false }
+        return (try? self.head(of: key))?.modified != revision
+    }
 }
 
 extension StateFile {
-    /// True if any known damage remains; data rewritten or compacted since does not count.
-    package func isDamaged() -> Bool {
-        let pieces = self.damage.pieces
-        guard !pieces.isEmpty, let view = try? self.view() else { return !pieces.isEmpty }
-        for piece in pieces where !view.isDamaged(piece) { self.damage.forget(piece) }
-        return !self.damage.pieces.isEmpty
+    /// The keys whose present value was found damaged and still is, sorted. Older versions do not count, since
+    /// compaction removes them and snapshots do without them.
+    package func damagedKeys() -> [[UInt8]] {
+        let findings = self.damage.findings
+        guard !findings.isEmpty else { return [] }
+        let view = try? self.view()
+        var keys: Set<[UInt8]> = []
+        for (piece, finding) in findings {
+            if view?.isDamaged(piece) == false {
+                self.damage.forget(piece)
+            } else if let key = finding.key, view?.hasReplaced(piece, of: key) != true {
+                keys.insert(key)
+            }
+        }
+        return keys.sorted { $0.lexicographicallyPrecedes($1) }
     }
 }

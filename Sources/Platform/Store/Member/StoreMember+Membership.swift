@@ -20,7 +20,7 @@ extension StoreMember {
     package var appliedRevision: Int64 { self.header().revision }
 
     /// True while values in this member's state fail their checksums.
-    package var hasDamagedValues: Bool { self.state.isDamaged() }
+    package var hasDamagedValues: Bool { !self.state.damagedKeys().isEmpty }
 
     /// Makes this member a voter if it is a learner, and gives it these peer URLs. Needs a quorum; throws
     /// `learnerNotReady` until it has caught up.

@@ -160,13 +160,19 @@ package final class StoreMember: Sendable {
     }
 
     /// The active alarms, plus this member's local ones while they apply: `NOSPACE` while its disk is full, and
-    /// `CORRUPT` while some of its values are damaged, which does not block writes.
+    /// `CORRUPT` while some of its present values are damaged, which does not block writes.
     var alarms: [Alarm] {
         var book = self.status.alarms
         if self.status.isDiskFull { _ = book.apply(.activate(Alarm(.noSpace, of: self.memberID))) }
-        if self.state.isDamaged() { _ = book.apply(.activate(Alarm(.corrupt, of: self.memberID))) }
+        if !self.state.damagedKeys().isEmpty { _ = book.apply(.activate(Alarm(.corrupt, of: self.memberID))) }
         return book.all
     }
+
+    /// The keys whose present value this member has found damaged, sorted. Writing or deleting a key repairs it.
+    package var damagedKeys: [String] { self.state.damagedKeys().map { String(decoding: $0, as: UTF8.self) } }
+
+    /// The beginning of each of the `Status` call's errors that names a damaged key. The key follows in quotes.
+    package static let damagedKeyPrefix = "damaged key: "
 
     /// Waits until the member stops, as after a disk failure or its removal from the cluster, and throws the reason.
     package func waitForEnd() async throws {

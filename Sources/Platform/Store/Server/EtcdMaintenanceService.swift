@@ -9,6 +9,8 @@ struct EtcdMaintenanceService: Sendable {
     static let version = "3.5.21"
     /// The cluster version that the members agree on, with a patch number of 0.
     static let clusterVersion = "3.5.0"
+    /// The maximum number of damaged keys that a status names.
+    private static let damagedKeysMax = 20
 
     let member: StoreMember
 
@@ -45,6 +47,10 @@ struct EtcdMaintenanceService: Sendable {
             if let failure = values.failure { response.errors.append(failure.message) }
             if values.leader == nil { response.errors.append(EtcdText.noLeader) }
             response.errors += self.member.alarms.map(\.description)
+            // Anybody may ask for the status, also users who may not list keys.
+            guard !self.member.auth.isEnabled else { return }
+            let damaged = self.member.damagedKeys.prefix(Self.damagedKeysMax)
+            response.errors += damaged.map { StoreMember.damagedKeyPrefix + $0.debugDescription }
         }
     }
 

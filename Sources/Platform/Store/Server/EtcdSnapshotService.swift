@@ -111,12 +111,23 @@ extension EtcdSnapshotService {
         let size: Int
 
         /// Writes what a member holds by now; writes to the member go on meanwhile. Blocks for as long as that takes.
+        ///
+        /// If an older version is damaged, the snapshot has only the present values.
         init(of member: StoreMember) throws {
             let view = try member.view()
             do {
-                self.file = try member.state.makeTemporaryFile()
+                self = try SnapshotFile(EtcdDump(view: view), beside: member.state)
+            } catch {
+                guard error.code == .damaged else { throw error }
+                self = try SnapshotFile(EtcdDump(view: view, keepsHistory: false), beside: member.state)
+            }
+        }
+
+        private init(_ dump: EtcdDump, beside state: StateFile) throws(StoreError) {
+            do {
+                self.file = try state.makeTemporaryFile()
                 let writer = BoltWriter(self.file)
-                try EtcdDump(view: view).write(to: writer)
+                try dump.write(to: writer)
                 self.size = try writer.finish()
             } catch {
                 throw StoreError(storage: error)

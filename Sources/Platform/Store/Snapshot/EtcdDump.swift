@@ -8,6 +8,8 @@ internal import Storage
 /// than its own.
 struct EtcdDump {
     let view: KeyspaceView
+    /// False to write only the present values, as if the store had just been compacted.
+    var keepsHistory = true
 
     func write(to sink: some EtcdBucketSink) throws {
         try Self.bucket(EtcdBucket.alarm, of: sink)
@@ -33,16 +35,28 @@ struct EtcdDump {
     }
 
     private func writeKeys(to sink: some EtcdBucketSink) throws {
-        // Leave out compacted records that are not swept yet, since the file marks the compaction as finished.
-        let isSwept = self.view.numbers.sweptRevision >= self.view.compactRevision
+        guard self.keepsHistory else { return try self.writePresentKeys(to: sink) }
         try self.view.visitEtcdRecords(from: Revision(main: 0)) { record throws(MVCCError) in
-            if !isSwept, try self.view.isCompacted(record) { return true }
+            // The file marks the compaction as finished. Even a finished sweep leaves the version before a damaged one,
+            // which would bring a deleted key back.
+            if try self.view.isCompacted(record) { return true }
             do throws(StorageError) {
                 try sink.put(record.key.encoded(), record.value)
             } catch {
                 throw MVCCError(.storage, error.message, cause: error)
             }
             return true
+        }
+    }
+
+    private func writePresentKeys(to sink: some EtcdBucketSink) throws {
+        var revisions: [Revision] = []
+        try self.view.visitHeads(in: KeyRange(key: [], rangeEnd: [0])) { _, head in
+            if !head.isTombstone { revisions.append(head.modified) }
+            return true
+        }
+        for revision in revisions.sorted() {
+            try sink.put(EtcdRevisionKey(revision).encoded(), self.view.load(revision).encoded())
         }
     }
 
@@ -68,8 +82,9 @@ struct EtcdDump {
         var index: [UInt8] = []
         index.append(bigEndian: applied.index.rawValue)
         try sink.put(EtcdBucket.consistentIndex, index)
-        if self.view.compactRevision > 0 {
-            let revision = EtcdRevisionKey(Revision(main: self.view.compactRevision)).encoded()
+        let compactRevision = self.keepsHistory ? self.view.compactRevision : self.view.currentRevision
+        if compactRevision > 0 {
+            let revision = EtcdRevisionKey(Revision(main: compactRevision)).encoded()
             try sink.put(EtcdBucket.finishedCompaction, revision)
             try sink.put(EtcdBucket.scheduledCompaction, revision)
         }
