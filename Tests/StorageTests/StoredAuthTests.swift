@@ -65,10 +65,10 @@ import Testing
         defer { for path in paths { try? FileManager.default.removeItem(atPath: path) } }
         let state = try self.open(paths[0])
         try self.apply(Self.changes, to: state)
-        _ = try state.copy(to: paths[1])
+        let copy = try state.copy(to: paths[1])
         let other = try self.open(paths[2])
         try self.apply([.addUser(name: "other", passwordHash: [1], hasNoPassword: false)], to: other)
-        try other.replace(withCopyAt: paths[1])
+        try other.replace(withCopyAt: paths[1], applied: copy.applied)
         self.expectSame(try other.view().auth(), try state.view().auth())
     }
 }

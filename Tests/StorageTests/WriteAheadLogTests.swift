@@ -68,7 +68,7 @@ import Testing
 
     @Test func goesOnWhereItStoodOnceThereIsRoom() throws {
         let (log, _) = try self.open()
-        let state = HardState(term: Term(2), vote: NodeID(3), commitIndex: LogIndex(4))
+        let state = HardState(term: Term(2), vote: NodeID(3), commitIndex: .zero)
         try log.append(hardState: state, entries: [], mustSync: false)
         self.disk.isFull = true
         var index: UInt64 = 1

@@ -30,6 +30,7 @@ final class LMDBTransaction {
 
     /// Makes the changes visible to others.
     func commit() throws(StorageError) {
+        precondition(self.transaction != nil, "a transaction is committed once")
         // Changes that may be based on unreadable pages must not be committed.
         try self.check(self.environment.call { 0 }, "commit")
         let open = self.transaction

@@ -12,8 +12,8 @@ internal import MVCC
 /// Frames begin at multiples of 16, so that a header never straddles two sectors of 512 bytes: it is written or not,
 /// but never torn. The salt is drawn for each segment, so that nothing a client stores can pass for a frame.
 ///
-/// A frame without a payload is a segment's end mark. It says that the next segment exists. Every segment keeps room for
-/// it, so a file that ends right behind another frame has been truncated.
+/// A frame without a payload is a segment's end mark. It says that the next segment exists. Every segment keeps room
+/// for it, so a file that ends right behind another frame has been truncated.
 enum LogFrame {
     static let headerSize = 16
     static let sectorSize = 512
@@ -44,6 +44,7 @@ enum LogFrame {
 
     /// Turns a buffer that holds space for the header and then the payload into a frame.
     static func seal(_ frame: inout [UInt8], salt: UInt64, offset: Int) {
+        precondition(offset.isMultiple(of: Self.headerSize), "a frame header at \(offset) could be torn")
         let count = frame.count - Self.headerSize
         let length = UInt32(count)
         var header: [UInt8] = []

@@ -191,6 +191,8 @@ package final class WriteAheadLog {
         mustSync: Bool
     ) throws(StorageError) -> Duration? {
         let hardState = hardState ?? self.waiting
+        try self.checkOrder(of: entries)
+        if let hardState { self.checkInvariants(of: hardState, lastIndex: entries.last?.index ?? self.last.index) }
         guard mustSync || !entries.isEmpty else {
             self.waiting = hardState
             return nil
@@ -209,6 +211,7 @@ package final class WriteAheadLog {
         let payload = frame.count - LogFrame.headerSize
         if self.active.end + Self.room(forPayload: payload) > self.active.size { try self.roll(payload: payload) }
         LogFrame.seal(&frame, salt: self.active.header.salt, offset: self.active.end)
+        precondition(self.active.end + frame.count < self.active.size, "a frame and the end mark fit into the segment")
         try self.zeroAhead(ofFrame: frame.count)
         try self.active.file.write(frame, at: self.active.end)
         let start = ContinuousClock.now
@@ -220,6 +223,35 @@ package final class WriteAheadLog {
         if let hardState { self.hardState = hardState }
         if let entry = entries.last { self.last = (entry.index, entry.term) }
         return duration
+    }
+
+    /// Traps unless the entries are contiguous, leave no gap and replace nothing that is committed, which Raft ensures
+    /// for any input. Their terms are a leader's word, so one that goes back is an error.
+    private func checkOrder(of entries: [LogEntry]) throws(StorageError) {
+        guard let first = entries.first else { return }
+        let committed = self.hardState.commitIndex
+        precondition(first.index <= self.last.index.next, "entry \(first.index) is written after \(self.last.index)")
+        precondition(first.index > committed, "entry \(first.index) is replaced, but \(committed) is committed")
+        var term = first.index == self.last.index.next ? self.last.term : first.term
+        var index = first.index
+        for entry in entries {
+            precondition(entry.index == index, "entry \(entry.index) is written in the place of \(index)")
+            guard entry.term >= term else {
+                throw StorageError(.corrupt, "entry \(index) of term \(entry.term) would follow one of term \(term)")
+            }
+            term = entry.term
+            index = index.next
+        }
+    }
+
+    /// Traps if a hard state goes back behind the one on disk, changes its vote, or commits what the log lacks.
+    private func checkInvariants(of next: HardState, lastIndex: LogIndex) {
+        let (stored, committed) = (self.hardState, next.commitIndex)
+        precondition(next.term >= stored.term, "term \(next.term) is written after term \(stored.term)")
+        let keepsVote = next.term > stored.term || stored.vote == nil || next.vote == stored.vote
+        precondition(keepsVote, "the vote of term \(stored.term) is changed")
+        precondition(committed >= stored.commitIndex, "commit \(committed) is written after \(stored.commitIndex)")
+        precondition(committed <= lastIndex, "commit \(committed) is written to a log that ends at \(lastIndex)")
     }
 
     /// Overwrites the zeros after the next frame with zeros. The first write to a preallocated block changes the file's
@@ -252,6 +284,7 @@ package final class WriteAheadLog {
     package func startOver(base: (index: LogIndex, term: Term), hardState: HardState?) throws(StorageError) {
         var hardState = hardState ?? self.waiting ?? self.hardState
         hardState.commitIndex = max(hardState.commitIndex, base.index)
+        self.checkInvariants(of: hardState, lastIndex: base.index)
         let header = SegmentHeader(
             sequence: self.active.header.sequence + 1,
             salt: self.settings.drawSalt(),

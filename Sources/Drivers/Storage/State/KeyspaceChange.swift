@@ -25,6 +25,7 @@ package final class KeyspaceChange: KeyspaceView, KeyspaceWriter {
 
     /// Commits the change. The object must not be used afterwards.
     package func commit() throws(StorageError) {
+        precondition(self.numbers.isConsistent, "the state is committed with \(self.numbers)")
         try self.transaction.put(Self.numbersKey, self.numbers.encoded(), in: self.trees.numbers)
         self.history.note(self.changedCounts, of: self.transaction.id)
         try self.transaction.commit()
@@ -36,10 +37,12 @@ package final class KeyspaceChange: KeyspaceView, KeyspaceWriter {
     }
 
     package func setCurrentRevision(_ revision: Int64) {
+        precondition(revision >= self.currentRevision, "revision \(revision) after \(self.currentRevision)")
         self.numbers.currentRevision = revision
     }
 
     package func setCompactRevision(_ revision: Int64) {
+        precondition(revision >= self.compactRevision, "compaction at \(revision) after \(self.compactRevision)")
         self.numbers.compactRevision = revision
     }
 

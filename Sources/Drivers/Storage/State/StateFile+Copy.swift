@@ -42,11 +42,14 @@ extension StateFile {
     /// Atomically replaces the whole state with a copy's contents: a crash leaves the old or the new state.
     ///
     /// Open views continue to see the old state. Call it on the writer thread.
-    package func replace(withCopyAt path: String) throws(StorageError) {
+    /// - Parameter applied: the last entry that the copy is said to contain. It is refused if it has another one, or if
+    ///   its revision is below this state's.
+    package func replace(withCopyAt path: String, applied: (index: LogIndex, term: Term)) throws(StorageError) {
         let source = try Self.openCopy(at: path)
         let sourceTrees = try source.openExistingTrees(StateTrees.names)
         let reading = try source.read()
         let change = try self.change()
+        let former = change.currentRevision
         change.forgetCounts()
         for (name, tree) in zip(StateTrees.names, self.trees.all) {
             try change.transaction.clear(tree)
@@ -54,7 +57,10 @@ extension StateFile {
             try Self.copy(sourceTree, of: reading, to: tree, of: change.transaction)
         }
         try change.reloadNumbers()
-        try change.setSnapshotEnd(index: change.numbers.applied.index, term: change.numbers.applied.term)
+        guard change.numbers.applied == applied, change.currentRevision >= former else {
+            throw .corrupt(path, at: 0, "the snapshot does not continue this state to entry \(applied.index)")
+        }
+        try change.setSnapshotEnd(index: applied.index, term: applied.term)
         try change.commit()
         try self.countKeys()
     }

@@ -17,6 +17,12 @@ package struct StateNumbers: Sendable {
 
     init() {}
 
+    /// True if swept ≤ compacted ≤ current, and the revision has its least value or more.
+    var isConsistent: Bool {
+        self.sweptRevision <= self.compactRevision && self.compactRevision <= self.currentRevision
+            && self.currentRevision >= 1
+    }
+
     private static let size = 40
     private static let checksumPlace = 32..<36
 
@@ -30,6 +36,7 @@ package struct StateNumbers: Sendable {
         self.applied = (
             LogIndex(bytes.bigEndian64(at: 24)), Term(UInt64(bytes.bigEndian32(at: Self.checksumPlace.upperBound)))
         )
+        guard self.isConsistent else { return nil }
     }
 
     func encoded() -> [UInt8] {

@@ -55,20 +55,19 @@ extension ApplyThread {
     /// Replaces the state with a snapshot from another member.
     func install(
         _ path: String,
-        through index: LogIndex,
+        through last: (index: LogIndex, term: Term),
         _ done: Mailbox<Result<[MemberRecord], StoreError>>
     ) throws(StoreError) {
         do {
             try self.context.checkRoom()
-            try self.context.state.replace(withCopyAt: path)
-            try self.checkpoints.takeNow()
+            try self.context.state.replace(withCopyAt: path, applied: last)
+            // This comes before the checkpoint, which may find the disk full: waiting entries must not be applied
+            // twice.
             let view = try self.context.state.view()
-            guard view.numbers.applied.index == index else {
-                throw StoreError(.corrupt, "the snapshot at index \(index.rawValue) has another applied index")
-            }
             try self.startOver(from: view)
             let records = try view.memberRecords()
             try self.noteMembers(records)
+            try self.checkpoints.takeNow()
             done.put(.success(records))
         } catch {
             let failure = StoreError(storage: error)

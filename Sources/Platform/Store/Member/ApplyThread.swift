@@ -19,7 +19,7 @@ final class ApplyThread {
         /// Answers reads that must see all that was applied before.
         case answer([PendingAnswer<Void>])
         /// Durably replaces the state with another member's snapshot, and reports its member records.
-        case install(path: String, LogIndex, Mailbox<Result<[MemberRecord], StoreError>>)
+        case install(path: String, (index: LogIndex, term: Term), Mailbox<Result<[MemberRecord], StoreError>>)
         /// The checkpoint under way is durable, or failed.
         case checkpointed(StoreError?)
         /// Takes a checkpoint, so that the log can release the segments before it.
@@ -231,8 +231,8 @@ final class ApplyThread {
             self.sweepWaits.append((revision, answer))
         case .answer(let reads):
             for read in reads { read.respond(.success(())) }
-        case .install(let path, let index, let done):
-            try self.install(path, through: index, done)
+        case .install(let path, let last, let done):
+            try self.install(path, through: last, done)
         case .checkpointed(let failure):
             guard let failure else {
                 self.context.log.put(.release(self.checkpoints.didPersist()))

@@ -93,10 +93,15 @@ final class CheckpointKeeper {
 
     /// Makes the pending checkpoint the current one. Returns the index through which the log can be released.
     func didPersist() -> LogIndex {
-        self.current = self.pending?.checkpoint ?? self.current
-        self.pending = nil
-        self.released = self.current.applied.index
-        return self.current.applied.index
+        guard let pending = self.pending.take() else { preconditionFailure("only a pending checkpoint is persisted") }
+        let index = pending.checkpoint.applied.index
+        precondition(
+            index >= self.released ?? .zero,
+            "checkpoint \(index) is behind the part of the log that is released"
+        )
+        self.current = pending.checkpoint
+        self.released = index
+        return index
     }
 
     /// Starts a checkpoint unless the log is already released through `applied`.

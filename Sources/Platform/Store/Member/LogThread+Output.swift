@@ -71,7 +71,9 @@ extension LogThread {
     }
 
     func handOut(_ entries: [LogEntry]) throws {
-        guard let last = entries.last else { return }
+        guard let first = entries.first, let last = entries.last else { return }
+        precondition(first.index == self.handedOut.next, "entry \(first.index) is applied after \(self.handedOut)")
+        precondition(last.index <= self.node.commitIndex, "entry \(last.index) is applied before it is committed")
         var lost: [(proposal: Proposal, deadline: Duration)] = []
         var committed: [Committed] = []
         committed.reserveCapacity(entries.count)

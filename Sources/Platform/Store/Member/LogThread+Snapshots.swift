@@ -33,9 +33,10 @@ extension LogThread {
 
     /// Replaces the state and the log with a snapshot. The state is durable before the log is discarded.
     func install(_ snapshot: LogSnapshot, _ hardState: HardState?) throws {
+        precondition(snapshot.index >= self.handedOut, "snapshot \(snapshot.index) after entry \(self.handedOut)")
         let done = Mailbox<Result<[MemberRecord], StoreError>>()
         let path = String(decoding: snapshot.data, as: UTF8.self)
-        let isHandedOver = self.context.outbox.put(.install(path: path, snapshot.index, done))
+        let isHandedOver = self.context.outbox.put(.install(path: path, (snapshot.index, snapshot.term), done))
         self.context.threads.letApply()
         guard isHandedOver, let results = done.takeAll(timeout: nil), let result = results.first else {
             throw self.context.status.now.failure ?? StoreError(.stopped, EtcdText.stopped)

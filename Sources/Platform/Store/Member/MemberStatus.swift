@@ -86,6 +86,8 @@ final class MemberStatus: Sendable {
         let id = node.id
         self.leaderPresence.update(hasLeader: node.leader != nil)
         self.values.withLock { values in
+            precondition(node.term >= values.term, "term \(node.term) after term \(values.term)")
+            precondition(node.commitIndex >= values.commitIndex, "commit \(node.commitIndex) after a later one")
             values.term = node.term
             values.commitIndex = node.commitIndex
             values.role = node.role
