@@ -23,11 +23,7 @@ struct RestartTrial {
         let start = ContinuousClock.now
         try process.start()
         let duration = try await self.cluster.waitUntilReady(0) - start
-        let found = try await self.cluster.target.client(0)
-            .call(Etcd.KVService.range, StoreRequests.count(Self.area))
-        guard found.count == self.keys else {
-            throw BenchError(message: "of \(self.keys) keys \(found.count) are there")
-        }
+        try await self.checkKeys()
         return TrialResult(
             durations: [duration],
             note: "before that RSS \(residentBytes >> 20) MiB, anonymous \(anonymousBytes >> 20) MiB",
@@ -35,7 +31,15 @@ struct RestartTrial {
         )
     }
 
-    private func fill() async throws {
+    /// Throws unless the server has all keys of `fill`.
+    func checkKeys() async throws {
+        let found = try await self.cluster.target.client(0).call(Etcd.KVService.range, StoreRequests.count(Self.area))
+        guard found.count == self.keys else {
+            throw BenchError(message: "of \(self.keys) keys \(found.count) are there")
+        }
+    }
+
+    func fill() async throws {
         let value = StoreRequests.value(self.valueBytes)
         let step = min(Self.transactionKeys, max(1, Self.transactionBytes / (self.valueBytes + 64)))
         let count = self.keys

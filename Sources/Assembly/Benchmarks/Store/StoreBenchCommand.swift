@@ -20,7 +20,7 @@ struct StoreBenchCommand: AsyncParsableCommand {
     @Option(help: "Private key for --cert.") var key: String?
     @Option(help: "The rows to measure, by name: put,txn-put,range,…; all by default.") var rows = ""
     @Option(help: "Seconds for each row.") var seconds = 5.0
-    @Option(help: "Number of keys in the restart trial; the trial with large values uses a tenth as many.")
+    @Option(help: "Number of keys in the restart trial; a tenth as many with large values, a quarter for restore.")
     var restartKeys = 1_000_000
     @Option(help: "Number of times the leader is killed.") var failovers = 3
     @Option(help: "Maximum requests per row; the time limit still applies.") var requests: Int?
@@ -39,6 +39,8 @@ struct StoreBenchCommand: AsyncParsableCommand {
         let trials: [StoreTrial] = [
             .failover(rounds: self.failovers),
             .restart(keys: self.restartKeys / 10, valueBytes: 4_096), .restart(keys: self.restartKeys, valueBytes: 64),
+            // By default the snapshot has about 1 GiB.
+            .restore(keys: self.restartKeys / 4, valueBytes: 3_800),
         ]
         let known = Set(rows.map(\.name) + trials.map(\.name))
         let unknown = names.filter { !known.contains($0) }

@@ -2,6 +2,8 @@
 struct StoreCluster {
     let processes: [ServerProcess]
     let target: StoreTarget
+    /// The means to restore the first server; nil if the benchmark does not do that.
+    var restoration: RestoreTrial.Tool?
 
     /// Waits until all of them serve.
     func waitUntilReady() async throws {

@@ -19,6 +19,13 @@ final class StoreServers {
             }
         }
 
+        fileprivate var snapshotTool: String {
+            switch self {
+            case .etcd: "/usr/bin/etcdctl"
+            case .martlet: MeasuredProgram.path
+            }
+        }
+
         /// The server-specific arguments before and after the etcd flags, which both servers understand.
         fileprivate var ownArguments: (before: [String], after: [String]) {
             switch self {
@@ -51,7 +58,7 @@ final class StoreServers {
         let processes = ports.map { port in
             let own = program.ownArguments
             var arguments = Self.arguments(port, scheme: certificates == nil ? "http" : "https")
-            arguments += ["--data-dir", "\(self.directory)/\(program.rawValue)-\(port)", "--initial-cluster", members]
+            arguments += self.identityArguments(of: program, at: port, members: members)
             arguments += certificates?.serverArguments ?? []
             return ServerProcess(program.rawValue, program: program.path, own.before + arguments + own.after)
         }
@@ -64,7 +71,12 @@ final class StoreServers {
             tls: certificates?.client,
             logger: self.logger
         )
-        let cluster = StoreCluster(processes: processes, target: target)
+        let restoration = RestoreTrial.Tool(
+            path: program.snapshotTool,
+            arguments: self.identityArguments(of: program, at: ports[0], members: members),
+            dataDirectory: self.dataDirectory(of: program, at: ports[0])
+        )
+        let cluster = StoreCluster(processes: processes, target: target, restoration: restoration)
         try await cluster.waitUntilReady()
         return cluster
     }
@@ -80,9 +92,18 @@ final class StoreServers {
 
     private static func arguments(_ port: Int, scheme: String) -> [String] {
         let url = "\(scheme)://127.0.0.1:\(port)"
-        return [
-            "--name", "m\(port)", "--listen-client-urls", url, "--advertise-client-urls", url,
-            "--listen-peer-urls", self.peerURL(port), "--initial-advertise-peer-urls", self.peerURL(port),
+        return ["--listen-client-urls", url, "--advertise-client-urls", url, "--listen-peer-urls", self.peerURL(port)]
+    }
+
+    private func dataDirectory(of program: Program, at port: Int) -> String {
+        "\(self.directory)/\(program.rawValue)-\(port)"
+    }
+
+    /// The flags that a server has in common with `snapshot restore`.
+    private func identityArguments(of program: Program, at port: Int, members: String) -> [String] {
+        [
+            "--name", "m\(port)", "--data-dir", self.dataDirectory(of: program, at: port),
+            "--initial-cluster", members, "--initial-advertise-peer-urls", Self.peerURL(port),
         ]
     }
 

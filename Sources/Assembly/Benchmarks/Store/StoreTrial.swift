@@ -4,11 +4,14 @@ enum StoreTrial: Hashable {
     case failover(rounds: Int)
     /// Kills and restarts a server that holds `keys` keys, and measures the time until it serves.
     case restart(keys: Int, valueBytes: Int)
+    /// Restores a snapshot of `keys` keys with each server's own tool, and measures the time until it serves.
+    case restore(keys: Int, valueBytes: Int)
 
     var name: String {
         switch self {
         case .failover: "failover"
         case .restart: "restart"
+        case .restore: "restore"
         }
     }
 
@@ -16,13 +19,14 @@ enum StoreTrial: Hashable {
         switch self {
         case .failover(let rounds): "failover, 3 members, leader killed \(rounds) times"
         case .restart(let keys, let valueBytes): "restart, \(keys) keys, \(valueBytes) B"
+        case .restore(let keys, let valueBytes): "restore, \(keys) keys, \(valueBytes) B"
         }
     }
 
     var setup: StoreSetup {
         switch self {
         case .failover: .members
-        case .restart: .single
+        case .restart, .restore: .single
         }
     }
 
@@ -31,6 +35,8 @@ enum StoreTrial: Hashable {
         case .failover(let rounds): try await FailoverTrial(cluster: cluster).run(rounds: rounds)
         case .restart(let keys, let valueBytes):
             try await RestartTrial(cluster: cluster, keys: keys, valueBytes: valueBytes).run()
+        case .restore(let keys, let valueBytes):
+            try await RestoreTrial(cluster: cluster, keys: keys, valueBytes: valueBytes).run()
         }
     }
 }

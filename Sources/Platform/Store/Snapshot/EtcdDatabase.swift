@@ -28,8 +28,7 @@ struct EtcdDatabase {
         do {
             let file = try ForeignFile.open(path)
             let size = try file.size()
-            // Page sizes are multiples of 512, so the remainder reveals a trailing hash.
-            let hasHash = size % 512 == Self.hashBytes
+            let hasHash = Self.hasHash(size: size)
             let pages = hasHash ? size - Self.hashBytes : size
             if !skipsHashCheck {
                 guard hasHash else { throw SnapshotError.missingHash }
@@ -40,6 +39,29 @@ struct EtcdDatabase {
             throw SnapshotError(error)
         }
     }
+
+    /// Runs `body` on a file while another thread verifies its hash, which takes about as long as loading it. `body`
+    /// gets unverified bytes, so it must leave nothing behind that outlives an error. A wrong hash is thrown in
+    /// preference to its errors.
+    static func verifying<Value>(path: String, during body: (EtcdDatabase) throws -> Value) throws -> Value {
+        let file = try ForeignFile.open(path)
+        let size = try file.size()
+        guard Self.hasHash(size: size) else { throw SnapshotError.missingHash }
+        let verdict = Mailbox<Result<Void, any Error>>()
+        try StoreThread.start("store-hash") {
+            verdict.put(Result { try Self.verify(file, size: size - Self.hashBytes) })
+        }
+        let outcome = Result { try body(EtcdDatabase(BoltFile(file, path: path, size: size - Self.hashBytes))) }
+        for result in verdict.takeAll(timeout: nil) ?? [] { try result.get() }
+        return try outcome.get()
+    }
+
+    private init(_ file: BoltFile) {
+        self.file = file
+    }
+
+    /// Page sizes are multiples of 512, so the remainder reveals a trailing hash.
+    private static func hasHash(size: Int) -> Bool { size % 512 == Self.hashBytes }
 
     private static func verify(_ file: any DiskFile, size: Int) throws {
         var digest = SHA256()

@@ -50,11 +50,11 @@ package struct StoreRestore: Sendable {
                 throw SnapshotError(.directoryTaken, text)
             }
             let findings = try self.identity.findings()
-            // Open and verify the file before anything is created.
-            let database = try self.openDatabase()
-            let summary = try database?.summary()
+            let isState = try StateFile.isState(at: self.path)
+            // Our own state files have no hash.
+            guard !isState || self.skipsHashCheck else { throw SnapshotError.missingHash }
             let staged = try StagedDirectory(for: self.dataDirectory)
-            let restored = try self.restore(database, summary: summary, in: staged.path, findings: findings)
+            let restored = try isState ? self.takeOver(in: staged.path, findings) : self.load(in: staged.path, findings)
             let disk = try PosixDisk(path: staged.path)
             try findings.identity.store(in: disk)
             try WriteAheadLog.begin(
@@ -70,23 +70,14 @@ package struct StoreRestore: Sendable {
         }
     }
 
-    /// Opens the file as an etcd database. Returns nil if it is one of our own state files, which have no hash.
-    private func openDatabase() throws -> EtcdDatabase? {
-        guard try StateFile.isState(at: self.path) else {
-            return try EtcdDatabase(path: self.path, skipsHashCheck: self.skipsHashCheck)
+    /// Creates the state from an etcd's database.
+    private func load(in directory: String, _ findings: ClusterDirectory.Findings) throws -> Summary {
+        guard self.skipsHashCheck else {
+            return try EtcdDatabase.verifying(path: self.path) {
+                try self.fill(directory, from: $0, findings: findings)
+            }
         }
-        guard self.skipsHashCheck else { throw SnapshotError.missingHash }
-        return nil
-    }
-
-    private func restore(
-        _ database: EtcdDatabase?,
-        summary: EtcdDatabase.Summary?,
-        in directory: String,
-        findings: ClusterDirectory.Findings
-    ) throws -> Summary {
-        guard let database, let summary else { return try self.takeOver(in: directory, findings) }
-        return try self.fill(directory, from: database, summary: summary, findings: findings)
+        return try self.fill(directory, from: EtcdDatabase(path: self.path, skipsHashCheck: true), findings: findings)
     }
 
     /// Creates the state from the state file of a stopped member.
@@ -136,9 +127,9 @@ package struct StoreRestore: Sendable {
     private func fill(
         _ directory: String,
         from database: EtcdDatabase,
-        summary: EtcdDatabase.Summary,
         findings: ClusterDirectory.Findings
     ) throws -> Summary {
+        let summary = try database.summary()
         let state = try StateFile(disk: PosixDisk(path: "\(directory)/state"))
         let load = try EtcdLoad(database, summary, into: state, dropsAuthentication: self.dropsAuthentication)
         try load.run(applied: Self.base)
