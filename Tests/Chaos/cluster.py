@@ -39,6 +39,8 @@ def printed_command(output):
 class Cluster:
     def __init__(self, script, cgroup):
         self.shape = shape = script.shape
+        # Only a cluster of `martlet init` can do so.
+        self.rotates_keys = script.has("rotate")
         self.machines = [
             Machine(
                 name, is_control_plane=index < shape.control_planes,
@@ -99,7 +101,8 @@ class Cluster:
         for machine in self.machines:
             machine.power_on()
         vip = f" --control-plane-vip {network.VIRTUAL_IP}" if len(self.control_planes) > 1 else ""
-        output = self.require(first, f"martlet init --upload-certs{vip}" if others else "martlet up --detach").output
+        command = f"martlet init --upload-certs{vip}" if others or self.rotates_keys else "martlet up --detach"
+        output = self.require(first, command).output
         first.is_member = True
         self.workload.create()
         for machine in others:
