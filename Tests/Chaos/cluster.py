@@ -59,7 +59,8 @@ class Cluster:
         # For each machine that is halfway into or out of the cluster, the function that repeats its command.
         self.unfinished = {}
         self.damaged_files = set()
-        self.has_killed = False
+        # The words by which a status names the crashes that this tool has caused.
+        self.crash_causes = set()
 
     @property
     def expected_machines(self):

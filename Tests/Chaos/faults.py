@@ -34,7 +34,7 @@ def kill(cluster, machine, process="martlet"):
     need(victims, f"{machine} runs no {process}")
     send(signal.SIGKILL, victims)
     cluster.marks.add(("kill", machine))
-    cluster.has_killed = True
+    cluster.crash_causes.add("signal 9 ")
 
 
 def pause(_, machine):
@@ -144,6 +144,9 @@ def damage(cluster, machine, how="remove", files="store", pick=0):
     name = f"{DATA}/{path.relative_to(root)}"
     note(f"  the file is {name}")
     cluster.damaged_files.add(name)
+    if how in ("empty", "truncate"):
+        # No program survives the truncation of a file that it has mapped.
+        cluster.crash_causes.add("signal 7 ")
     cluster.marks.add(("damage", machine))
     if path.is_relative_to(root / "store"):
         cluster.workload.writes.held_by.pop(machine.name, None)

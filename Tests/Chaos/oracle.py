@@ -40,6 +40,8 @@ class Oracle:
         for finding in self.findings:
             if (finding.reporter, finding.kind) not in known:
                 note(f"  {finding}")
+            if finding.kind == "crashed" and not any(cause in str(finding) for cause in self.cluster.crash_causes):
+                raise Violation("crash", finding)
         for machine in self.cluster.control_planes:
             if machine.is_on:
                 self.cluster.backups.audit(machine)
@@ -82,8 +84,8 @@ class Oracle:
             if has_acted:
                 cluster.await_starts(2 * FIRST_SURVEY_SECONDS)
             works = self._look()
-            # A status rightly tells of a killed process for an hour, and there is nothing to mend.
-            open_findings = [each for each in self.findings if each.kind != "crashed" or not cluster.has_killed]
+            # A status rightly tells of a crash for an hour, and there is nothing to mend.
+            open_findings = [finding for finding in self.findings if finding.kind != "crashed"]
             if works and not open_findings and not cluster.has_unfinished_work:
                 break
             has_acted = operator.act_unprompted() or operator.act(open_findings)

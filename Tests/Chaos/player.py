@@ -8,6 +8,7 @@ import network
 import operations
 import registry
 from cluster import Cluster
+from machine import DATA
 from model import Violation
 from oracle import Oracle
 from system import note
@@ -42,6 +43,8 @@ def save_logs(cluster, evidence):
     for machine in cluster.machines:
         with contextlib.suppress(OSError):
             shutil.copy(machine.system_disk.files / "var/log/martlet/martlet.log", evidence / f"{machine}.log")
+        with contextlib.suppress(OSError):
+            shutil.copytree(machine.file(f"{DATA}/crashes"), evidence / f"{machine}.crashes")
         if machine.start:
             (evidence / f"{machine}.start.txt").write_text(machine.start.output)
 
