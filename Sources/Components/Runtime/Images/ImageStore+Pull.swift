@@ -55,6 +55,7 @@ extension ImageStore {
             result = .failure(peers?.explain(error) ?? error)
         }
         await Self.stop(sources.inspector)
+        try? await BlockingWork.run { self.workers.stopSpare() }
         await client.shutdown()
         await peers?.shutdown()
         return try result.get()
@@ -65,8 +66,11 @@ extension ImageStore {
     }
 
     private func pullAgainIfSwept(_ reference: ImageReference, _ sources: Sources) async throws -> ImageRecord {
-        // The worker starts while the registry is asked.
-        try await BlockingWork.run { try sources.inspector.prepare() }
+        // The workers start while the registry is asked. A name that is known mostly has no new layer to unpack.
+        async let _ = BlockingWork.run {
+            try sources.inspector.prepare()
+            if try self.find(reference.description) == nil { try self.workers.startSpare() }
+        }
         do {
             return try await self.pull(reference, sources)
         } catch let error as RuntimeError where error.code == .aborted {

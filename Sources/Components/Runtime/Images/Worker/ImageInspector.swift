@@ -12,8 +12,7 @@ final class ImageInspector: Sendable {
 
     /// Starts the worker, so that it is ready when the first document has arrived.
     func prepare() throws {
-        let running = try self.take()
-        self.idle.withLock { $0 = running }
+        try self.idle.withLock { $0 = try $0 ?? ImageWorker.start(.inspect, among: self.workers) }
     }
 
     /// Ends the worker. A later `read` starts another.

@@ -11,47 +11,64 @@ final class ImageWorker: Sendable {
     private static let tickMilliseconds: Int32 = 1000
     private static let chunkBytes = 256 << 10
 
-    let pid: Int32
+    private let process: Process
     private let job: WorkerJob
     private let workers: ImageWorkers
-    private let answers: Descriptor
+
+    var pid: Int32 { self.process.pid }
 
     /// The writing end of the worker's input. The input ends when it is released.
     struct Input: Sendable {
         fileprivate let pipe: Descriptor
     }
 
-    private init(pid: Int32, job: WorkerJob, answers: Descriptor, workers: ImageWorkers) {
-        self.pid = pid
+    /// A child that waits for its job, or does it.
+    final class Process: Sendable {
+        fileprivate let pid: Int32
+        fileprivate let answers: Descriptor
+
+        private init(pid: Int32, answers: Descriptor) {
+            self.pid = pid
+            self.answers = answers
+        }
+
+        deinit {
+            // Nobody else reaps the child, so the PID is still its own.
+            try? ProcessHandle(pid: self.pid)?.signal(Signal.kill)
+            _ = try? Child.wait(pid: self.pid)
+        }
+
+        /// Starts a child, without waiting for it.
+        static func start(_ program: String) throws -> (process: Process, input: Input) {
+            // A worker that refuses an archive does not read the rest.
+            Signal.ignoreBrokenPipes()
+            let (input, output) = (try Descriptor.pipe(), try Descriptor.pipe())
+            martlet_jail_enlarge_pipe(input.writing.number)
+            try input.writing.setNonblocking(true)
+            // The node's environment may hold a proxy's password. Standard error is a descriptor that leads to no file,
+            // since the worker could change the owner even of `/dev/null`.
+            let child = Child(
+                path: program,
+                arguments: [WorkerProgram.argument],
+                environment: CurrentProcess.environment.filter { $0.hasPrefix("LD_LIBRARY_PATH=") },
+                standard: (input.reading, output.writing, input.reading)
+            )
+            return (Process(pid: try child.start(), answers: output.reading), Input(pipe: input.writing))
+        }
+    }
+
+    private init(_ process: Process, job: WorkerJob, workers: ImageWorkers) {
+        self.process = process
         self.job = job
-        self.answers = answers
         self.workers = workers
     }
 
-    deinit {
-        // Nobody else reaps the child, so the PID is still its own.
-        try? ProcessHandle(pid: self.pid)?.signal(Signal.kill)
-        _ = try? Child.wait(pid: self.pid)
-    }
-
-    /// Starts a worker and gives it its job, without waiting for it.
+    /// Gives a job to a new worker, without waiting for it.
     static func start(_ job: WorkerJob, among workers: ImageWorkers) throws -> (worker: ImageWorker, input: Input) {
-        // A worker that refuses an archive does not read the rest.
-        Signal.ignoreBrokenPipes()
-        let (input, output) = (try Descriptor.pipe(), try Descriptor.pipe())
-        martlet_jail_enlarge_pipe(input.writing.number)
-        try input.writing.setNonblocking(true)
-        // The node's environment may hold a proxy's password. Standard error is a descriptor that leads to no file,
-        // since the worker could change the owner even of `/dev/null`.
-        let child = Child(
-            path: workers.program,
-            arguments: [WorkerProgram.argument],
-            environment: CurrentProcess.environment.filter { $0.hasPrefix("LD_LIBRARY_PATH=") },
-            standard: (input.reading, output.writing, input.reading)
-        )
-        let worker = ImageWorker(pid: try child.start(), job: job, answers: output.reading, workers: workers)
-        try worker.send(WorkerJob.frame(try JSONFile.encode(job)), to: Input(pipe: input.writing))
-        return (worker, Input(pipe: input.writing))
+        let (process, input) = try workers.takeProcess()
+        let worker = ImageWorker(process, job: job, workers: workers)
+        try worker.send(WorkerJob.frame(try JSONFile.encode(job)), to: input)
+        return (worker, input)
     }
 
     /// Writes to the worker, unless it has ended. Its answer then says why.
@@ -117,8 +134,8 @@ final class ImageWorker: Sendable {
     private func read(_ count: Int, watch: Watch) throws -> [UInt8] {
         try [UInt8](unsafeUninitializedCapacity: count) { buffer, filled in
             while filled < count {
-                try watch.wait(for: self.answers, until: .reading)
-                let more = try self.answers.read(
+                try watch.wait(for: self.process.answers, until: .reading)
+                let more = try self.process.answers.read(
                     into: .init(UnsafeMutableBufferPointer(rebasing: buffer[filled..<count]))
                 )
                 guard more > 0 else { return }

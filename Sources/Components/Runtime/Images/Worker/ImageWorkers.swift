@@ -2,7 +2,7 @@ internal import Linux
 internal import Logging
 internal import Synchronization
 
-/// Starts the `ImageWorker`s of one store.
+/// Starts the `ImageWorker`s of one store. State: `Mutex`.
 final class ImageWorkers: Sendable {
     /// Tells a blocked thread that its task was cancelled.
     final class Cancellation: Sendable {
@@ -13,13 +13,28 @@ final class ImageWorkers: Sendable {
     static let arrivalsMax = 8
     private static let arrivals = Atomic(0)
 
-    let program: String
+    private let program: String
     private let logger: Logger
+    private let spare = Mutex<(process: ImageWorker.Process, input: ImageWorker.Input)?>(nil)
     private let hasReportedGaps = Atomic(false)
 
     init(program: String = WorkerProgram.path, logger: Logger) {
         self.program = program
         self.logger = logger
+    }
+
+    /// Starts the process of the next worker ahead of its job, since loading the program takes as long as unpacking
+    /// several megabytes. Blocks.
+    func startSpare() throws {
+        try self.spare.withLock { $0 = try $0 ?? ImageWorker.Process.start(self.program) }
+    }
+
+    /// Ends that process, unless it has been given a job. Blocks.
+    func stopSpare() { _ = self.spare.withLock { $0.take() } }
+
+    /// Returns a process that has had no job. Blocks.
+    func takeProcess() throws -> (process: ImageWorker.Process, input: ImageWorker.Input) {
+        try self.spare.withLock { $0.take() } ?? ImageWorker.Process.start(self.program)
     }
 
     /// Runs blocking work that unpacks layers. If the task is cancelled, its worker is killed within a second.

@@ -30,6 +30,9 @@ package enum WorkerProgram {
     }
 
     private static func run(input: Descriptor, output: Descriptor) throws {
+        // The first use of each coded type is slow, and a spare has nothing else to do until its job comes.
+        let rehearsal = WorkerJob.unpack(WorkerJob.Unpacking(kind: .layer, name: "", directory: ""))
+        _ = try JSONFile.decode(WorkerJob.self, from: try JSONFile.encode(rehearsal), "a job")
         guard let bytes = try WorkerJob.readFrame(input.read(upTo:)) else { return }
         let job = try JSONFile.decode(WorkerJob.self, from: bytes, "the image worker's job")
         switch job {
