@@ -115,6 +115,21 @@ struct ClusterIdentityTests {
         }
     }
 
+    @Test func aLeafWhoseKeyHasAWrongBitIsIssuedAnew() async throws {
+        try await Self.with { files in
+            let sound = try await files.start(Self.start).certificate(.apiServer).pair
+            let lines = sound.privateKeyPEM.split(separator: "\n").map(String.init)
+            var der = try #require(Data(base64Encoded: lines.dropFirst().dropLast().joined()))
+            // The key ends with a copy of its public point.
+            der[der.count - 1] ^= 1
+            let body = der.base64EncodedString(options: [.lineLength64Characters, .endLineWithLineFeed])
+            let flipped = [lines[0], body, lines[lines.count - 1]].joined(separator: "\n") + "\n"
+            try files.write(KeyPair(certificatePEM: sound.certificatePEM, privateKeyPEM: flipped), "apiserver")
+            let pair = try await files.start(Self.start).certificate(.apiServer).pair
+            try RenewableCertificate(chainPEM: "", privateKeyPEM: "").renew(pair)
+        }
+    }
+
     @Test func anAuthorityWithoutItsKeyIsRefusedWithARemedy() async throws {
         try await Self.with { files in
             _ = try await files.start(Self.start)

@@ -2,6 +2,7 @@ internal import Core
 internal import Identity
 internal import KubernetesClient
 internal import Logging
+internal import Transport
 
 extension ClusterIdentity {
     /// Checks the keys, the certificates and the administrator's kubeconfig. Restores lost files, and renews
@@ -71,7 +72,13 @@ extension ClusterIdentity {
         let authority = self.authority(certificate.authority)
         let profile = self.profile(certificate, now: now)
         // If either file is missing or unreadable, the pair counts as missing.
-        let saved = try? KeyPair.read(certificatePath: "\(path).crt", keyPath: "\(path).key")
+        var saved = try? KeyPair.read(certificatePath: "\(path).crt", keyPath: "\(path).key")
+        // TLS checks parts of a key that the CA does not, such as its copy of the public key.
+        if self.keepsFiles, let pair = saved, pair != inUse,
+            (try? RenewableCertificate(chainPEM: "", privateKeyPEM: "").renew(pair)) == nil
+        {
+            saved = nil
+        }
         let flaw = authority.flaw(of: saved, for: profile, at: now)
         if let saved, flaw == nil { return saved }
         let kept = authority.flaw(of: inUse, for: profile, at: now) == nil ? inUse : nil
