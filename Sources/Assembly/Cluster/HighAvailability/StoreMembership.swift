@@ -95,7 +95,10 @@ struct StoreMembership: Sendable {
     func healthyCount(of urls: [String]) async -> Int {
         await withTaskGroup(of: Bool.self) { group in
             for url in urls {
-                group.addTask { (try? await self.withClient(of: [url]) { try await $0.members() }) != nil }
+                group.addTask {
+                    (try? await withTimeLimit { try await self.withClient(of: [url]) { try await $0.members() } })
+                        != nil
+                }
             }
             return await group.reduce(0) { $0 + ($1 ? 1 : 0) }
         }

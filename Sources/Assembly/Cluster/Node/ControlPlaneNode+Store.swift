@@ -72,7 +72,7 @@ extension ControlPlaneNode {
             do { try await self.servePeers(of: member) } catch { failed.finish(throwing: error) }
         }
         let result = await withThrowingTaskGroup(of: Void.self) { group in
-            group.addPart("store") { try await member.waitForEnd() }
+            group.addPart("store") { try await Self.waitForEnd(of: member) }
             group.addPart("store's peers") { for try await _ in peerFailure {} }
             group.addPart("quota watch") { try await self.watchQuota(of: member) }
             if self.options.isMultiNode {
@@ -107,6 +107,17 @@ extension ControlPlaneNode {
         self.store.set(nil)
         await member.shutdown()
         try result?.get()
+    }
+
+    /// If the task is cancelled while there is no quorum, the member is shut down at once. The API server's last
+    /// requests could not succeed, and would hold up the stop until they time out.
+    private static func waitForEnd(of member: StoreMember) async throws {
+        do {
+            try await member.waitForEnd()
+        } catch let error as CancellationError {
+            if !member.hasLeader { await member.shutdown() }
+            throw error
+        }
     }
 
     /// Lets a store that was full take writes again, once objects were deleted or its quota was raised.

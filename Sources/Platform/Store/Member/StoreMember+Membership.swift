@@ -13,6 +13,9 @@ extension StoreMember {
         return status.isLeader && (status.isSole || !status.isDiskFull)
     }
 
+    /// True while this member knows of a leader.
+    package var hasLeader: Bool { self.status.now.leader != nil }
+
     /// True while a full disk stalls this member's writes.
     package var isDiskFull: Bool { self.status.isDiskFull }
 

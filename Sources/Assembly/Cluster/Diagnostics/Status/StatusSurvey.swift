@@ -159,6 +159,8 @@ package struct StatusSurvey: Sendable {
         status.ociRuntime = await ociRuntime
         let answer = await inventory
         if answer == nil {
+            // A node that still waits for the API has not set them yet.
+            status.host.disabledSysctls = []
             status.components.removeAll { $0.name == "runtime" && $0.failure == nil }
             if !status.components.contains(where: { $0.name == "runtime" }) {
                 status.components.append(.init(name: "runtime", failure: "its socket does not answer"))
