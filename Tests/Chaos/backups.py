@@ -54,12 +54,18 @@ class Backups:
 
     def keep(self, machine, path, writes, records):
         content = machine.file(path).read_bytes()
-        saved = writes_in(content)
-        if saved is None:
-            raise Violation("bad backup", f"{path} on {machine} is not whole")
-        if writes - saved:
-            raise Violation("bad backup", f"{path} on {machine} lacks acknowledged writes: {some(writes - saved)}")
+        # A worker's backup has only volumes, which a restore puts to the test.
+        if machine.is_control_plane:
+            saved = writes_in(content)
+            if saved is None:
+                raise Violation("bad backup", f"{path} on {machine} is not whole")
+            if writes - saved:
+                raise Violation("bad backup", f"{path} on {machine} lacks acknowledged writes: {some(writes - saved)}")
         self.kept.append(Backup(machine, path, content, records))
+
+    @property
+    def of_the_store(self):
+        return [backup for backup in self.kept if backup.machine.is_control_plane]
 
     @staticmethod
     def bring(backup, machine):

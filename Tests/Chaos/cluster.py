@@ -144,6 +144,9 @@ class Cluster:
             is_certain = terminal.has_succeeded
             if "nothing was changed" in terminal.output.lower() and not is_certain:
                 return terminal
+            if not machine.is_control_plane:
+                self._restore_volume(machine, content, "--volumes" in command, is_certain)
+                return terminal
             if not backup:
                 if "--force-new-cluster" in command:
                     workload.writes.held_by.pop(machine.name, None)
@@ -164,8 +167,8 @@ class Cluster:
 
     def _restore_volume(self, machine, content, replaces, is_certain):
         records = next((each.records for each in self.backups.kept if each.content == content), None)
-        if replaces and records is not None:
-            self.workload.records.restore(records, is_certain and machine is self.volume_machine)
+        if replaces and records is not None and machine is self.volume_machine:
+            self.workload.records.restore(records, is_certain)
 
     def await_starts(self, seconds):
         wait_for(lambda: not any(machine.is_starting for machine in self.machines if machine.is_awake), seconds)

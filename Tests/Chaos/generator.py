@@ -7,11 +7,9 @@ import random
 
 from script import VERBS, Script, Shape, Step
 
-# The store and the files that a start depends on are drawn more often than their number would have it.
-FILES = [
-    "store", "store/log", "store/state", "store/log/*", "store/state/*", "store/*", "pki/**/*", "*", "images/**/*", "**/*",
-]
 WORKER_FILES = ["pki/**/*", "*", "images/**/*", "**/*"]
+# The store and the files that a start depends on are drawn more often than their number would have it.
+FILES = ["store", "store/log", "store/state", "store/log/*", "store/state/*", "store/*", *WORKER_FILES]
 CLOCK_JUMPS = [-86_400, -600, 600, 2 * 86_400, 400 * 86_400]
 
 
@@ -107,6 +105,11 @@ class Incidents:
             restores += self._operation("restore", node, age=age, disks="new" if is_replaced else "same")
         return steps + (self._without_the_others(node, restores) if self._chance.random() < 0.85 else restores)
 
+    def restored_worker(self):
+        node = self._shape.volume
+        backup = Step("backup", node, {"volumes": "yes"})
+        return [backup, *self._operation("restore", node, volumes="yes", disks="same")]
+
     def recovery(self):
         node = self._control_plane()
         lag = self._maybe(0.5, [Step("partition", node), Step("write", None, {"count": 100})])
@@ -136,7 +139,7 @@ class Incidents:
             self.missing_disk: 3 * (shape.own_disk != "none"), self.full_store: 1, self.damaged_file: 5,
             self.wrong_clock: 1, self.failing_backup_command: shape.backups == "scheduled", self.backup: 1,
             self.restore: 3, self.recovery: 2 * has_peers, self.departure: 2 * has_peers, self.rotation: 2,
-            self.upgrade: 1, self.changed_setting: 1,
+            self.upgrade: 1, self.changed_setting: 1, self.restored_worker: shape.volume not in self._control_planes,
         }
 
     def draw(self):

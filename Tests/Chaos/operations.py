@@ -50,7 +50,7 @@ def start(cluster, machine):
 
 
 def backup(cluster, machine, volumes="no", interrupted=None):
-    need_member(cluster, machine, as_control_plane=True)
+    need_member(cluster, machine, as_control_plane=volumes == "no")
     workload, path = cluster.workload, cluster.backups.next_path()
     need(machine not in workload.superseded, f"{machine} is left behind")
     writes, records = workload.writes.required, workload.records.required if volumes == "yes" else None
@@ -60,11 +60,12 @@ def backup(cluster, machine, volumes="no", interrupted=None):
 
 def restore(cluster, machine, age=0, volumes="no", disks="same", interrupted=None):
     """Restores the newest backup, or one that is `age` backups older."""
-    need_member(cluster, machine, as_control_plane=True)
+    need_member(cluster, machine, as_control_plane=volumes == "no")
     need_awake(machine)
     with_volumes = volumes == "yes" or disks == "new"
     # A backup's volumes are bound to the name of their node.
-    kept = [each for each in cluster.backups.kept if not with_volumes or each.has_volume_of(machine)]
+    kept = [each for each in cluster.backups.kept if each.has_volume_of(machine)]
+    kept = kept if with_volumes else cluster.backups.of_the_store
     need(kept, f"no backup has the volumes of {machine}")
     chosen = kept[-1 - age % len(kept)]
     if disks == "new":
@@ -72,7 +73,7 @@ def restore(cluster, machine, age=0, volumes="no", disks="same", interrupted=Non
         replace_disks(cluster, machine)
     command = f"martlet restore {cluster.backups.bring(chosen, machine)}{' --volumes' * with_volumes}"
     # It must be refused while other control planes have a quorum.
-    has_peers = sum(each.is_control_plane for each in cluster.expected_machines) > 1
+    has_peers = machine.is_control_plane and sum(each.is_control_plane for each in cluster.expected_machines) > 1
     if attempt(cluster, machine, command, interrupted, may_fail=has_peers):
         cluster.unfinished.pop(machine, None)
     elif disks == "new":

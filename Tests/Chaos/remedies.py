@@ -125,7 +125,8 @@ class Operator:
                 return note(f"    cannot {action}")
             command = f"{command} {action.arguments}".strip()
             if re.search(r"\bBACKUP\b", command):
-                command = command.replace("BACKUP", cluster.backups.bring(cluster.backups.kept[-1], machine))
+                newest = cluster.backups.of_the_store[-1]
+                command = command.replace("BACKUP", cluster.backups.bring(newest, machine))
             if command == "martlet up --detach" and action is remedy.actions[-1]:
                 # It may wait for another machine, which the operator attends to in another terminal.
                 machine.start_martlet()
