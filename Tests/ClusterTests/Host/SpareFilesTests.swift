@@ -9,7 +9,8 @@ struct SpareFilesTests {
     private static let block = "-----BEGIN CERTIFICATE-----\nAAAAAAAAAAAAAAAAAAAA\n-----END CERTIFICATE-----\n"
     private static let keys = [
         "ca.crt": Self.block + Self.block, "ca.key": "the key of the cluster's CA", "generation": "1",
-        "sa.key": "the key for tokens", "sa.pub": "its public part",
+        "sa.key": "the key for tokens", "sa.pub": "its public part", "sa-previous.pub": "a former one",
+        "encryption.yaml": "providers:\n- aesgcm: {}\n- identity: {}\n",
     ]
 
     private func repaired(after change: (inout [String: String]) -> Void) -> [String] {
@@ -24,6 +25,7 @@ struct SpareFilesTests {
         #expect(self.repaired { $0["ca.crt"] = Self.block + "-----BEG" } == ["ca.crt"])
         #expect(self.repaired { $0["sa.key"] = "the key fOr tokens" } == ["sa.key"])
         #expect(self.repaired { $0["sa.key"] = "\0\0\0" } == ["sa.key"])
+        #expect(self.repaired { $0["encryption.yaml"] = "providers:\n" } == ["encryption.yaml"])
         #expect(self.repaired { $0 = [:] } == Self.keys.keys.sorted())
     }
 
@@ -31,6 +33,8 @@ struct SpareFilesTests {
         #expect(self.repaired { _ in } == [])
         #expect(self.repaired { $0["ca.crt"] = Self.block } == [])
         #expect(self.repaired { $0["sa.key"] = "A WHOLLY NEW SECRET" } == [])
+        #expect(self.repaired { $0["sa-previous.pub"] = nil } == [])
+        #expect(self.repaired { $0["encryption.yaml"] = "providers:\n- aesgcm: {}\n" } == [])
         #expect(self.repaired { $0["generation"] = "2" } == [])
         #expect(self.repaired { ($0["ca.crt"], $0["ca.key"]) = (nil, nil) } == [])
     }

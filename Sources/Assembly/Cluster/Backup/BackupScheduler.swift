@@ -6,7 +6,7 @@ internal import Logs
 
 /// The component that follows a `BackupSchedule`, and records its failures for `martlet status`.
 struct BackupScheduler: Sendable {
-    /// The pause between two passes doubles from the first to the second, so that a restart shows its effect soon.
+    /// The pause between two passes begins short, so that a restart shows its effect soon, and then doubles.
     private static let (pauseSecondsMin, pauseSecondsMax): (Int64, Int64) = (5, 60)
     /// The minimum timeout of the command. The timeout is the backup interval if that is longer.
     private static let commandSecondsMin: Int64 = 3600

@@ -25,17 +25,17 @@ struct BackupSeries: Sendable {
     init(_ options: ClusterOptions, directory: String) {
         self.directory = directory
         self.node = options.nodeName
-        let hasOwnStore = !options.isWorker && options.externalStore == nil
-        let inStore = "\(ClusterLayout(options).store)/backup-series"
-        self.mark = SavedLines(path: hasOwnStore ? inStore : Self.markWithoutStore(options))
+        self.mark = SavedLines(path: Self.markPath(options))
     }
 
-    /// Makes a worker's next scheduled backup the first of another series, so that those of restored volumes do not
-    /// displace the newer ones. On a control plane, the mark leaves with the store.
-    static func end(of options: ClusterOptions) throws { try Files.remove(Self.markWithoutStore(options)) }
+    /// Makes the next scheduled backup the first of another series, so that those of data that have gone back do not
+    /// displace the newer ones. A store that is set aside takes its mark along, and needs no such call.
+    static func end(of options: ClusterOptions) throws { try Files.remove(Self.markPath(options)) }
 
-    private static func markWithoutStore(_ options: ClusterOptions) -> String {
-        "\(ClusterLayout(options).lastBackup.path).series"
+    private static func markPath(_ options: ClusterOptions) -> String {
+        let layout = ClusterLayout(options)
+        let hasOwnStore = !options.isWorker && options.externalStore == nil
+        return hasOwnStore ? "\(layout.store)/backup-series" : "\(layout.lastBackup.path).series"
     }
 
     /// The list; nil until the series has begun.

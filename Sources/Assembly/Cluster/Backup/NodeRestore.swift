@@ -69,6 +69,14 @@ package struct NodeRestore {
         let options = try ClusterOptions(flags: flags)
         if options.isMultiNode { try options.checkIsOnNetwork() }
         try Self.checkAskedFlags(configuration, own: own, against: options)
+        if installed?.isWorker != false {
+            let advice = "To try the backup beside it, give this machine's address as --control-plane-endpoint"
+            try await options.checkEndpointIsNotServed(
+                trusting: archive.keys.authorityPEM,
+                advice: advice,
+                logger: logger
+            )
+        }
         configuration.adopt(flags, insteadOf: own.flags)
         try configuration.assume(options.role)
         if archive.flags["--etcd-servers"] != nil {

@@ -50,6 +50,7 @@ struct Restoration {
         }
         // With these flags `martlet up` refuses to start until there is a store again.
         try self.configuration.save()
+        try DataDiskRecord.remove(options)
         try OwnedDirectory.data(options).claim(flags: options.flags)
         try layout.otherMembers.write([])
         try Files.remove(layout.kubeletKubeconfig)

@@ -58,6 +58,7 @@ struct WorkerRestore {
                 try volumes.adopt(console: self.console)
             }
         } else {
+            if let installed, !volumes.unpacked.isEmpty { try BackupSeries.end(of: installed) }
             try volumes.adopt(console: self.console)
         }
         self.console.line("Restored \(volumes.unpacked.count) of the volumes and snapshots of \(name) in \(root).")

@@ -17,7 +17,7 @@ struct SavedFlags: Sendable {
 
     /// The file's text if an earlier version has written it, which begins with a flag instead of a checksum.
     private var uncheckedText: String? {
-        Files.line(self.file.path).flatMap { $0.prefix { $0 != "\n" }.contains("=") ? $0 : nil }
+        Files.line(self.file.path).flatMap { $0.prefix { $0 != "\n" }.contains("=") && !$0.hasPrefix("#") ? $0 : nil }
     }
 
     /// A sentence if the file is lost or damaged, and its copy is used instead.

@@ -29,18 +29,6 @@ struct OwnedDirectory: Sendable {
     /// The real path, with symlinks resolved.
     var place: String { (try? Descriptor(path: self.path, [.readOnly, .directory]))?.path ?? self.path }
 
-    /// The mount that the directory lies on.
-    var mount: MountTable.Entry? {
-        get throws {
-            let place = self.place + "/"
-            let above = try LinuxSystemCalls().mountTable().entries.filter {
-                $0.target == "/" || place.hasPrefix($0.target + "/")
-            }
-            // Of two mounts at one place, the later one counts.
-            return above.reversed().max { $0.target.utf8.count < $1.target.utf8.count }
-        }
-    }
-
     /// Inspects the directory. Throws if the path exists and is not a directory.
     func content() throws -> Content {
         guard let kind = Files.kind(of: self.path) else { return .nothing }
@@ -152,4 +140,14 @@ extension OwnedDirectory {
 
     /// Returns both directories of a cluster. The state directory may be inside the data directory.
     static func all(_ options: ClusterOptions) -> [OwnedDirectory] { [.data(options), .state(options)] }
+}
+
+extension MountTable {
+    /// Returns the mount that a directory lies on, or would if it were made. Blocks.
+    func holder(of directory: String) -> Entry? {
+        let place = ((try? Descriptor(path: directory, [.readOnly, .directory]))?.path ?? directory) + "/"
+        let above = self.entries.filter { $0.target == "/" || place.hasPrefix($0.target + "/") }
+        // Of two mounts at one place, the later one counts.
+        return above.reversed().max { $0.target.utf8.count < $1.target.utf8.count }
+    }
 }

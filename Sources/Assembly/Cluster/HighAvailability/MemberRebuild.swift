@@ -1,4 +1,5 @@
 internal import Core
+internal import Linux
 internal import Logging
 internal import Store
 
@@ -27,6 +28,16 @@ struct MemberRebuild: Sendable {
         return sound.count * 2 > voters ? sound.first(where: \.knowsLeader) : nil
     }
 
+    /// The same, if the disk has room for the state as it arrives and as it is installed, beside the damaged store.
+    private func sponsor(among others: [NodeStatus.Member]) -> NodeStatus.Member? {
+        guard let sponsor = Self.sponsor(among: others, clusterID: self.record.clusterID),
+            let disk = try? LinuxSystemCalls().usage(ofFileSystemAt: ClusterLayout(self.identity.options).store),
+            disk.availableBytes > Preflight.StoreRoom.bytesMin
+        else { return nil }
+        let room = disk.availableBytes - Preflight.StoreRoom.bytesMin
+        return room / 2 > UInt64(clamping: sponsor.sizeBytes ?? 0) ? sponsor : nil
+    }
+
     /// False if the store has no peers, or was rebuilt a short time ago.
     private var isAllowed: Bool {
         guard !ClusterLayout(self.identity.options).otherMembers.lines.isEmpty else { return false }
@@ -40,16 +51,17 @@ struct MemberRebuild: Sendable {
         let membership = try StoreMembership(self.identity.options, logger: self.logger)
         let deadline = self.clock.steady() + Self.patience
         while self.clock.steady() < deadline {
-            let sponsor = Self.sponsor(among: await membership.surveyOthers(), clusterID: self.record.clusterID)
+            let sponsor = self.sponsor(among: await membership.surveyOthers())
             if let url = membership.others.first(where: { $0.name == sponsor?.name })?.url {
                 self.logger.error(
                     "the store is damaged: setting it aside, and copying that of the other control planes",
                     metadata: [LogKey.error: "\(cause)"]
                 )
+                // An attempt that fails counts too.
+                try self.record.noteRebuild(at: self.clock.now())
                 try await withStepTimeout("the store at \(url)") {
                     try await membership.join(at: url, identity: self.identity)
                 }
-                try self.record.noteRebuild(at: self.clock.now())
                 return true
             }
             try await self.clock.sleep(for: .milliseconds(500))
@@ -67,7 +79,7 @@ struct MemberRebuild: Sendable {
             let others = try await StoreMembership(self.identity.options, logger: self.logger).surveyOthers()
             let sound = others.filter(\.isSound).map(\.name)
             await member.resign { sound.contains($0.name) }
-            guard self.isAllowed, Self.sponsor(among: others, clusterID: member.clusterID) != nil else { continue }
+            guard self.isAllowed, self.sponsor(among: others) != nil else { continue }
             throw StoreFault.damaged("values in its state fail their checksums")
         }
     }

@@ -11,6 +11,13 @@ package struct QuorumRecovery {
         self.logger = logger
     }
 
+    /// Throws if control planes that this one does not know serve its cluster, as after a restore on a new machine.
+    static func checkHasNoSuccessor(_ options: ClusterOptions, logger: Logger) async throws {
+        let authorityPEM = try SharedKeys(directory: ClusterLayout(options).pki).authorityPEM
+        let advice = "To join it, run `martlet stop` here, and the line that `martlet certs upload` prints there"
+        try await options.checkEndpointIsNotServed(trusting: authorityPEM, advice: advice, logger: logger)
+    }
+
     /// Says what will be lost, asks for confirmation, and restarts the node with a store of one member.
     /// - Throws: `BootstrapError` if the store has a quorum, is external, or has no other members.
     package func run(_ options: ClusterOptions) async throws {
@@ -42,6 +49,10 @@ package struct QuorumRecovery {
                     + "it was restored from a backup, run `martlet stop` here, and the line from `martlet certs "
                     + "upload` there. To go on with this control plane's data instead, stop \(name) first"
             )
+        }
+        try await Self.checkHasNoSuccessor(options, logger: self.logger)
+        if case .superseded? = StoreRecord(layout).fault(of: options) {
+            console.line("Warning: this store was replaced by a newer one. All that was written to that one is lost.")
         }
         let names = others.map(\.name).sorted()
         console.line(

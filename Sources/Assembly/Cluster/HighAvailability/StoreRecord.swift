@@ -34,13 +34,15 @@ struct StoreRecord: Sendable {
     }
 
     /// Records a store that has been opened. One that was forced to become a new cluster has no successor any more.
-    func noteOpening(clusterID: UInt64) throws {
+    func noteOpening(clusterID: UInt64, of options: ClusterOptions) throws {
         try Files.remove(self.succession.path)
+        // The earlier backups may have what a forced start has discarded.
+        if let former = self.clusterID, former != clusterID { try BackupSeries.end(of: options) }
         try self.file.write(["\(clusterID)"] + self.file.lines.dropFirst())
     }
 
     func noteRebuild(at now: Instant) throws {
-        try self.file.write(self.file.lines.prefix(1) + ["\(now.secondsSinceEpoch)"])
+        try self.file.write(["\(self.clusterID ?? 0)", "\(now.secondsSinceEpoch)"])
     }
 
     /// Keeps the store from serving again, also while its successor cannot be reached.

@@ -10,8 +10,8 @@ internal import Transport
 /// Makes a control plane stand down when a restore or a recovery has made a newer store of its cluster.
 ///
 /// Both give the store another cluster ID and a far higher revision. Only a store that answers with the cluster's own
-/// CA, at the address of one of its control planes or at its endpoint, counts. A store never tells another to stand
-/// down, so that a trial of a backup on a further machine cannot stop the cluster that it was made of.
+/// CA, at the address of one of its control planes or at its endpoint, counts. The newer store does not reach out to
+/// the older one, so that a trial of a backup on a further machine cannot stop the cluster that it was made of.
 ///
 /// State: belongs to one task.
 struct SuccessorWatch {

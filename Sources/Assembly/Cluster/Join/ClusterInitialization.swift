@@ -90,6 +90,7 @@ package struct ClusterInitialization {
         try configuration.assume(.controlPlane)
         try configuration.avoidHostNetworks()
         let options = try configuration.options()
+        try DataDiskRecord(dataDirectory: options.dataDirectory).check()
         guard ProcessLock.holder(path: ClusterLayout(options).pidFile) == nil else {
             throw BootstrapError(.badOption, "a cluster of `martlet up` is running: run `martlet stop` first")
         }

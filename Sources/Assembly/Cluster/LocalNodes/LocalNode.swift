@@ -164,7 +164,8 @@ package struct LocalNode: Sendable {
             return try await Program.required("nsenter").output(command)
         } catch let error as ProgramError {
             // A start in the background prints its reason among its steps, which are not shown here.
-            if arguments.first == "up", let refusal = FindingRecord(ClusterLayout(self.options), .start).findings.first {
+            let record = FindingRecord(ClusterLayout(self.options), .start)
+            if arguments.first == "up", let refusal = record.findings.first {
                 throw BootstrapError(.process, refusal.on(self.name))
             }
             let cause = error.complaint.firstRange(of: "Error: ").map { error.complaint[$0.upperBound...] }

@@ -61,7 +61,9 @@ extension ControlPlaneNode {
 
     private func runStore(_ body: @escaping @Sendable (StoreMember) async throws -> Void) async throws {
         let member = try await self.console.step("store") { try await self.openStore() }
-        await Self.attempt(self.logger) { try StoreRecord(self.layout).noteOpening(clusterID: member.clusterID) }
+        await Self.attempt(self.logger) {
+            try StoreRecord(self.layout).noteOpening(clusterID: member.clusterID, of: self.options)
+        }
         self.store.set(member)
         let (firstLook, didLook) = AsyncStream.makeStream(of: Void.self)
         let successors = SuccessorWatch(self.identity, member: member, logger: self.logger.of("store"))
@@ -74,7 +76,7 @@ extension ControlPlaneNode {
         let result = await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("store") { try await Self.waitForEnd(of: member) }
             group.addPart("store's peers") { for try await _ in peerFailure {} }
-            group.addPart("quota watch") { try await self.watchQuota(of: member) }
+            group.addPart("quota watch") { try await member.reclaimSpace(clock: self.clock) }
             if self.options.isMultiNode {
                 let watch = FullDiskWatch(options: self.options, member: member)
                 group.addPart("disk watch") { try await watch.run(clock: self.clock, logger: self.logger.of("store")) }
@@ -120,11 +122,6 @@ extension ControlPlaneNode {
         }
     }
 
-    /// Lets a store that was full take writes again, once objects were deleted or its quota was raised.
-    private func watchQuota(of member: StoreMember) async throws {
-        try await member.reclaimSpace(clock: self.clock)
-    }
-
     /// Makes the keys for Secrets if the cluster is new, and throws if those that it has do not fit the store.
     func prepareEncryption(for store: any KeyValueStore) async throws {
         try await StoreError.retrying(clock: self.clock, logger: self.logger) {
@@ -142,15 +139,13 @@ extension ControlPlaneNode {
         var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)
         configuration.quotaBytes = self.options.storeQuotaBytes ?? configuration.quotaBytes
         configuration.forcesNewCluster = options.forcesNewCluster
-        // The internal flags of a background process come last, and are not part of what the user typed.
-        let typed = CommandLine.arguments.prefix { $0 != "--ready-descriptor" }
-        configuration.startCommand = typed.joined(separator: " ")
         if self.options.isMultiNode { configuration.cluster = StoreClusterConfiguration(self.identity) }
         return try await StoreMember.open(configuration, logger: self.logger.of("store"))
     }
 
     /// A store that is forced to become a new cluster supersedes the others, which would then stand down.
     private func checkOthersHaveNoQuorum() async throws {
+        try await QuorumRecovery.checkHasNoSuccessor(self.options, logger: self.logger)
         let membership = try StoreMembership(self.options, logger: self.logger)
         guard await membership.healthyCount(of: membership.others.map(\.url)) > 0 else { return }
         let what = "--force-new-cluster would replace a store that has a quorum, so nothing was changed"

@@ -109,7 +109,8 @@ struct Preflight {
     /// Returns a problem if the data directory is on an overlay file system, such as the root of a CI container. The
     /// kernel cannot put the writable layers of containers there.
     private func overlayProblem() throws -> String? {
-        guard try OwnedDirectory.data(self.options).mount?.type == "overlay", self.options.externalRuntime == nil else {
+        let holder = try LinuxSystemCalls().mountTable().holder(of: self.options.dataDirectory)
+        guard holder?.type == "overlay", self.options.externalRuntime == nil else {
             return nil
         }
         return "--data-dir \(self.options.dataDirectory) is on an overlay file system, where no container can start: "
@@ -200,7 +201,7 @@ extension Preflight {
     /// The room that a new store needs on its disk.
     struct StoreRoom: Sendable {
         /// The minimum free space: two segments of the store's log, plus a margin for its other files.
-        private static let bytesMin: UInt64 = 64 << 20
+        static let bytesMin: UInt64 = 64 << 20
 
         /// The store's directory.
         let path: String

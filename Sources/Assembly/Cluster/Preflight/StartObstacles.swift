@@ -38,9 +38,7 @@ struct StartObstacles: Sendable {
 extension ClusterOptions {
     /// Throws if a start with these options would not go on with the node that has run on this machine.
     func checkIsSameNode() throws {
-        if let finding = DataDiskRecord(dataDirectory: self.dataDirectory).finding {
-            throw BootstrapError(.file, finding)
-        }
+        try DataDiskRecord(dataDirectory: self.dataDirectory).check()
         try self.checkCanRestart()
         try self.checkKeepsMemberAddress()
     }

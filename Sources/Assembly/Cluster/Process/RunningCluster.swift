@@ -114,7 +114,11 @@ struct RunningCluster {
                 return all.isEmpty ? Problem(text: report.text) : nil
             }
             let name = failed.dropFirst(3).prefix { $0 != " " }
-            let reason = try await Self.get("/readyz/\(name)", http).text.trimmingPrefix("internal server error: ")
+            let details = try await Self.get("/readyz/\(name)", http)
+            // A worker may not ask for the details.
+            let reason =
+                details.status == 403
+                ? "its check \(name) fails" : details.text.trimmingPrefix("internal server error: ")
             // The store does not come back by itself in a moment.
             return Problem(text: String(reason), mayPass: !name.hasPrefix("etcd"))
         }

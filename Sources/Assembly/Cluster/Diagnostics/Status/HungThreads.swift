@@ -7,7 +7,8 @@ enum HungThreads {
     /// The time for which a single call may keep a thread waiting.
     static let patience = Duration.seconds(3)
 
-    /// True if a thread of the API server's process, which is among these, is in one uninterruptible wait for all of `patience`.
+    /// True if a thread of the API server's process is in one uninterruptible wait for all of `patience`.
+    /// - Parameter processes: the node's processes.
     static func isStoreHung(in processes: [Int32]) async -> Bool {
         let first = Self.waits(in: processes)
         guard !first.isEmpty else { return false }

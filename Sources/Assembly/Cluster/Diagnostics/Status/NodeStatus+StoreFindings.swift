@@ -74,11 +74,13 @@ extension NodeStatus {
             let cause = member.alarms.joined(separator: "; ")
             return Finding(.storeDamaged, "\(name) has damaged values", cause: cause, steps: self.mend(member))
         }
-        if let alarm = member.alarms.first(where: { $0.contains("NOSPACE") }) {
+        if let alarm = member.spaceAlarm {
+            // All members repeat an alarm.
+            guard self.store.first(where: { $0.spaceAlarm != nil })?.name == member.name else { return nil }
             // A full disk raises the same alarm, and has a finding of its own on its machine.
             let isOverQuota = self.store.contains(where: self.isNearQuota)
             let space = RemedyStep.wait("free space on the control plane whose disk is full; writes then go on")
-            return Finding(.storeFull, "\(name) refuses writes", cause: alarm, steps: [isOverQuota ? room : space])
+            return Finding(.storeFull, "the store refuses writes", cause: alarm, steps: [isOverQuota ? room : space])
         }
         if let error = member.alarms.first {
             let step = RemedyStep.wait("mend the other findings; the members then elect a leader by themselves")

@@ -26,6 +26,9 @@ struct NodeStatus: Codable, Sendable {
         /// The reason why it did not answer.
         var failure: String?
 
+        /// A NOSPACE alarm of this member or of another one.
+        var spaceAlarm: String? { self.alarms.first { $0.contains("NOSPACE") } }
+
         /// True if it answers, and has no damage.
         var isSound: Bool { self.failure == nil && !self.isDamaged }
     }
