@@ -15,6 +15,8 @@ SETTINGS = {
 }
 # While something is wrong, a command may wait for minutes. The operator then loses patience, and interrupts it.
 IMPATIENT_SECONDS = 60
+# A rotation waits for each node that is down, and takes a few seconds otherwise.
+IMPATIENT_ROTATION_SECONDS = 15
 
 
 def attempt(cluster, machine, command, interrupted=None, may_fail=False):
@@ -134,7 +136,8 @@ def join(cluster, machine, interrupted=None):
 
 def rotate(cluster, machine, key="secrets", interrupted=None):
     need_member(cluster, machine, as_control_plane=True)
-    attempt(cluster, machine, f"martlet {ROTATIONS[key]}", interrupted)
+    patience = IMPATIENT_ROTATION_SECONDS if cluster.causes() else None
+    attempt(cluster, machine, f"martlet {ROTATIONS[key]}", interrupted or patience)
 
 
 def upgrade(cluster, machine, interrupted=None):
