@@ -13,16 +13,15 @@ struct RemedyTests {
         NodeStatus.Member(name: name, knowsLeader: true, clusterID: cluster, revision: 9)
     }
 
-    private func remedy(_ fault: StoreFault, others: [NodeStatus.Member], wasForced: Bool = false) -> String? {
+    private func remedy(_ fault: StoreFault, others: [NodeStatus.Member]) -> String? {
         let remedies = Remedies(backup: "/backups/new one.tar.age", backupKeyFile: "/key")
-        return fault.finding(at: "/store", others: others, wasForced: wasForced, remedies).remedy
+        return fault.finding(at: "/store", others: others, remedies).remedy
     }
 
     @Test func aStoreIsForcedOnlyIfNoOtherHasItsData() {
         let damaged = StoreFault.damaged("bad frame", isSalvageable: true)
         let restore = "martlet restore '/backups/new one.tar.age' --key-file /key"
         #expect(self.remedy(damaged, others: [])?.hasPrefix("run `martlet up --detach --force-new-cluster`") == true)
-        #expect(self.remedy(damaged, others: [], wasForced: true) == restore)
         #expect(self.remedy(.damaged("no state"), others: []) == restore)
         #expect(
             self.remedy(damaged, others: [Self.off, Self.led("two")])

@@ -2,7 +2,7 @@ internal import Logging
 internal import Store
 
 /// A reason why a control plane cannot go on with the store that it has.
-enum StoreFault: Error, Hashable {
+enum StoreFault: Error, Codable, Hashable {
     /// The directory is empty, although it has held a store.
     case missing
     /// Files are damaged or incomplete, as the text says. A forced start can save a part of a salvageable store.
@@ -13,12 +13,13 @@ enum StoreFault: Error, Hashable {
     case superseded(by: String?)
 
     /// Returns nil for an error that is no such fault, such as a full disk.
-    init?(_ error: any Error) {
+    /// - Parameter wasForced: true if a start with `--force-new-cluster` has met it, so that another would not help.
+    init?(_ error: any Error, wasForced: Bool) {
         switch error {
         case let fault as StoreFault: self = fault
         case let error as StoreError where error.isOfRemovedMember: self = .removed
         case let error as StoreError where error.isOfDamagedStore:
-            self = .damaged(error.message, isSalvageable: error.intactRevision != nil)
+            self = .damaged(error.message, isSalvageable: error.intactRevision != nil && !wasForced)
         default: return nil
         }
     }
@@ -27,12 +28,11 @@ enum StoreFault: Error, Hashable {
     func finding(_ options: ClusterOptions, logger: Logger) async -> Finding {
         let others = await (try? StoreMembership(options, logger: logger))?.surveyOthers() ?? []
         let path = ClusterLayout(options).store
-        return self.finding(at: path, others: others, wasForced: options.forcesNewCluster, Remedies(options))
+        return self.finding(at: path, others: others, Remedies(options))
     }
 
     /// Returns the finding. It does no I/O.
-    /// - Parameter wasForced: true if a start with `--force-new-cluster` has met the fault.
-    func finding(at path: String, others: [NodeStatus.Member], wasForced: Bool, _ remedies: Remedies) -> Finding {
+    func finding(at path: String, others: [NodeStatus.Member], _ remedies: Remedies) -> Finding {
         switch self {
         case .missing:
             let anew = remedies.replaceStore(others: others).map { $0.only(if: $0.condition ?? .dataLost) }
@@ -45,7 +45,7 @@ enum StoreFault: Error, Hashable {
         case .damaged(let cause, let isSalvageable):
             var forced = remedies.martlet("up --detach --force-new-cluster")
             forced.text = "run `\(forced.command ?? "")`, which discards everything after the damage"
-            let steps = remedies.replaceStore(others: others, salvage: isSalvageable && !wasForced ? forced : nil)
+            let steps = remedies.replaceStore(others: others, salvage: isSalvageable ? forced : nil)
             return Finding(.storeDamaged, "the store in \(path) is damaged", cause: cause, steps: steps)
         case .removed:
             let sponsor = others.first(where: \.knowsLeader)?.name

@@ -1,5 +1,6 @@
 internal import Core
 internal import Linux
+internal import Runtime
 
 /// The facts about a control plane's store that are kept outside of it, since they matter when it cannot be read.
 struct StoreRecord: Sendable {
@@ -8,6 +9,7 @@ struct StoreRecord: Sendable {
     private var file: SavedLines { SavedLines(path: "\(self.layout.store).id") }
     /// The successor's name. This file lies in the store's directory, so that it is set aside with the store.
     private var succession: SavedLines { SavedLines(path: "\(self.layout.store)/superseded") }
+    private var faultPath: String { "\(self.layout.health).store.json" }
 
     init(_ layout: ClusterLayout) { self.layout = layout }
 
@@ -19,6 +21,17 @@ struct StoreRecord: Sendable {
 
     /// The time at which the store was last rebuilt from its peers, in seconds since the epoch.
     var rebuiltAt: Int64? { self.file.lines.dropFirst().first.flatMap { Int64($0) } }
+
+    /// The fault that the store has met since it last had a quorum, which is kept until the next boot. Its remedy is
+    /// not recorded, since that depends on the state of the other members at the time when it is followed.
+    var lastFault: StoreFault? {
+        get { try? JSONFile.read(StoreFault.self, at: self.faultPath) }
+        nonmutating set {
+            let path = self.faultPath
+            // A full disk only leaves the record out of date, and is a finding of its own.
+            try? newValue.map { try JSONFile.write($0, to: path, durable: false) } ?? Files.remove(path)
+        }
+    }
 
     /// The fault that keeps the store from being opened, as far as it can be told without trying.
     func fault(of options: ClusterOptions) -> StoreFault? {

@@ -39,22 +39,21 @@ extension ControlPlaneNode {
     /// Opens the store and runs `body` once it has a quorum; returns or throws when either ends. A damaged store is
     /// rebuilt from its peers where that is safe. Any other `StoreFault` is recorded for `martlet status`.
     func withStore(_ body: @escaping @Sendable (StoreMember) async throws -> Void) async throws {
-        let record = FindingRecord(self.layout, .store)
+        let record = StoreRecord(self.layout)
         while true {
             do {
                 return try await self.runStore { member in
-                    record.write([])
+                    record.lastFault = nil
                     try await body(member)
                 }
             } catch {
-                guard let fault = StoreFault(error) else { throw error }
+                guard let fault = StoreFault(error, wasForced: self.options.forcesNewCluster) else { throw error }
                 if case .damaged(let cause, _) = fault, try await self.rebuild.run(because: cause) { continue }
                 if case .superseded(let name) = fault {
-                    await Self.attempt(self.logger) { try StoreRecord(self.layout).noteSuccessor(name) }
+                    await Self.attempt(self.logger) { try record.noteSuccessor(name) }
                 }
-                let finding = await fault.finding(self.options, logger: self.logger)
-                record.write([finding])
-                throw BootstrapError(.file, finding)
+                record.lastFault = fault
+                throw BootstrapError(.file, await fault.finding(self.options, logger: self.logger))
             }
         }
     }

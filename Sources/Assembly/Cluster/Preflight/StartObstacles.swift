@@ -18,11 +18,12 @@ struct StartObstacles: Sendable {
             } catch {
                 return [Finding(refusal: error, start: Remedies(self.options).start)]
             }
-            if let fault = StoreRecord(layout).fault(of: self.options) {
-                return [await fault.finding(self.options, logger: self.logger)]
-            }
         }
-        return Array([FindingRecord.Topic.store, .start].flatMap { FindingRecord(layout, $0).findings }.prefix(1))
+        let store = StoreRecord(layout)
+        guard let fault = (isRunning ? nil : store.fault(of: self.options)) ?? store.lastFault else {
+            return FindingRecord(layout, .start).findings
+        }
+        return [await fault.finding(self.options, logger: self.logger)]
     }
 
     private func check() throws {

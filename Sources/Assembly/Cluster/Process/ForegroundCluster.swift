@@ -37,6 +37,7 @@ struct ForegroundCluster {
         for topic in FindingRecord.Topic.allCases where topic != .backup {
             FindingRecord(ClusterLayout(self.options), topic).write([])
         }
+        StoreRecord(ClusterLayout(self.options)).lastFault = nil
         let board = try ProcessBoard()
         // The clock is created before the forks, so that the timers of all processes fire together.
         let clock = CoalescingClock.system

@@ -7,14 +7,12 @@ struct FindingRecord: Sendable {
     enum Topic: String, CaseIterable {
         /// The reason why the last start was refused.
         case start
-        /// The reason why the store does not open.
-        case store
         /// The older stores of the cluster that still serve.
         case predecessors
         case backup
 
         /// The topics that are about a node at work, and not about what keeps it from starting.
-        static var running: [Topic] { Self.allCases.filter { $0 != .start && $0 != .store } }
+        static var running: [Topic] { Self.allCases.filter { $0 != .start } }
     }
 
     private let path: String
