@@ -47,9 +47,16 @@ extension StoreMember {
     /// Lets a full store take writes again as soon as objects are deleted or the quota is raised. etcd leaves that to
     /// an operator. Runs until the task is cancelled.
     package func reclaimSpace(clock: any WallClock) async throws {
+        var lastAlarm: Instant?
         while true {
+            if self.status.now.hasSpaceAlarm { lastAlarm = clock.steady() }
             do {
                 try await self.reclaimSpaceOnce()
+                // The first deletions end the alarm. The space of the later ones would stay in use for minutes.
+                let isBeingEmptied = lastAlarm.map { clock.steady() - $0 < .seconds(60) } ?? false
+                if isBeingEmptied, try self.state.sizeInUse() > self.quotaBytes / 10 * 9 {
+                    try await self.dropHistory()
+                }
                 self.logger.succeeded(to: "reclaim space in the store")
             } catch {
                 self.logger.failed(to: "reclaim space in the store", cause: error)
