@@ -63,7 +63,7 @@ package struct OtherServiceProxy: Hashable, Sendable {
 
     /// Returns what a program prints; nothing if it is not installed or fails.
     private static func output(_ program: String, _ arguments: [String]) -> String {
-        guard let path = ["/usr/sbin", "/sbin", "/usr/bin"].map({ "\($0)/\(program)" }).first(where: Files.exists),
+        guard let path = Program(program)?.path,
             let outcome = try? Child(path: path, arguments: arguments)
                 .run(silenceMilliseconds: 10_000, outputBytesMax: 64 << 20)
         else { return "" }

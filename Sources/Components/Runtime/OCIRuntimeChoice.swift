@@ -1,3 +1,5 @@
+internal import Linux
+
 /// The OCI runtimes of the default runtime handler: crun wherever it works, because it is much faster, and else runc.
 struct OCIRuntimeChoice: Equatable, Sendable {
     /// The program for most containers.
@@ -10,7 +12,7 @@ struct OCIRuntimeChoice: Equatable, Sendable {
     init(
         _ configuration: RuntimeConfiguration,
         kernel: (Int, Int) = RuntimeContext.kernelRelease,
-        find: (String) -> String? = { try? RuntimeConfiguration.find([$0], "OCI runtime") }
+        find: (String) -> String? = { Program($0)?.path }
     ) throws {
         if let given = configuration.ociRuntime {
             self.usual = given.contains("/") ? given : find(given) ?? given

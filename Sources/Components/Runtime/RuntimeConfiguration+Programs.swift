@@ -23,7 +23,7 @@ extension RuntimeConfiguration {
             )
         }
         // The CNI portmap plugin calls iptables.
-        if (try? Self.find(["iptables"], "program")) == nil {
+        if Program("iptables") == nil {
             missing.append("iptables is not installed (Debian: iptables)")
         }
         return missing

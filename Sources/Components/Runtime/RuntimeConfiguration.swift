@@ -82,14 +82,9 @@ extension RuntimeConfiguration {
             let beside = Files.parent(own) + "/" + name
             if Files.exists(beside) { return beside }
         }
-        return try Self.find([name], "shim")
-    }
-
-    static func find(_ names: [String], _ what: String) throws -> String {
-        let directories = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"]
-        for name in names {
-            if let found = directories.map({ "\($0)/\(name)" }).first(where: Files.exists) { return found }
+        guard let program = Program(name) else {
+            throw RuntimeError(.failedPrecondition, "shim \(name) is not installed")
         }
-        throw RuntimeError(.failedPrecondition, "\(what) \(names.joined(separator: " or ")) is not installed")
+        return program.path
     }
 }

@@ -25,8 +25,7 @@ struct OCIRuntime: Equatable {
             return
         }
         let name = options.binary.isEmpty ? "runc" : options.binary
-        let directories = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"]
-        guard let found = directories.map({ "\($0)/\(name)" }).first(where: Files.exists) else {
+        guard let found = Program(name)?.path else {
             throw TaskError(.failedPrecondition, "OCI runtime \(name) is not installed")
         }
         self.program = found

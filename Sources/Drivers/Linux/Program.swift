@@ -9,12 +9,14 @@ package struct Program: Sendable {
     /// Calls a function that blocks on another thread, and returns its result.
     package typealias Runner = @Sendable (@escaping @Sendable () throws -> Child.Outcome) async throws -> Child.Outcome
 
-    private static let directories = ["/usr/sbin", "/usr/bin", "/sbin", "/bin", "/usr/local/sbin", "/usr/local/bin"]
+    /// The search path that systemd gives to services (systemd.exec(5)).
+    private static let directories = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"]
     private static let lineBytesMax = 128 << 10
     private static let graceMilliseconds: Int32 = 5000
 
     private let name: String
-    private let path: String
+    /// The absolute path of the program's file.
+    package let path: String
     /// The source of the threads. The default has 255 for the whole process, so it is not for programs that may hang.
     package var runner: Runner = { body in
         try await withCheckedThrowingContinuation { continuation in

@@ -43,6 +43,6 @@ enum HostPortRules {
 
     /// The program's output; nil when it fails or is not installed.
     private static func run(_ program: String, _ arguments: [String]) async -> String? {
-        try? await Program(path: "/usr/sbin/\(program)").output(arguments, bytesMax: 1 << 20)
+        try? await Program(program)?.output(arguments, bytesMax: 1 << 20)
     }
 }

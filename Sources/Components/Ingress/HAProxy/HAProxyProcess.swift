@@ -35,7 +35,7 @@ package struct HAProxyProcess: Sendable {
     package init(directory: String, cgroup: String?) { (self.directory, self.cgroup) = (directory, cgroup) }
 
     /// The path of the program; nil where it is not installed.
-    static var program: String? { ["/usr/sbin/haproxy", "/usr/local/sbin/haproxy"].first(where: Files.exists) }
+    static var program: String? { Program("haproxy")?.path }
 
     /// The version of the installed configuration; nil if there is none.
     package var configurationVersion: FileVersion? { FileVersion(of: self.configurationPath) }
