@@ -13,6 +13,7 @@ import Wire
     private static func manager(_ kubelet: KubeletFixture) -> EvictionManager {
         EvictionManager(
             context: kubelet.context,
+            cgroups: CgroupLayout(MountTable(entries: [])),
             pressure: kubelet.pressure,
             pods: kubelet.pods,
             images: ImageCollector(context: kubelet.context, pods: kubelet.pods, pulls: nil),

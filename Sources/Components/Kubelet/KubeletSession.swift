@@ -115,7 +115,8 @@ final class KubeletSession: Sendable {
 
     func run() async throws {
         try await self.tools.cgroups?.start()
-        let server = try self.makeServer()
+        let cgroups = CgroupLayout(try self.context.system.mountTable())
+        let server = try self.makeServer(cgroups: cgroups)
         let port = try await server?.bind() ?? 0
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("pods") { await self.pods.run() }
@@ -136,7 +137,7 @@ final class KubeletSession: Sendable {
                 // This is a plain task, because it is the only one that is expected to finish.
                 group.addTask { try await enforcer.run() }
             }
-            self.guardNode(in: &group)
+            self.guardNode(cgroups: cgroups, in: &group)
             self.serveResources(in: &group)
             if let server { group.addPart("server") { try await server.run() } }
             if let health = try HealthServer(self.context.configuration, logger: self.context.logger) {
@@ -163,8 +164,7 @@ final class KubeletSession: Sendable {
         }
     }
 
-    private func makeServer() throws -> KubeletServing? {
-        let cgroups = CgroupLayout(try self.context.system.mountTable())
+    private func makeServer(cgroups: CgroupLayout) throws -> KubeletServing? {
         let provider = StatsProvider(
             context: self.context,
             csi: self.tools.csi,
@@ -176,11 +176,12 @@ final class KubeletSession: Sendable {
     }
 
     /// Starts image garbage collection, eviction, the report of stuck pods and graceful node shutdown.
-    private func guardNode(in group: inout ThrowingTaskGroup<Void, any Error>) {
+    private func guardNode(cgroups: CgroupLayout, in group: inout ThrowingTaskGroup<Void, any Error>) {
         let images = ImageCollector(context: self.context, pods: self.pods, pulls: self.tools.pulls)
         group.addPart("image collection") { await images.run() }
         let eviction = EvictionManager(
             context: self.context,
+            cgroups: cgroups,
             pressure: self.pressure,
             pods: self.pods,
             images: images,

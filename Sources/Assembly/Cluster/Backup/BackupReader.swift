@@ -141,9 +141,7 @@ final class BackupReader {
     }
 
     private static func withBuffer(_ body: (UnsafeMutableRawBufferPointer) throws -> Void) rethrows {
-        let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 20, alignment: 16)
-        defer { buffer.deallocate() }
-        try body(buffer)
+        try withUnsafeTemporaryAllocation(byteCount: 1 << 20, alignment: 16, body)
     }
 
     /// Runs `body` with a reader of a stream. If `read` fails, that error is thrown: libarchive knows only that it did.

@@ -55,6 +55,7 @@ struct CSIMounter: Sendable {
         let driver = try self.drivers.driver(volume.driver)
         try Self.check(volume, description)
         let tokens = try await Self.tokens(description?.spec.tokenRequests ?? [], from: tokens)
+        // A volume that is not attached yet fails here, before it is recorded or held.
         var context = try await self.publishContext(volume, description)
         let staging = driver.can(.stageUnstageVolume) && !volume.isEphemeral ? paths.staging(volume) : ""
         let record = CSIRecord(
@@ -72,6 +73,7 @@ struct CSIMounter: Sendable {
             try await self.attempt(record, of: volume, for: pod) {
                 if !record.attachment.isEmpty, !isMounted {
                     try await hold()
+                    // The volume may have been detached, or attached anew, before the hold took effect.
                     context = try await self.publishContext(volume, description)
                 }
                 if changesOwnership { try await FileThreads.run { try Files.write([], to: unfinished) } }
@@ -102,7 +104,7 @@ struct CSIMounter: Sendable {
     ) async throws {
         let directory = CSIPaths(root: self.root).directory(volume, pod: pod.metadata.uid)
         let isNew = try await FileThreads.run { try CSIRecord(in: directory)?.isRefused ?? true }
-        try await self.lock.with("records of \(volume.driver)/\(volume.handle)") {
+        try await self.lock.with(record.recordsLockKey) {
             try await FileThreads.run {
                 if isNew, volume.accessModes == [.readWriteOncePod] { try self.requireOnlyUser(record) }
                 try self.write(record, of: volume, podUID: pod.metadata.uid)

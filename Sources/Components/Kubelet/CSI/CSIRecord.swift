@@ -23,6 +23,9 @@ struct CSIRecord: Hashable, Sendable {
         return isIndependent ? self.target : "\(self.driver)/\(self.handle)"
     }
 
+    /// The key under which all pods of a volume take turns to read each other's records and write their own.
+    var recordsLockKey: String { "records of \(self.driver)/\(self.handle)" }
+
     /// Blocking.
     func write(in directory: ConfinedDirectory) throws(SyscallError) {
         let json: JSONValue = [

@@ -11,6 +11,7 @@ internal import Synchronization
 /// State: belongs to `run`; other parts read only `pressure`.
 struct EvictionManager: Sendable {
     let context: KubeletContext
+    let cgroups: CgroupLayout
     let pressure: NodePressureBoard
     let pods: PodManager
     let images: ImageCollector
@@ -75,6 +76,7 @@ struct EvictionManager: Sendable {
         let reader = NodeUsageReader(
             system: self.context.system,
             configuration: self.context.configuration,
+            cgroups: self.cgroups,
             imageFS: imageFS
         )
         return (try? await FileThreads.run { reader.read() }) ?? NodeUsage()

@@ -32,6 +32,7 @@ struct NodeUsageReader: Sendable {
 
     let system: any SystemCalls
     let configuration: Kubelet.Configuration
+    let cgroups: CgroupLayout
     /// A directory on the file system of images and writable layers; nil when the runtime does not tell.
     let imageFS: String?
 
@@ -49,12 +50,10 @@ struct NodeUsageReader: Sendable {
     /// that signal `allocatableMemory.available`.
     private func memory() -> NodeUsage.Reading? {
         guard var reading = Memory.read()?.reading else { return nil }
-        guard self.configuration.reserved["memory"] != nil, let mounts = try? self.system.mountTable() else {
-            return reading
-        }
-        let layout = CgroupLayout(mounts)
-        guard let group = SystemContainer.pods.group(self.configuration, layout: layout) else { return reading }
-        let pods = CgroupUsage(group: group, layout: layout)
+        guard self.configuration.reserved["memory"] != nil,
+            let group = SystemContainer.pods.group(self.configuration, layout: self.cgroups)
+        else { return reading }
+        let pods = CgroupUsage(group: group, layout: self.cgroups)
         guard let limit = pods.memoryLimit else { return reading }
         reading.available = min(reading.available, Int64(clamping: limit - min(limit, pods.workingSetBytes)))
         return reading

@@ -172,7 +172,7 @@ package final class StoreMember: Sendable {
     package var damagedKeys: [String] { self.state.damagedKeys().map { String(decoding: $0, as: UTF8.self) } }
 
     /// The beginning of each of the `Status` call's errors that names a damaged key. The key follows in quotes.
-    package static let damagedKeyPrefix = "damaged key: "
+    static let damagedKeyPrefix = "damaged key: "
 
     /// Waits until the member stops, as after a disk failure or its removal from the cluster, and throws the reason.
     package func waitForEnd() async throws {
