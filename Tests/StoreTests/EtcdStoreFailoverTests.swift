@@ -44,6 +44,7 @@ struct EtcdStoreFailoverTests {
         let store = try EtcdStore(endpoints: [endpoint], repeatFor: .milliseconds(100), logger: silentLogger)
         let error = await #expect(throws: StoreError.self) { try await store.currentRevision() }
         #expect(error?.code == .unavailable)
+        #expect(error?.description.ranges(of: "dial tcp").count == 1)
         await store.shutdown()
     }
 }

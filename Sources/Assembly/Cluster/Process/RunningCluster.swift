@@ -115,6 +115,7 @@ struct RunningCluster {
             }
             let name = failed.dropFirst(3).prefix { $0 != " " }
             let details = try await Self.get("/readyz/\(name)", http)
+            guard details.status != 200 else { return Problem(text: "its check \(name) has failed a moment ago") }
             // A worker may not ask for the details.
             let reason =
                 details.status == 403

@@ -112,7 +112,7 @@ extension StoreError: CustomStringConvertible {
 
     package var description: String {
         let cause = self.cause.map { String(describing: $0) } ?? ""
-        let reason = cause.isEmpty || cause.hasPrefix(self.message) ? "" : ": \(cause)"
+        let reason = cause.isEmpty || cause.hasPrefix(self.message) || cause.hasSuffix(self.message) ? "" : ": \(cause)"
         return "\(self.code.rawValue): \(self.message)\(reason)"
     }
 }

@@ -15,6 +15,7 @@ extension LogThread {
                 if ready.isEmpty { break }
                 // Update the status before entries are handed out, so that the apply thread knows their term.
                 self.context.status.update(self.node)
+                self.logChangeOfLeader()
                 self.context.peers.send(ready.earlyMessages)
                 // Committed commands are on disk already, so their clients need not wait for the sync of later ones.
                 if ready.snapshot == nil, ready.committed.allSatisfy({ $0.kind == .command }) {
@@ -32,6 +33,19 @@ extension LogThread {
         }
         self.answerReads()
         self.context.status.metrics.proposalsPending.store(self.waiting.count, ordering: .relaxed)
+    }
+
+    /// Frequent elections are the sign of an overloaded machine, disk or network, and nothing else shows them.
+    private func logChangeOfLeader() {
+        let (former, leader) = (self.loggedLeader, self.node.leader)
+        guard leader != former, !self.isAlone, let id = leader ?? former else { return }
+        self.loggedLeader = leader
+        let name = self.context.book.member(id)?.name ?? ""
+        let message: Logger.Message = leader == nil ? "lost the leader" : "elected a leader"
+        self.context.logger.notice(
+            message,
+            metadata: ["name": "\(name)", "id": "\(String(id.rawValue, radix: 16))", "term": "\(self.node.term)"]
+        )
     }
 
     /// Persists a `Ready`. Returns false, and keeps it for a retry, if the disk is full. Any other failure is fatal,

@@ -132,6 +132,7 @@ struct OpenedMember {
                 peers: peers,
                 snapshots: self.snapshots,
                 status: self.status,
+                book: self.book,
                 threads: surroundings.threads,
                 clock: configuration.clock,
                 tick: heartbeat,
