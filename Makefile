@@ -60,7 +60,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format chaos compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape soak pause outage simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format chaos compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape bench-restore soak pause outage simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -211,7 +211,7 @@ compare-node: test-deps build ## Disturb generated pods on Martlet and on the ku
 	$(SUDO) Tests/NodeComparison/compare.py --martlet $(CURRENT_PROGRAM) $(if $(KUBERNETES),--kubernetes '$(KUBERNETES)') \
 	    $(if $(filter command,$(origin SEEDS)),$(SEEDS),0-149)
 
-chaos: build ## Take real clusters through the faults of SEED, of SEEDS=1-200 or of a SCRIPT; FORMER=FILE to upgrade from, SHRINK=0.
+chaos: build ## Take real clusters through the faults of SEED, of SEEDS=1-200 or of a SCRIPT; FORMER=FILE to upgrade from, JOBS=4, SHRINK=0.
 	$(call install,e2fsprogs)
 	$(TEST_AS_ROOT) Tests/Chaos/chaos.py --martlet $(CURRENT_PROGRAM) $(if $(FORMER),--former '$(FORMER)') \
 	    $(if $(SHRINK),--shrink $(SHRINK)) $(or $(SCRIPT),$(if $(filter command,$(origin SEEDS)),$(SEEDS),$(SEED)))
@@ -305,6 +305,9 @@ bench-network: peers release ## Print the costs of Services (beside those of KUB
 
 bench-scrape: peers release ## Print what a scrape of a node with 100 pods costs, beside the kubelet and kube-apiserver in KUBERNETES=directory.
 	$(SUDO) Tests/Benchmarks/scrape.sh .build/release/martlet $(KUBERNETES)
+
+bench-restore: peers release ## Print the time to restore 1 GiB, beside etcd and the kube-apiserver in KUBERNETES=directory, and a worker's time to follow.
+	$(SUDO) env $(if $(QUICK),MEGABYTES=100) Tests/Benchmarks/restore.sh .build/release/martlet $(KUBERNETES)
 
 soak: release-bench ## Create and delete RATE pods a second and APPLICATIONS a minute on one busy node for MINUTES, and see what grows, leaks, fails or gets stuck; beside it the build BESIDE.
 	$(SUDO) .build/release/martlet-bench soak --rate $(or $(RATE),20) --minutes $(or $(MINUTES),60) \

@@ -14,16 +14,7 @@ start_kubernetes() {
         cat /proc/sys/$file > $D/root/${file##*/}; mount --bind $D/root/${file##*/} /proc/sys/$file
     done
     for tree in $(findmnt -ln -t cgroup,cgroup2 -o TARGET); do mkdir $tree/$cgroup; done
-    openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=bench/O=system:masters -addext subjectAltName=IP:$address,IP:10.0.0.1 \
-        -days 1 -keyout $D/key -out $D/certificate 2>/dev/null
-    cat > $KUBECONFIG <<YAML
-apiVersion: v1
-kind: Config
-current-context: bench
-clusters: [{name: bench, cluster: {server: "https://$address:6443", certificate-authority: $D/certificate}}]
-users: [{name: bench, user: {client-certificate: $D/certificate, client-key: $D/key}}]
-contexts: [{name: bench, context: {cluster: bench, user: bench}}]
-YAML
+    make_credentials
     cat > $D/containerd.toml <<TOML
 version = 2
 [plugins."io.containerd.grpc.v1.cri"]
@@ -35,15 +26,36 @@ TOML
     jq -n '{cniVersion: "1.0.0", name: "bench", type: "bridge", isDefaultGateway: true,
         ipam: {type: "host-local", subnet: "10.244.0.0/24"}}' > $D/cni/bench.conf
     start_containerd
-    etcd --data-dir $D/etcd > $D/etcd.log 2>&1 &
+    start_etcd
+    start_apiserver "$@"
+    until_true ctr -n k8s.io images import $D/image/image.tar
+    until_true $M mctl get namespace default
+    start_kubelet
+}
+
+make_credentials() {
+    openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=bench/O=system:masters -addext subjectAltName=IP:$address,IP:10.0.0.1 \
+        -days 1 -keyout $D/key -out $D/certificate 2>/dev/null
+    local certificate=$(base64 -w 0 $D/certificate) key=$(base64 -w 0 $D/key)
+    cat > $KUBECONFIG <<YAML
+apiVersion: v1
+kind: Config
+current-context: bench
+clusters: [{name: bench, cluster: {server: "https://$address:6443", certificate-authority-data: "$certificate"}}]
+users: [{name: bench, user: {client-certificate-data: "$certificate", client-key-data: "$key"}}]
+contexts: [{name: bench, context: {cluster: bench, user: bench}}]
+YAML
+}
+
+# shellcheck disable=SC2120 # Other scripts give it flags.
+start_etcd() { etcd --data-dir $D/etcd "$@" > $D/etcd.log 2>&1 & }
+
+start_apiserver() {
     $peers/kube-apiserver --etcd-servers http://localhost:2379 --tls-cert-file $D/certificate \
         --tls-private-key-file $D/key --client-ca-file $D/certificate --service-account-key-file $D/key \
         --service-account-signing-key-file $D/key --service-account-issuer bench --authorization-mode RBAC \
         --kubelet-client-certificate $D/certificate --kubelet-client-key $D/key \
         --kubelet-preferred-address-types InternalIP "$@" > $D/apiserver.log 2>&1 &
-    until_true ctr -n k8s.io images import $D/image/image.tar
-    until_true $M mctl get namespace default
-    start_kubelet
 }
 
 start_containerd() { containerd --config $D/containerd.toml >> $D/containerd.log 2>&1 & }

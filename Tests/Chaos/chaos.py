@@ -4,6 +4,7 @@
 It needs root, and works in namespaces of its own. README.md explains the steps, the rules and the report.
 """
 import argparse
+import concurrent.futures
 import json
 import os
 import pathlib
@@ -32,6 +33,8 @@ def parse_options():
                         help="how many simpler scripts are played for a failing one; by default 12, and 0 for none")
     parser.add_argument("--evidence", metavar="DIRECTORY", type=pathlib.Path, default=BUILD / "chaos",
                         help="where the journals and logs of failing sequences are kept")
+    parser.add_argument("--jobs", type=int, default=int(os.environ.get("JOBS", 1)),
+                        help="how many sequences are played at once")
     parser.add_argument("--keep", action="store_true", help="also keep those of sequences that pass")
     parser.add_argument("--show", action="store_true", help="only print the scripts")
     return parser.parse_args()
@@ -74,6 +77,7 @@ def play(script, evidence, options):
 
 
 def report(script, verdict, evidence, options):
+    """Shrinks a script that has failed, and returns the lines that say how to play it again."""
     def still_fails(candidate):
         trial = evidence / "trial"
         if play(candidate, trial, options).get("rule") != verdict["rule"]:
@@ -83,11 +87,23 @@ def report(script, verdict, evidence, options):
         trial.rename(evidence / "shrunk")
         return True
 
-    print(textwrap.indent(verdict["text"], "  "), flush=True)
     script = shrink(Script(script.shape, script.steps[:verdict["steps"]]), still_fails, options.shrink)
     (evidence / "replay").write_text(str(script))
-    print(f"  The journal and the logs are in {evidence}. `make chaos SCRIPT={evidence}/replay` plays this again:")
-    print(textwrap.indent(str(script), "    "), flush=True)
+    heading = f"The journal and the logs are in {evidence}. `make chaos SCRIPT={evidence}/replay` plays this again:"
+    return f"  {heading}\n{textwrap.indent(str(script), '    ')}"
+
+
+def has_passed(name, script, options):
+    """Plays a sequence and prints the outcome. Each text is one write, since other sequences print meanwhile."""
+    evidence, start = options.evidence / name, time.monotonic()
+    verdict = play(script, evidence, options)
+    outcome = f"{name} {'failed' if verdict else 'passed'} after {time.monotonic() - start:.0f} s\n"
+    print(outcome + textwrap.indent(verdict["text"] + "\n", "  ") if verdict else outcome, end="", flush=True)
+    if verdict:
+        print(report(script, verdict, evidence, options), end="", flush=True)
+    elif not options.keep:
+        shutil.rmtree(evidence)
+    return not verdict
 
 
 def main():
@@ -103,16 +119,8 @@ def main():
         return print(*(f"# {name}\n{script}" for name, script in sequences), sep="\n", end="")
     if os.getuid() != 0:
         sys.exit("Machines need root: use sudo, or make chaos.")
-    failures = 0
-    for name, script in sequences:
-        evidence, start = options.evidence / name, time.monotonic()
-        verdict = play(script, evidence, options)
-        print(f"{name} {'failed' if verdict else 'passed'} after {time.monotonic() - start:.0f} s", flush=True)
-        if verdict:
-            failures += 1
-            report(script, verdict, evidence, options)
-        elif not options.keep:
-            shutil.rmtree(evidence)
+    with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
+        failures = list(pool.map(lambda sequence: has_passed(*sequence, options), sequences)).count(False)
     print(f"{failures} of {len(sequences)} sequences failed")
     sys.exit(failures > 0)
 

@@ -32,6 +32,15 @@ def attempt(cluster, machine, command, interrupted=None, may_fail=False):
     return has_succeeded
 
 
+def attempt_refused(cluster, machine, command, interrupted=None):
+    """Runs a command that Martlet has to refuse unless something is wrong, and returns true if it has succeeded."""
+    is_troubled = bool(cluster.causes())
+    has_succeeded = attempt(cluster, machine, command, interrupted, may_fail=True)
+    if has_succeeded and not is_troubled:
+        raise Violation("accepted command", f"`{command}` succeeded on {machine}, although it had to be refused")
+    return has_succeeded
+
+
 def need_member(cluster, machine, *, as_control_plane=False):
     need(machine in cluster.expected_machines, f"{machine} is not in the cluster")
     need(machine.is_control_plane or not as_control_plane, f"{machine} is a worker")
@@ -76,7 +85,7 @@ def restore(cluster, machine, age=0, volumes="no", disks="same", interrupted=Non
     command = f"martlet restore {cluster.backups.bring(chosen, machine)}{' --volumes' * with_volumes}"
     # It must be refused while other control planes have a quorum.
     has_peers = machine.is_control_plane and sum(each.is_control_plane for each in cluster.expected_machines) > 1
-    if attempt(cluster, machine, command, interrupted, may_fail=has_peers):
+    if (attempt_refused if has_peers else attempt)(cluster, machine, command, interrupted):
         cluster.unfinished.pop(machine, None)
     elif disks == "new":
         # An empty machine cannot know what it is meant to become.
@@ -101,7 +110,7 @@ def finish_restore(cluster, machine, command):
 
 def recover(cluster, machine, interrupted=None):
     need_member(cluster, machine, as_control_plane=True)
-    attempt(cluster, machine, "martlet recover", interrupted, may_fail=True)
+    attempt_refused(cluster, machine, "martlet recover", interrupted)
 
 
 def leave(cluster, machine, interrupted=None):
@@ -149,4 +158,7 @@ def upgrade(cluster, machine, interrupted=None):
 
 def change_setting(cluster, machine, setting="valid", interrupted=None):
     stop(cluster, machine)
-    attempt(cluster, machine, f"martlet up --detach {SETTINGS[setting]}", interrupted, may_fail=setting != "valid")
+    cluster.marks.discard(("stop", machine))
+    run = attempt if setting == "valid" else attempt_refused
+    if not run(cluster, machine, f"martlet up --detach {SETTINGS[setting]}", interrupted):
+        cluster.marks.add(("stop", machine))
