@@ -58,3 +58,10 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
         do { try await command() } catch { throw Self.advising(on: error) }
     }
 }
+
+extension BootstrapError {
+    /// Returns the message of the error that another `martlet` has printed; nil if the output has none.
+    static func message(in output: String) -> String? {
+        output.firstRange(of: "Error: ").map { String(output[$0.upperBound...]) }
+    }
+}

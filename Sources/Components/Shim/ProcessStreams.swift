@@ -171,7 +171,7 @@ extension ProcessStreams {
             let parent = Files.parent(path)
             self.name = String(path.dropFirst(parent.utf8.count + 1))
             let directory = try Descriptor(path: parent, .readOnly)
-            self.listener = try UnixSocket.listen(at: "/proc/self/fd/\(directory.number)/\(self.name)", backlog: 1)
+            self.listener = try UnixSocket.listen(at: "\(directory.procPath)/\(self.name)", backlog: 1)
         }
 
         deinit { try? Files.remove(self.path) }

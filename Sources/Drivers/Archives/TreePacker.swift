@@ -41,12 +41,15 @@ package final class TreePacker {
     private static let attributeBytesMax = 512 << 10
     /// `XATTR_LIST_MAX` and `XATTR_SIZE_MAX`.
     private static let attributeBufferBytes = 64 << 10
+    /// libarchive takes less than 2 GiB in a call.
+    private static let zeroBytes = 1 << 30
     /// `SEEK_DATA` and `SEEK_HOLE`, which Glibc's module hides.
     private static let (seekData, seekHole): (Int32, Int32) = (3, 4)
 
     private let tar: TarWriter
     private let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 20, alignment: 16)
-    private let zeros = [UInt8](repeating: 0, count: 4 << 20)
+    /// Address space without memory behind it. It is large, so that a tenant's huge holes take few calls.
+    private let zeros: UnsafeMutableRawBufferPointer
     /// The first path of each file of the current tree that has several.
     private var links: [Inode: RawPath] = [:]
     private var remarks: Set<Remark> = []
@@ -55,6 +58,9 @@ package final class TreePacker {
     package init(write: @escaping (UnsafeRawBufferPointer) throws -> Void) throws {
         // GNU tar reads only this spelling of extended attributes.
         self.tar = try TarWriter(format: "pax", options: "hdrcharset=BINARY,xattrheader=SCHILY", write: write)
+        let start = mmap(nil, Self.zeroBytes, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0)
+        guard start != MAP_FAILED else { throw SyscallError(call: "mmap", object: "zeros", errno: errno) }
+        self.zeros = UnsafeMutableRawBufferPointer(start: start, count: Self.zeroBytes)
         // Each level of a tree holds a descriptor.
         DescriptorLimit.raise()
     }
@@ -63,6 +69,7 @@ package final class TreePacker {
         // After an error, libarchive would fill the rest of the current file with zeros.
         archive_write_fail(self.tar.raw)
         self.buffer.deallocate()
+        munmap(self.zeros.baseAddress, self.zeros.count)
     }
 
     /// Adds a file, or a directory with all that is below it. Hard links are kept within one tree.
@@ -142,7 +149,7 @@ package final class TreePacker {
     }
 
     private func addAttributes(of handle: Descriptor, at path: RawPath, to header: OpaquePointer) throws {
-        let place = Self.place(of: handle)
+        let place = handle.procPath
         let list = self.buffer.bindMemory(to: CChar.self)
         let length = listxattr(place, list.baseAddress, Self.attributeBufferBytes)
         guard length >= 0 else {
@@ -173,7 +180,7 @@ package final class TreePacker {
 
     /// Writes the header of a regular file, and as many bytes as the file had when it was examined.
     private func addContent(of handle: Descriptor, at path: RawPath, status: stat, header: OpaquePointer) throws {
-        let file = try Descriptor(path: Self.place(of: handle), .readOnly)
+        let file = try Descriptor(path: handle.procPath, .readOnly)
         let size = status.st_size
         let extents = try Self.extents(of: file, at: path, size: size)
         archive_entry_set_size(header, Int64(size))
@@ -221,18 +228,16 @@ package final class TreePacker {
             let count = pread(file.number, self.buffer.baseAddress, wanted, position)
             guard count >= 0 else { throw Self.failure("read", path) }
             // The file has shrunk, but its header has been written.
-            guard count > 0 else { return try self.writeZeros(count: extent.upperBound - position) }
-            try self.tar.write(UnsafeRawBufferPointer(rebasing: self.buffer[..<count]))
-            position += count
+            let piece = count > 0 ? self.buffer[..<count] : self.zeros[..<wanted]
+            try self.tar.write(UnsafeRawBufferPointer(rebasing: piece))
+            position += piece.count
         }
     }
 
     /// libarchive expects the zeros of a hole too, and drops them.
     private func writeZeros(count: Int) throws {
-        try self.zeros.withUnsafeBytes { zeros in
-            for start in stride(from: 0, to: count, by: zeros.count) {
-                try self.tar.write(UnsafeRawBufferPointer(rebasing: zeros[..<min(zeros.count, count - start)]))
-            }
+        for start in stride(from: 0, to: count, by: self.zeros.count) {
+            try self.tar.write(UnsafeRawBufferPointer(rebasing: self.zeros[..<min(self.zeros.count, count - start)]))
         }
     }
 
@@ -246,9 +251,6 @@ package final class TreePacker {
         guard error.isNotFound else { throw error }
         return nil
     }
-
-    /// A path that leads to the handle's file, whatever has become of its name. If that is a link, it leads no further.
-    private static func place(of handle: Descriptor) -> String { "/proc/self/fd/\(handle.number)" }
 
     private static func status(of handle: Descriptor, at path: RawPath) throws -> stat {
         var status = stat()
@@ -264,7 +266,7 @@ package final class TreePacker {
 
     /// Returns the names in a directory, the first in sorted order last.
     private static func names(in directory: Descriptor, at path: RawPath) throws -> [RawPath] {
-        guard let stream = opendir(Self.place(of: directory)) else { throw Self.failure("opendir", path) }
+        guard let stream = opendir(directory.procPath) else { throw Self.failure("opendir", path) }
         defer { closedir(stream) }
         // A name that is removed and made again meanwhile may be listed twice.
         var names: Set<RawPath> = []

@@ -129,7 +129,7 @@ package final class TreeUnpacker {
         default: try Self.check(fchmodat(parent.number, name, entry.mode, 0), "fchmodat", at: parts)
         }
         for (key, value) in metadata.extended {
-            let path = RawPath(text: "/proc/self/fd/\(parent.number)/").bytes + name
+            let path = RawPath(text: "\(parent.procPath)/").bytes + name
             guard lsetxattr(path, key.terminated, value, value.count, 0) != 0 else { continue }
             let number = errno
             let error = SyscallError(call: "lsetxattr \(key.text)", object: RawPath(parts: parts).text, errno: number)

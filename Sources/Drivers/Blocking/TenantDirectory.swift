@@ -89,7 +89,7 @@ package struct TenantDirectory {
         }
         do throws(SyscallError) {
             // Without O_NONBLOCK, the holder of a lease could keep the call waiting.
-            return File(descriptor: try Descriptor(path: "/proc/self/fd/\(place.number)", flags.union(.nonblocking)))
+            return File(descriptor: try Descriptor(path: place.procPath, flags.union(.nonblocking)))
         } catch {
             throw SyscallError(call: "open", object: path, errno: error.errno)
         }

@@ -23,7 +23,7 @@ package enum CurrentProcess {
         for number: Int32 in 0...2 { _ = dup2(descriptor.number, number) }
     }
 
-    /// Sets the process name that `ps` shows (at most 15 bytes).
+    /// Sets the calling thread's name (at most 15 bytes). That of the main thread is the one that `ps` shows.
     package static func setName(_ name: String) { _ = martlet_set_name(name) }
 
     /// The value of an environment variable.

@@ -166,8 +166,11 @@ package final class Descriptor: Sendable {
         return Int64(status.st_size)
     }
 
+    /// A path that leads to the file, whatever has become of its name. It is valid for as long as this object lives.
+    package var procPath: String { "/proc/self/fd/\(self.number)" }
+
     /// The file's current path, according to the kernel.
-    package var path: String? { Files.linkTarget("/proc/self/fd/\(self.number)") }
+    package var path: String? { Files.linkTarget(self.procPath) }
 
     /// The two ends of a new pipe.
     package static func pipe() throws(SyscallError) -> (reading: Descriptor, writing: Descriptor) {

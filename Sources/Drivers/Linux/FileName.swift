@@ -17,7 +17,7 @@ package struct FileName {
 
     /// The names in a directory, without `.` and `..`, in no order.
     package static func all(in directory: Descriptor) throws(SyscallError) -> [FileName] {
-        try Self.all(in: "/proc/self/fd/\(directory.number)")
+        try Self.all(in: directory.procPath)
     }
 
     /// - Parameter isWanted: given the `d_type` of each entry (readdir(3)).

@@ -190,6 +190,11 @@ package enum Files {
         throw SyscallError(call: "chmod", object: path, errno: Glibc.errno)
     }
 
+    /// Returns a path that leads to the same place from any working directory.
+    package static func absolute(_ path: String) -> String {
+        path.hasPrefix("/") ? path : "\(CurrentProcess.directory ?? "")/\(path)"
+    }
+
     /// Everything before the last slash.
     package static func parent(_ path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return "." }

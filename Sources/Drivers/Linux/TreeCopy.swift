@@ -54,7 +54,7 @@ package struct TreeCopy {
         var status = stat()
         try Self.check(fstat(handle.number, &status), call: "fstat", name: name)
         // Opening through the handle guarantees that this is the file that was examined.
-        let path = "/proc/self/fd/\(handle.number)"
+        let path = handle.procPath
         switch status.st_mode & S_IFMT {
         case S_IFDIR:
             try Self.check(mkdirat(target.number, name.bytes, 0o700), call: "mkdirat", name: name)

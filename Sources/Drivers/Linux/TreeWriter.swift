@@ -190,7 +190,7 @@ package struct TreeWriter {
             // A `..` is always found here, by the only lookup that knows where it has to stop.
             if let found = try name == ".." ? self.existing(place) : self.present(place) {
                 directory = found
-            } else if let target = Files.linkTarget("/proc/self/fd/\(directory.number)/\(name)") {
+            } else if let target = Files.linkTarget("\(directory.procPath)/\(name)") {
                 directory = try self.open(target.hasPrefix("/") ? target : "\(parent)/\(target)", afterLinks: links + 1)
             } else {
                 let made = try self.makeDirectory(name, in: directory, place)
@@ -304,7 +304,7 @@ package struct TreeWriter {
         }
         if changesMode, fchmodat(parent.number, name, attributes.mode, 0) != 0 { throw Self.error("fchmodat", path) }
         for (key, value) in attributes.extended {
-            _ = martlet_set_link_attribute("/proc/self/fd/\(parent.number)/\(name)", key, value, value.count)
+            _ = martlet_set_link_attribute("\(parent.procPath)/\(name)", key, value, value.count)
         }
         let times = Self.times(attributes.modified)
         guard utimensat(parent.number, name, times, AT_SYMLINK_NOFOLLOW) == 0 else {

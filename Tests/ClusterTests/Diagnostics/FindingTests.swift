@@ -42,6 +42,14 @@ struct FindingTests {
         #expect(remedy(members: 3).hasSuffix("if that is not possible, run `kubectl delete node 1`"))
     }
 
+    @Test func aStoreThatHasALeaderHasAQuorum() {
+        let learner = NodeStatus.Member(name: "learner", failure: "no answer")
+        #expect(
+            self.findings { $0.store = [.init(name: "voter", knowsLeader: true), learner] }
+                == ["the store's member learner does not answer"]
+        )
+    }
+
     @Test func aWorkerNamesAKubeletThatCannotServe() {
         #expect(self.findings { $0.awaitsServingCertificate = true }.first?.hasPrefix("the kubelet has no") == true)
         #expect(self.findings { ($0.awaitsServingCertificate, $0.startedAt) = (true, Self.now) } == [])

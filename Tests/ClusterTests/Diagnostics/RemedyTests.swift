@@ -1,4 +1,5 @@
 import Foundation
+import Logging
 import TestPaths
 import Testing
 
@@ -21,18 +22,45 @@ struct RemedyTests {
     @Test func aStoreIsForcedOnlyIfNoOtherHasItsData() {
         let damaged = StoreFault.damaged("bad frame", isSalvageable: true)
         let restore = "martlet restore '/backups/new one.tar.age' --key-file /key"
-        #expect(self.remedy(damaged, others: [])?.hasPrefix("run `martlet up --detach --force-new-cluster`") == true)
-        #expect(self.remedy(.damaged("no state"), others: []) == restore)
+        let ifLost = "if the data cannot be got back, run "
+        #expect(
+            self.remedy(damaged, others: [])?.hasPrefix(ifLost + "`martlet up --detach --force-new-cluster`") == true
+        )
+        #expect(self.remedy(.damaged("no state"), others: []) == ifLost + "`\(restore)`")
         #expect(
             self.remedy(damaged, others: [Self.off, Self.led("two")])
                 == "run `martlet stop`, then run `martlet certs upload` on two, then run the line that it prints here"
         )
-        #expect(self.remedy(damaged, others: [Self.alone])?.hasPrefix("run `martlet recover` on alone, ") == true)
+        #expect(self.remedy(damaged, others: [Self.alone])?.hasPrefix(ifLost + "`martlet recover` on alone, ") == true)
         #expect(
             self.remedy(damaged, others: [Self.off, Self.alone])?.hasPrefix(
                 "start or reconnect off, then run `martlet up --detach`; if that is not possible, run `martlet recover`"
             ) == true
         )
+    }
+
+    @Test(arguments: [StoreFault.missing, .damaged("bad frame", isSalvageable: true), .damaged("no state")])
+    func aStepThatMayLoseDataHasACondition(fault: StoreFault) {
+        for others in [[], [Self.alone], [Self.alone, Self.alone], [Self.off], [Self.off, Self.alone]] {
+            let steps = fault.finding(at: "/store", others: others, Remedies()).steps
+            let risky = steps.filter { step in
+                ["restore", "recover", "--force"].contains { step.command?.contains($0) == true }
+            }
+            #expect(risky.map { $0.condition != nil } == [true])
+        }
+    }
+
+    @Test func aMemberWithoutItsCertificateStillKnowsOfTheOthers() async throws {
+        let fixture = try BackupFixture()
+        try await fixture.shell("mkdir -p data")
+        let options = try fixture.options(role: .controlPlane)
+        try ClusterLayout(options).otherMembers.write(["two https://192.0.2.2:2379"])
+        let finding = await StoreFault.damaged("bad frame", isSalvageable: true).finding(
+            options,
+            logger: Logger(label: "")
+        )
+        #expect(finding.steps.first == RemedyStep(action: .restoreMachine, node: "two"))
+        withExtendedLifetime(fixture) {}
     }
 
     @Test func aMemberIsRebuiltOnlyFromASoundMajorityOfItsOwnCluster() {

@@ -146,9 +146,9 @@ struct BackupScheduleTests {
         try await self.fixture.shell("rm -rf state")
         let scheduled = try self.fixture.options(["--backup-dir": self.directory, "--backup-volumes": "true"])
         let record = FindingRecord(ClusterLayout(scheduled), .backup)
-        BackupSchedule.prepare(for: scheduled, console: Console())
+        BackupSchedule.reviewAtStart(for: scheduled, console: Console())
         #expect(record.findings.map(\.cause) == ["exit status 1"])
-        BackupSchedule.prepare(for: try self.fixture.options(), console: Console())
+        BackupSchedule.reviewAtStart(for: try self.fixture.options(), console: Console())
         #expect(record.findings == [])
     }
 }

@@ -84,12 +84,12 @@ import Testing
         await member.shutdown()
     }
 
-    @Test(arguments: [["log"], ["state/checkpoint", "state/checkpoint.copy"]])
-    func aForcedStartSavesWhatTheRefusalPromises(names: [String]) async throws {
+    @Test(arguments: [["log"], ["state/checkpoint", "state/checkpoint.copy"]], [false, true])
+    func aForcedStartSavesWhatTheRefusalPromises(names: [String], asEtcd: Bool) async throws {
         let store = try await WrittenStore(9)
         try Self.remove(names, from: store)
         #expect(try await Self.refusal(of: store.path)?.intactRevision == store.revision)
-        let member = try await WrittenStore.open(store.path, forcesNewCluster: true)
+        let member = try await WrittenStore.open(store.path, forcesNewCluster: true, asEtcd: asEtcd)
         #expect(try await store.check(member) == 0)
         await member.shutdown()
     }

@@ -37,12 +37,12 @@ struct WrittenStore {
     }
 
     /// Opens the member of a directory, with small segments.
-    static func open(_ path: String, forcesNewCluster: Bool = false) async throws -> StoreMember {
+    static func open(_ path: String, forcesNewCluster: Bool = false, asEtcd: Bool = true) async throws -> StoreMember {
         var configuration = StoreMemberConfiguration(dataDirectory: path)
         configuration.segmentBytes = 16 << 10
         configuration.checkpointBytes = 64 << 10
         configuration.forcesNewCluster = forcesNewCluster
-        configuration.forcesAsEtcd = true
+        configuration.forcesAsEtcd = asEtcd
         return try await StoreMember.open(configuration, logger: silentLogger)
     }
 

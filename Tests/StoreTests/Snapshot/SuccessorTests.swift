@@ -3,6 +3,7 @@ import Foundation
 import Storage
 import TestSupport
 import Testing
+import Transport
 
 @testable import Store
 
@@ -130,9 +131,16 @@ import Testing
             let (survivor, other) = (cluster.members[0], cluster.members[1])
             try await cluster.stop()
             try await StoreMember.open(Self.forcing(survivor.directory.path), logger: silentLogger).shutdown()
-            try cluster.start(survivor)
-            try await cluster.waitUntilServing(survivor)
+            // The other member runs until it meets the survivor, so it is not its start that fails.
             try cluster.start(other)
+            let peer = try HTTPClient(
+                endpoint: .tcp(host: "127.0.0.1", port: other.peerPort),
+                tls: nil,
+                logger: silentLogger
+            )
+            try await eventually { (try? await peer.execute(HTTPRequestHead(method: "GET", path: "/version"))) != nil }
+            await peer.shutdown()
+            try cluster.start(survivor)
             try await eventually { !other.isRunning }
         }
     }

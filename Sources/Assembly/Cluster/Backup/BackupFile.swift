@@ -132,13 +132,17 @@ struct BackupFile {
         try reader.withVolumes { archive in
             while let entry = try archive.next() {
                 let names = entry.path.split(separator: "/").map(String.init)
-                let own = names.dropFirst(names.first == Self.nodesName ? 2 : 0)
-                guard own.count == (VolumeDirectory.isSnapshot(own.joined(separator: "/")) ? 3 : 2) else { continue }
-                guard entry.kind == (own.last == Self.dataName ? .directory : .file) else { continue }
-                parts.insert(names.joined(separator: "/"))
+                let kind: ArchiveEntry.Kind = names.last == Self.dataName ? .directory : .file
+                if entry.kind == kind, Self.isItemPart(names) { parts.insert(names.joined(separator: "/")) }
             }
         }
         return parts
+    }
+
+    /// True for the names of a path that lies directly in an item. A snapshot lies one directory deeper than a volume.
+    private static func isItemPart(_ names: [String]) -> Bool {
+        let own = names.dropFirst(names.first == Self.nodesName ? 2 : 0)
+        return own.count == (VolumeDirectory.isSnapshot(own.joined(separator: "/")) ? 3 : 2)
     }
 
     private static func cluster(in texts: [String: String], snapshot: Descriptor?) throws -> (SharedKeys, Int64) {
@@ -148,6 +152,6 @@ struct BackupFile {
         guard let snapshot, try snapshot.size() > 0 else { throw BootstrapError(.file, "it lacks the store") }
         // The file may have no name.
         defer { withExtendedLifetime(snapshot) {} }
-        return (keys, try SnapshotStatus(path: "/proc/self/fd/\(snapshot.number)", checksHash: true).revision)
+        return (keys, try SnapshotStatus(path: snapshot.procPath, checksHash: true).revision)
     }
 }

@@ -53,7 +53,7 @@ struct BackupSchedule: Hashable, Sendable {
 
     /// Says at a node's start why its backups will not be made, and forgets the failures of a schedule that it no
     /// longer has. The node starts in any case, since the cluster can run without backups.
-    static func prepare(for options: ClusterOptions, console: Console) {
+    static func reviewAtStart(for options: ClusterOptions, console: Console) {
         guard let schedule = options.backupSchedule else {
             if options.flags["--backup-dir"] != nil {
                 console.line("Note: a worker has only volumes to back up, and does that with --backup-volumes true.")

@@ -8,8 +8,6 @@ internal import Logs
 struct BackupScheduler: Sendable {
     /// The pause between two passes begins short, so that a restart shows its effect soon, and then doubles.
     private static let (pauseSecondsMin, pauseSecondsMax): (Int64, Int64) = (5, 60)
-    /// The minimum timeout of the command. The timeout is the backup interval if that is longer.
-    private static let commandSecondsMin: Int64 = 3600
     /// The exit status with which timeout(1) says that the time was up.
     private static let timedOutStatus: Int32 = 124
     /// The backups' directory may be a share that hangs.
@@ -22,6 +20,8 @@ struct BackupScheduler: Sendable {
     /// The `martlet` that makes the backups. A separate process keeps their writes and memory out of the API server.
     var program = Program(path: Program.ownPath)
 
+    /// The timeout of a backup, and that of the command.
+    private var secondsMax: Int64 { max(self.schedule.intervalSeconds, 3600) }
     private var series: BackupSeries { BackupSeries(self.options, directory: self.schedule.directory) }
 
     /// Makes passes until cancelled.
@@ -71,8 +71,8 @@ struct BackupScheduler: Sendable {
     /// Replaces the finding of one kind. The other stays, since its next attempt may take hours.
     private func report(_ finding: Finding?, as kind: Finding.Kind) {
         let record = FindingRecord(ClusterLayout(self.options), .backup)
-        let findings = record.findings.filter { $0.kind != kind } + [finding].compactMap(\.self)
-        record.write(findings.sorted { $0.kind.rawValue > $1.kind.rawValue })
+        let (own, other) = ([finding].compactMap(\.self), record.findings.filter { $0.kind != kind })
+        record.write(kind == .backupFailed ? own + other : other + own)
     }
 
     private func makeIfDue() async throws {
@@ -90,11 +90,15 @@ struct BackupScheduler: Sendable {
         arguments += ["--scheduled-retention", "\(self.schedule.retention)"]
         if self.schedule.includesVolumes { arguments.append("--volumes") }
         if let keyFile = self.schedule.keyFile { arguments += ["--key-file", keyFile] }
-        let outcome = try await self.program.outcome(arguments, outputBytesMax: 4 << 20)
+        let outcome = try await withTimeLimit(
+            .seconds(self.secondsMax),
+            complaint: "it has not ended within \(self.secondsMax) s"
+        ) { [arguments] in
+            try await self.program.outcome(arguments, outputBytesMax: 4 << 20)
+        }
         guard outcome.status == 0 else {
             let complaint = Self.complaint(outcome)
-            let cause = complaint.firstRange(of: "Error: ").map { String(complaint[$0.upperBound...]) }
-            throw BootstrapError(.process, cause ?? complaint)
+            throw BootstrapError(.process, BootstrapError.message(in: complaint) ?? complaint)
         }
         for line in String(decoding: outcome.output, as: UTF8.self).split(separator: "\n")
         where line.hasPrefix(BackupSchedule.warningPrefix) {
@@ -108,7 +112,7 @@ struct BackupScheduler: Sendable {
         let record = SavedLines(path: "\(self.schedule.directory)/.handed-over-\(self.options.nodeName)")
         let (newest, last) = try await BlockingWork.run(Self.threads) { (self.series.entries.last?.name, record.lines) }
         guard let newest, last != [newest] else { return }
-        let seconds = max(self.schedule.intervalSeconds, Self.commandSecondsMin)
+        let seconds = self.secondsMax
         let shell = ["/bin/sh", "-c", "exec > /dev/null; \(command)", "sh", "\(self.schedule.directory)/\(newest)"]
         // timeout(1) ends the command's children, too. BusyBox's has only the short option.
         let outcome = try await Program.required("timeout").outcome(["-k", "10", "\(seconds)"] + shell)

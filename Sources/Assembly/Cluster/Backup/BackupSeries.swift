@@ -57,8 +57,9 @@ struct BackupSeries: Sendable {
         let names = BackupSchedule.backups(among: (try? Files.names(in: self.directory)) ?? [], node: self.node)
         let sizes = names.filter { !own.contains($0.name) }.compactMap { self.sizeBytes(of: $0.name) }
         guard !sizes.isEmpty else { return nil }
+        let mebibytes = sizes.reduce(0, &+) >> 20
         return "\(self.directory) has \(sizes.count) other backup\(sizes.count == 1 ? "" : "s") "
-            + "(\(sizes.reduce(0) { $0 + $1 >> 10 } >> 10) MiB), which the schedule never deletes"
+            + "(\(mebibytes) MiB), which the schedule never deletes"
     }
 
     /// Adds a backup. This comes before its file gets its name, so that no interruption leaves one outside the series.

@@ -33,7 +33,7 @@ package struct ManualBackup {
         let (store, nodes) = (try self.store(of: options), try self.nodes(with: options))
         let key = try self.keyFile.map(BackupKey.init)
         let (path, seconds) = try self.destination(node: options.nodeName, isEncrypted: key != nil)
-        let series = self.retention.map { _ in BackupSeries(options, directory: self.path) }
+        let series = self.retention == nil ? nil : BackupSeries(options, directory: self.path)
         let writer = BackupWriter(options: options, store: store, nodesWithVolumes: self.volumes ? nodes : [], key: key)
         let (file, warnings) = try await writer.write(to: path) { file, size in
             let inode = file.nodesWithVolumes.isEmpty ? nil : Files.identity(of: ClusterLayout(options).volumes)?.inode
@@ -43,20 +43,19 @@ package struct ManualBackup {
                 .init(name: name, seconds: seconds, sizeBytes: size, revision: revision, volumesInode: inode ?? 0)
             )
         }
-        let place = path.hasPrefix("/") ? path : "\(CurrentProcess.directory ?? "")/\(path)"
-        try? ClusterLayout(options).lastBackup.write(["\(SystemWallClock().now().secondsSinceEpoch)", place])
+        let now = SystemWallClock().now().secondsSinceEpoch
+        try? ClusterLayout(options).lastBackup.write(["\(now)", Files.absolute(path)])
         if let retention { try series?.prune(keeping: retention) }
-        let console = Console()
-        console.line("saved \(file.summary(countsNoVolumes: self.volumes)) in \(path)")
+        Console().line("saved \(file.summary(countsNoVolumes: self.volumes)) in \(path)")
         let omissions = self.volumes && store != nil ? await self.omissions(in: file, of: nodes, options) : []
-        for warning in warnings + omissions + [series?.remarkOnOthers].compactMap(\.self) {
-            console.line(BackupSchedule.warningPrefix + warning)
-        }
-        if let path = options.userEncryptionPath {
-            console.line(
-                "\(BackupSchedule.warningPrefix)its Secrets cannot be read without \(path), which is not in it"
-            )
-        }
+        self.report(warnings + omissions + [series?.remarkOnOthers].compactMap(\.self), options, nodes: nodes)
+    }
+
+    /// Prints the warnings, and what else the backup lacks.
+    private func report(_ warnings: [String], _ options: ClusterOptions, nodes: [ClusterOptions]) {
+        let console = Console()
+        let keys = options.userEncryptionPath.map { ["its Secrets cannot be read without \($0), which is not in it"] }
+        for warning in warnings + (keys ?? []) { console.line(BackupSchedule.warningPrefix + warning) }
         if !self.volumes, nodes.contains(where: { VolumeDirectory(root: ClusterLayout($0).volumes).holdsData }) {
             let owner = nodes.count == 1 ? "this node's" : "the nodes'"
             console.line("The data of \(owner) volumes are not in it: --volumes includes them.")
@@ -132,6 +131,7 @@ package struct ManualBackup {
         }
     }
 
+    /// Returns those warnings. It does no I/O.
     /// - Parameter saved: the volumes in the backup, for each node that it covers.
     static func omissions(among volumes: [CoreV1.PersistentVolume], saved: [String: Set<String>]) -> [String] {
         let others = Set(volumes.compactMap(\.localNode)).subtracting(saved.keys).sorted()

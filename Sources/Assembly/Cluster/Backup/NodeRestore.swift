@@ -69,14 +69,7 @@ package struct NodeRestore {
         let options = try ClusterOptions(flags: flags)
         if options.isMultiNode { try options.checkIsOnNetwork() }
         try Self.checkAskedFlags(configuration, own: own, against: options)
-        if installed?.isWorker != false {
-            let advice = "To try the backup beside it, give this machine's address as --control-plane-endpoint"
-            try await options.checkEndpointIsNotServed(
-                trusting: archive.keys.authorityPEM,
-                advice: advice,
-                logger: logger
-            )
-        }
+        try await self.checkHasNoRival(options, archive: archive, installed: installed)
         configuration.adopt(flags, insteadOf: own.flags)
         try configuration.assume(options.role)
         if archive.flags["--etcd-servers"] != nil {
@@ -104,6 +97,25 @@ package struct NodeRestore {
         )
         try await ServiceUnit(options)?.takeOver(console: console, logger: logger)
         try await Self.report(plan, options, console: console, logger: logger)
+    }
+
+    /// Throws if control planes that this machine does not know serve the backup's cluster.
+    private func checkHasNoRival(_ options: ClusterOptions, archive: BackupArchive, installed: ClusterOptions?)
+        async throws
+    {
+        let controlPlane = installed.flatMap { $0.isWorker ? nil : $0 }
+        let trial = "To try the backup beside it, give this machine's address as --control-plane-endpoint"
+        let advice = controlPlane == nil ? trial : QuorumRecovery.joiningAdvice
+        try await options.checkEndpointIsNotServed(
+            trusting: archive.keys.authorityPEM,
+            advice: advice,
+            logger: self.logger
+        ) {
+            guard let controlPlane, let membership = try? StoreMembership(controlPlane, logger: self.logger) else {
+                return false
+            }
+            return await membership.hasQuorum()
+        }
     }
 
     /// Returns this machine's options, before those of the backup are merged in.

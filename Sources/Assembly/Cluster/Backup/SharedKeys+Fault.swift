@@ -2,9 +2,6 @@ internal import APIServer
 internal import Identity
 
 extension SharedKeys {
-    /// The complaint about a sound EncryptionConfiguration that has no keys first, as a migrated cluster may have.
-    private static let nothingToRotate = "no provider of the configuration has keys"
-
     /// Returns the reason why a control plane could not start with these keys; nil if it could. A running one has read
     /// its keys already, and so may not have noticed that a file is damaged.
     func fault() async -> String? {
@@ -22,11 +19,10 @@ extension SharedKeys {
             return "pki/sa.key is damaged: \(error)"
         }
         do {
-            // A rotation reads the file as the API server does. Its result is not needed.
-            _ = try EncryptionFile.rotated(self.files[Self.encryptionName] ?? "", makeSecret: EncryptionKeys.secret)
-        } catch  where !"\(error)".contains(Self.nothingToRotate) {
+            try EncryptionFile.validate(self.files[Self.encryptionName] ?? "")
+        } catch {
             return "pki/\(Self.encryptionName) is damaged: \(error)"
-        } catch {}
+        }
         return nil
     }
 }

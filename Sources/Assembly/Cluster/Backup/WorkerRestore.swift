@@ -24,6 +24,7 @@ struct WorkerRestore {
         let file = try await self.console.step("archive") {
             try BackupFile(path: self.path, key: self.keyFile.map(BackupKey.init), snapshot: nil)
         }
+        for fault in await file.faults() { self.console.line("Warning: the backup is incomplete: \(fault).") }
         let directory = configuration.flags["--data-dir"] ?? SettingsFile.dataDirectory
         let last = try? InstalledNode.options(in: directory)
         if let cluster = last.flatMap(LocalCluster.init) {
@@ -38,7 +39,6 @@ struct WorkerRestore {
                     + "restore them on \(file.nodeName), or on a machine that has not joined yet. Nothing was changed"
             )
         }
-        for fault in await file.faults() { self.console.line("Warning: the backup is incomplete: \(fault).") }
         try await self.restore(file, in: directory, installed: installed)
     }
 
@@ -46,15 +46,15 @@ struct WorkerRestore {
         let name = file.nodeName
         let root = ClusterLayout.volumes(in: directory)
         let volumes = try VolumeRestoration(from: file, of: name, into: root, replaces: self.replaces)
-        let user = self.replaces && !volumes.present.isEmpty ? installed : nil
-        if user != nil { try self.confirmReplacing(on: name) }
+        let nodeToStop = self.replaces && !volumes.present.isEmpty ? installed : nil
+        if nodeToStop != nil { try self.confirmReplacing(on: name) }
         defer { volumes.discardStaged() }
         try await volumes.stage(console: self.console)
-        let wasRunning = user.flatMap { ProcessLock.holder(path: ClusterLayout($0).pidFile) } != nil
-        if let user {
-            try await self.stop(user)
-            try await ProcessLock(path: ClusterLayout(user).pidFile).holding {
-                try BackupSeries.end(of: user)
+        let wasRunning = nodeToStop.flatMap { ProcessLock.holder(path: ClusterLayout($0).pidFile) } != nil
+        if let nodeToStop {
+            try await self.stop(nodeToStop)
+            try await ProcessLock(path: ClusterLayout(nodeToStop).pidFile).holding {
+                try BackupSeries.end(of: nodeToStop)
                 try volumes.adopt(console: self.console)
             }
         } else {
@@ -69,9 +69,11 @@ struct WorkerRestore {
                     + "\(name) --print-join-command` prints on a control plane."
             )
         }
-        guard let user, wasRunning else { return }
-        try await BackgroundProcess(layout: ClusterLayout(user), console: self.console).start(user.upArguments)
-        try await ServiceUnit(user)?.takeOver(console: self.console, logger: self.logger)
+        guard let nodeToStop, wasRunning else { return }
+        try await BackgroundProcess(layout: ClusterLayout(nodeToStop), console: self.console).start(
+            nodeToStop.upArguments
+        )
+        try await ServiceUnit(nodeToStop)?.takeOver(console: self.console, logger: self.logger)
     }
 
     private func confirmReplacing(on node: String) throws {
@@ -90,11 +92,11 @@ struct WorkerRestore {
     private func run(on node: LocalNode) async throws {
         if self.replaces { try self.confirmReplacing(on: node.name) }
         let arguments =
-            ["restore", LocalRestore.absolute(self.path), "--force", "--data-dir", node.options.dataDirectory]
-            + (self.keyFile.map { ["--key-file", LocalRestore.absolute($0)] } ?? [])
+            ["restore", Files.absolute(self.path), "--force", "--data-dir", node.options.dataDirectory]
+            + (self.keyFile.map { ["--key-file", Files.absolute($0)] } ?? [])
             + (self.replaces ? ["--volumes"] : [])
         for line in try await node.martlet(arguments).split(separator: "\n")
-        where line.contains(" volume") && !line.hasPrefix("This stops") {
+        where line.contains(" volume") && !["This stops", "Warning: the backup"].contains(where: line.hasPrefix) {
             self.console.line(String(line))
         }
     }

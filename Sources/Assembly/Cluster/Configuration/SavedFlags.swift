@@ -15,9 +15,17 @@ struct SavedFlags: Sendable {
     /// The saved flags by name; none on a machine that has not been a node.
     var flags: [String: String] { Self.flags(in: self.file.text ?? self.uncheckedText ?? self.spare.text ?? "") }
 
+    /// True if there are no saved flags. Files that cannot be read may have some.
+    var isBlank: Bool {
+        guard let names = try? Files.names(inOptional: self.dataDirectory) else { return false }
+        return self.flags.isEmpty && (self.file.text != nil || !names.contains("node-flags"))
+    }
+
     /// The file's text if an earlier version has written it, which begins with a flag instead of a checksum.
     private var uncheckedText: String? {
-        Files.line(self.file.path).flatMap { $0.prefix { $0 != "\n" }.contains("=") && !$0.hasPrefix("#") ? $0 : nil }
+        guard let text = Files.line(self.file.path), !text.hasPrefix("#") else { return nil }
+        let firstLine = text.prefix { $0 != "\n" }
+        return firstLine.contains("=") ? text : nil
     }
 
     /// A sentence if the file is lost or damaged, and its copy is used instead.

@@ -53,14 +53,18 @@ struct Remedies: Codable, Sendable {
     ///   - salvage: the step that may save what the store holds.
     func replaceStore(others: [NodeStatus.Member], salvage: RemedyStep? = nil) -> [RemedyStep] {
         let answering = others.filter { $0.failure == nil }
-        if let sponsor = answering.first(where: \.knowsLeader) { return self.rejoin(through: sponsor.name) }
-        guard !others.isEmpty else { return salvage.map { [$0, self.restore.only(if: .dataLost)] } ?? [self.restore] }
-        let heir = answering.max { $0.revision ?? 0 < $1.revision ?? 0 }?.name
+        let sound = answering.filter(\.isSound)
+        if let sponsor = (sound + answering).first(where: \.knowsLeader) { return self.rejoin(through: sponsor.name) }
+        let heir = (sound.isEmpty ? answering : sound).max { ($0.revision ?? 0) < ($1.revision ?? 0) }?.name
         let recovery = heir.map { [self.martlet("recover", on: $0)] + self.rejoin(through: $0) }
+        let lastResort = recovery ?? [salvage ?? self.restore]
         let silent = others.filter { $0.failure != nil }.map { RemedyStep(action: .restoreMachine, node: $0.name) }
-        guard !silent.isEmpty else { return recovery ?? [] }
-        // The next start finds the others, and rebuilds the store or says how to join them.
-        return silent + [self.start] + (recovery ?? [salvage ?? self.restore]).map { $0.only(if: .machineLost) }
+        guard silent.isEmpty else {
+            // The next start finds the others, and rebuilds the store or says how to join them.
+            return silent + [self.start] + lastResort.map { $0.only(if: .machineLost) }
+        }
+        let election = RemedyStep.wait("ask again when the other members have elected a leader")
+        return (others.count > 1 ? [election] : []) + lastResort.map { $0.only(if: .dataLost) }
     }
 
     private func runPrinted(on node: String? = nil, adding flags: [String] = []) -> RemedyStep {
@@ -79,12 +83,13 @@ struct Remedies: Codable, Sendable {
 
 extension Remedies {
     /// Looks up what the commands need to know of a node. Blocks.
-    init(_ options: ClusterOptions) {
+    /// - Parameter backup: the newest backup, which only `restore` needs.
+    init(_ options: ClusterOptions, backup: NodeStatus.Record? = nil) {
         self.init(
             dataDirectory: options.dataDirectory,
             nodeName: options.nodeName,
             isService: ServiceUnit(options) != nil,
-            backup: options.lastBackup.flatMap { Files.exists($0.path) ? $0.path : nil },
+            backup: backup?.isGone == true ? nil : backup?.path,
             backupKeyFile: options.backupSchedule?.keyFile
         )
     }

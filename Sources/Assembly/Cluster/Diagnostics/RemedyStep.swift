@@ -22,8 +22,8 @@ struct RemedyStep: Codable, Hashable, Sendable {
         case manual
     }
 
-    /// A fact that only the operator knows. Steps with different conditions are alternatives, of which the first loses
-    /// the least.
+    /// A fact that only the operator knows. Steps with different conditions are alternatives, and those that come
+    /// earlier risk less data.
     enum Condition: String, Codable, Sendable {
         /// The machines that the finding is about will not come back.
         case machineLost

@@ -38,6 +38,10 @@ struct MemberRebuild: Sendable {
         return room / 2 > UInt64(clamping: sponsor.sizeBytes ?? 0) ? sponsor : nil
     }
 
+    private func surveyOthers() async -> [NodeStatus.Member] {
+        await StoreMembership.surveyOthers(of: self.identity.options, logger: self.logger)
+    }
+
     /// False if the store has no peers, or was rebuilt a short time ago.
     private var isAllowed: Bool {
         guard !ClusterLayout(self.identity.options).otherMembers.lines.isEmpty else { return false }
@@ -51,7 +55,7 @@ struct MemberRebuild: Sendable {
         let membership = try StoreMembership(self.identity.options, logger: self.logger)
         let deadline = self.clock.steady() + Self.patience
         while self.clock.steady() < deadline {
-            let sponsor = self.sponsor(among: await membership.surveyOthers())
+            let sponsor = self.sponsor(among: await self.surveyOthers())
             if let url = membership.others.first(where: { $0.name == sponsor?.name })?.url {
                 self.logger.error(
                     "the store is damaged: setting it aside, and copying that of the other control planes",
@@ -76,7 +80,7 @@ struct MemberRebuild: Sendable {
         while true {
             try await self.clock.tick(every: NodeComponents.followInterval)
             guard member.hasDamagedValues else { continue }
-            let others = try await StoreMembership(self.identity.options, logger: self.logger).surveyOthers()
+            let others = await self.surveyOthers()
             let sound = others.filter(\.isSound).map(\.name)
             await member.resign { sound.contains($0.name) }
             guard self.isAllowed, self.sponsor(among: others) != nil else { continue }

@@ -2,6 +2,10 @@ package import Logging
 
 /// The recovery from a lost quorum, which makes this control plane the only member of the store (`martlet recover`).
 package struct QuorumRecovery {
+    /// The next step for a control plane whose cluster is served by others.
+    static let joiningAdvice =
+        "To join it, run `martlet stop` here, and the line that `martlet certs upload` prints there"
+
     private let confirmation: ConfirmationFlag
     private let logger: Logger
 
@@ -14,8 +18,7 @@ package struct QuorumRecovery {
     /// Throws if control planes that this one does not know serve its cluster, as after a restore on a new machine.
     static func checkHasNoSuccessor(_ options: ClusterOptions, logger: Logger) async throws {
         let authorityPEM = try SharedKeys(directory: ClusterLayout(options).pki).authorityPEM
-        let advice = "To join it, run `martlet stop` here, and the line that `martlet certs upload` prints there"
-        try await options.checkEndpointIsNotServed(trusting: authorityPEM, advice: advice, logger: logger)
+        try await options.checkEndpointIsNotServed(trusting: authorityPEM, advice: Self.joiningAdvice, logger: logger)
     }
 
     /// Says what will be lost, asks for confirmation, and restarts the node with a store of one member.
@@ -33,9 +36,7 @@ package struct QuorumRecovery {
                 "this is the only control plane, with no quorum to lose: if it is stopped, run `martlet up --detach`"
             )
         }
-        let hasQuorum = try await console.step("looking for a quorum") {
-            await membership.healthyCount(of: [options.storeClientURL] + others.map(\.url)) > 0
-        }
+        let hasQuorum = try await console.step("looking for a quorum") { await membership.hasQuorum() }
         guard !hasQuorum else {
             throw BootstrapError(
                 .badOption,

@@ -26,9 +26,9 @@ enum StoreFault: Error, Codable, Hashable {
 
     /// Returns the finding, with the remedy that fits the state of the other members now.
     func finding(_ options: ClusterOptions, logger: Logger) async -> Finding {
-        let others = await (try? StoreMembership(options, logger: logger))?.surveyOthers() ?? []
-        let path = ClusterLayout(options).store
-        return self.finding(at: path, others: others, Remedies(options))
+        async let others = StoreMembership.surveyOthers(of: options, logger: logger)
+        let remedies = Remedies(options, backup: await options.lastBackup())
+        return self.finding(at: ClusterLayout(options).store, others: await others, remedies)
     }
 
     /// Returns the finding. It does no I/O.

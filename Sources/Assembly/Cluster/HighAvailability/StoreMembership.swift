@@ -33,8 +33,10 @@ struct StoreMembership: Sendable {
     }
 
     /// The other members as this control plane knew them last.
-    var others: [Peer] {
-        self.layout.otherMembers.lines.map { $0.split(separator: " ").map(String.init) }.filter { $0.count == 2 }
+    var others: [Peer] { Self.others(in: self.layout) }
+
+    private static func others(in layout: ClusterLayout) -> [Peer] {
+        layout.otherMembers.lines.map { $0.split(separator: " ").map(String.init) }.filter { $0.count == 2 }
             .map { ($0[0], $0[1]) }
     }
 
@@ -86,9 +88,21 @@ struct StoreMembership: Sendable {
         }
     }
 
-    /// Asks the other members for their states, all at the same time.
-    func surveyOthers() async -> [NodeStatus.Member] {
-        await self.others.mapAtOnce { await self.survey($0.name, at: [$0.url]) }
+    /// Asks the other members for their states, all at the same time. If this control plane's certificate is unusable,
+    /// they count as silent: it must not take itself for the only one.
+    static func surveyOthers(of options: ClusterOptions, logger: Logger) async -> [NodeStatus.Member] {
+        await Self.others(in: ClusterLayout(options)).mapAtOnce { other in
+            do {
+                return await (try StoreMembership(options, logger: logger)).survey(other.name, at: [other.url])
+            } catch {
+                return NodeStatus.Member(name: other.name, failure: "\(error)")
+            }
+        }
+    }
+
+    /// True if this member, or another that it knows, answers as part of a quorum.
+    func hasQuorum() async -> Bool {
+        await self.healthyCount(of: [self.options.storeClientURL] + self.others.map(\.url)) > 0
     }
 
     /// The number of the members at these URLs that answer as part of a quorum.

@@ -27,9 +27,12 @@ struct StoreRecord: Sendable {
     var lastFault: StoreFault? {
         get { try? JSONFile.read(StoreFault.self, at: self.faultPath) }
         nonmutating set {
-            let path = self.faultPath
             // A full disk only leaves the record out of date, and is a finding of its own.
-            try? newValue.map { try JSONFile.write($0, to: path, durable: false) } ?? Files.remove(path)
+            if let newValue {
+                try? JSONFile.write(newValue, to: self.faultPath, durable: false)
+            } else {
+                try? Files.remove(self.faultPath)
+            }
         }
     }
 

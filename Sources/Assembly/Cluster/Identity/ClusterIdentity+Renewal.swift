@@ -73,12 +73,7 @@ extension ClusterIdentity {
         let profile = self.profile(certificate, now: now)
         // If either file is missing or unreadable, the pair counts as missing.
         var saved = try? KeyPair.read(certificatePath: "\(path).crt", keyPath: "\(path).key")
-        // TLS checks parts of a key that the CA does not, such as its copy of the public key.
-        if self.keepsFiles, let pair = saved, pair != inUse,
-            (try? RenewableCertificate(chainPEM: "", privateKeyPEM: "").renew(pair)) == nil
-        {
-            saved = nil
-        }
+        if self.keepsFiles, saved != inUse, saved?.isUsableForTLS == false { saved = nil }
         let flaw = authority.flaw(of: saved, for: profile, at: now)
         if let saved, flaw == nil { return saved }
         let kept = authority.flaw(of: inUse, for: profile, at: now) == nil ? inUse : nil

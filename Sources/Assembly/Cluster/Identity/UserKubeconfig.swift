@@ -26,7 +26,7 @@ struct UserKubeconfig: Equatable, Sendable {
         let named = CurrentProcess.environment("KUBECONFIG")?.split(separator: ":").first.map(String.init)
         guard let path = named ?? home.map({ "\($0)/.kube/config" }) else { return nil }
         return UserKubeconfig(
-            path: path.hasPrefix("/") ? path : "\(CurrentProcess.directory ?? "")/\(path)",
+            path: Files.absolute(path),
             user: sudoer?.pw_uid ?? getuid(),
             group: sudoer?.pw_gid ?? getgid()
         )

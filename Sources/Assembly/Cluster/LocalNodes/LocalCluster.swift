@@ -177,9 +177,9 @@ package struct LocalCluster: Sendable {
     /// True until a node has been set up, and so while all settings can still be changed.
     private var isBlank: Bool {
         let directory = "\(self.options.dataDirectory)/nodes"
-        return ((try? Files.names(in: directory)) ?? []).allSatisfy {
-            SavedFlags(dataDirectory: "\(directory)/\($0)").flags.isEmpty
-        }
+        // What cannot be read is not known to be blank.
+        guard let nodes = try? Files.names(inOptional: directory) else { return false }
+        return nodes.allSatisfy { SavedFlags(dataDirectory: "\(directory)/\($0)").isBlank }
     }
 
     /// Takes down what a failed first start has made, and forgets its settings.

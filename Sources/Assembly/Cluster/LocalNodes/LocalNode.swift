@@ -168,8 +168,8 @@ package struct LocalNode: Sendable {
             if arguments.first == "up", let refusal = record.findings.first {
                 throw BootstrapError(.process, refusal.on(self.name))
             }
-            let cause = error.complaint.firstRange(of: "Error: ").map { error.complaint[$0.upperBound...] }
-            throw BootstrapError(.process, "\(self.name): \(cause ?? error.description[...])")
+            let cause = BootstrapError.message(in: error.complaint) ?? error.description
+            throw BootstrapError(.process, "\(self.name): \(cause)")
         }
     }
 

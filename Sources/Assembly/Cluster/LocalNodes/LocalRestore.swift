@@ -105,21 +105,16 @@ struct LocalRestore {
             self.cluster.virtualIP.map { "--control-plane-vip=\($0)" }
             ?? "--control-plane-endpoint=\(node.options.ownEndpoint)"
         let arguments =
-            ["restore", Self.absolute(self.path), "--force", endpoint] + node.ownArguments
-            + (self.keyFile.map { ["--key-file", Self.absolute($0)] } ?? []) + (replacesVolumes ? ["--volumes"] : [])
+            ["restore", Files.absolute(self.path), "--force", endpoint] + node.ownArguments
+            + (self.keyFile.map { ["--key-file", Files.absolute($0)] } ?? []) + (replacesVolumes ? ["--volumes"] : [])
         let (mark, identity) = (self.cluster.restoreMark, "\(ClusterLayout(node.options).store)/identity")
         let (wasMarked, store) = (!mark.lines.isEmpty, Files.identity(of: identity)?.inode)
-        try mark.write([Self.absolute(self.path)])
+        try mark.write([Files.absolute(self.path)])
         do {
             return try await node.martlet(arguments)
         } catch  where !wasMarked && Files.identity(of: identity)?.inode == store {
             try Files.remove(mark.path)
             throw BootstrapError(.process, "\(error)\nNothing was restored. `martlet up` starts the cluster as it was")
         }
-    }
-
-    /// Commands on a node begin at `/`.
-    static func absolute(_ path: String) -> String {
-        path.hasPrefix("/") ? path : "\(CurrentProcess.directory ?? "")/\(path)"
     }
 }

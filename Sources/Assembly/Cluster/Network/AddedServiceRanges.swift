@@ -49,7 +49,7 @@ final class AddedServiceRanges: Sendable {
     private static func free(_ ranges: Set<CIDR>, _ options: ClusterOptions, logger: Logger) throws -> Set<CIDR> {
         // A CNI provider's links and routes cannot be told from the machine's.
         guard !ranges.isEmpty, !options.hasExternalNetwork else { return ranges }
-        var networks = try HostNetworks.read(besides: options, hasStarted: true)
+        var networks = try HostNetworks.readWithoutServices(besides: options, hasStarted: true)
         networks.uses += options.podRanges.map { .init(range: $0, description: "the pod CIDR \($0)") }
         return ranges.filter { range in
             guard let use = networks.use(of: range) else {

@@ -14,13 +14,31 @@ struct HostNetworks {
     private static let resolverPaths = ["/etc/resolv.conf", "/run/systemd/resolve/resolv.conf"]
 
     var uses: [Use]
-    /// The number of other clusters whose Services are served on this machine.
-    var otherClusterCount = 0
+    /// True if another cluster's Services are served on this machine.
+    var hasOtherCluster = false
 
-    /// Reads the networks of the links, the routes, the name servers and the Services of other clusters.
+    /// Reads the networks of the links, the routes, the name servers and the Services of other clusters. For the last,
+    /// it waits for other programs, so a node that runs uses `readWithoutServices` instead.
     /// - Parameter hasStarted: true if the cluster exists, so that somebody may have added routes to its ranges, or
     ///   made its DNS the machine's name server.
     static func read(besides options: ClusterOptions, hasStarted: Bool) throws -> HostNetworks {
+        var networks = try Self.readWithoutServices(besides: options, hasStarted: hasStarted)
+        // Local nodes have their Services in their own namespaces, and a kube-proxy may be this cluster's own.
+        let proxies = (options.localNodes == nil ? OtherServiceProxy.all(besides: options.tableName) : [])
+            .filter { !$0.isKubeProxy || !options.skippedPhases.contains(.proxy) }
+        for proxy in proxies {
+            networks.uses += proxy.addresses.compactMap { address in
+                CIDR(address: address, prefixLength: address.family.bits).map {
+                    Use(range: $0, description: "the Service \(address) of another cluster, in \(proxy.place)")
+                }
+            }
+        }
+        networks.hasOtherCluster = !proxies.isEmpty
+        return networks
+    }
+
+    /// Reads only the networks of the links, the routes and the name servers.
+    static func readWithoutServices(besides options: ClusterOptions, hasStarted: Bool) throws -> HostNetworks {
         let own = [options.bridgeName, options.tunnelName, "mnodes" + options.suffix]
         let links = try HostLinks().links.sorted { $0.key < $1.key }
         var uses = links.filter { !own.contains($0.key) }.flatMap { name, link in
@@ -47,24 +65,15 @@ struct HostNetworks {
                 uses.append(Use(range: range, description: "the name server \(words[1]) in \(path)"))
             }
         }
-        // Local nodes have their Services in their own namespaces, and a kube-proxy may be this cluster's own.
-        let proxies = (options.localNodes == nil ? OtherServiceProxy.all(besides: options.tableName) : [])
-            .filter { !$0.isKubeProxy || !options.skippedPhases.contains(.proxy) }
-        for proxy in proxies {
-            uses += proxy.addresses.compactMap { address in
-                CIDR(address: address, prefixLength: address.family.bits).map {
-                    Use(range: $0, description: "the Service \(address) of another cluster, in \(proxy.place)")
-                }
-            }
-        }
-        return HostNetworks(uses: uses, otherClusterCount: proxies.count)
+        return HostNetworks(uses: uses)
     }
 
-    /// The node ports for a further cluster, below those of the others; nil for the first one, which has the default.
-    var freeNodePorts: String? {
-        guard self.otherClusterCount > 0 else { return nil }
-        // The kubelets' and proxies' ports lie above 10,000.
-        let first = 30_000 - 2000 * min(self.otherClusterCount, 9)
+    /// Returns the node ports for a further cluster; nil for the first one, which has the default. The rules of other
+    /// clusters do not tell their ranges of ports, so the range follows from the Service CIDR, which no other has.
+    func freeNodePorts(serviceRange: CIDR) -> String? {
+        guard self.hasOtherCluster else { return nil }
+        let candidates = RangeKind.services.candidates(serviceRange.family)
+        let first = 28_000 - 2000 * (candidates.firstIndex(of: serviceRange) ?? candidates.count)
         return "\(first)-\(first + 1999)"
     }
 
@@ -133,9 +142,8 @@ extension ClusterConfiguration {
             self.choices += networks.collisions(kind, of: options).map { "The default \($0), so it is \(chosen) here." }
         }
         let flag = Setting.Component.apiServer.flag("service-node-port-range")
-        guard self.flags[flag] == nil, let ports = former == nil ? networks.freeNodePorts : former?[flag] else {
-            return
-        }
+        let free = try self.options().serviceRanges.first.flatMap(networks.freeNodePorts)
+        guard self.flags[flag] == nil, let ports = former == nil ? free : former?[flag] else { return }
         self.flags[flag] = ports
         self.choices.append(
             "Another cluster on this machine may use the default node ports, so they are \(ports) here."

@@ -69,7 +69,7 @@ final class NetworkFollower {
 
     private func reportCollisions() {
         guard !self.options.hasExternalNetwork,
-            let networks = try? HostNetworks.read(besides: self.options, hasStarted: true)
+            let networks = try? HostNetworks.readWithoutServices(besides: self.options, hasStarted: true)
         else { return }
         let found = RangeKind.allCases.flatMap { networks.collisions($0, of: self.options) }
         for collision in found where !self.collisions.contains(collision) {

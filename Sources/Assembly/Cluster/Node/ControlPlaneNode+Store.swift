@@ -48,13 +48,24 @@ extension ControlPlaneNode {
                 }
             } catch {
                 guard let fault = StoreFault(error, wasForced: self.options.forcesNewCluster) else { throw error }
-                if case .damaged(let cause, _) = fault, try await self.rebuild.run(because: cause) { continue }
+                if case .damaged(let cause, _) = fault, try await self.rebuildStore(because: cause) { continue }
                 if case .superseded(let name) = fault {
                     await Self.attempt(self.logger) { try record.noteSuccessor(name) }
                 }
                 record.lastFault = fault
                 throw BootstrapError(.file, await fault.finding(self.options, logger: self.logger))
             }
+        }
+    }
+
+    /// Returns false if the store has not been rebuilt. A failure is only logged, so that it does not hide the damage.
+    private func rebuildStore(because cause: String) async throws -> Bool {
+        do {
+            return try await self.rebuild.run(because: cause)
+        } catch {
+            try Task.checkCancellation()
+            self.logger.of("store").error("failed to rebuild the store", metadata: [LogKey.error: "\(error)"])
+            return false
         }
     }
 

@@ -27,7 +27,7 @@ package final class ImageImport: Sendable {
         // Standard input can be read only once.
         let copy = self.path == Self.standardInput && !stores.isEmpty ? try await self.saveInput(in: stores[0]) : nil
         defer { withExtendedLifetime(copy) {} }
-        let source = copy.map { "/proc/self/fd/\($0.number)" } ?? self.path
+        let source = copy.map { $0.procPath } ?? self.path
         let size = (try? FileStamp(source)).map { " of \($0.sizeBytes >> 20)" } ?? ""
         var images: [ImageRecord] = []
         for (index, store) in stores.enumerated() {

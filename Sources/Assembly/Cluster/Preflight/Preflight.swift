@@ -62,11 +62,8 @@ struct Preflight {
             if !isRunning, findings.isEmpty { try self.checkSettings() }
             return findings.map { finding in
                 guard let start = finding.what.firstRange(of: "(Debian: ")?.upperBound else { return finding }
-                return Finding(
-                    .preflight,
-                    finding.what,
-                    remedy: "apt install \(finding.what[start...].prefix { $0 != ")" })"
-                )
+                let packages = finding.what[start...].prefix { $0 != ")" }
+                return Finding(.preflight, finding.what, steps: [.run("apt install \(packages)")])
             }
         } catch {
             return [Finding(refusal: error, start: Remedies(self.options).start)]

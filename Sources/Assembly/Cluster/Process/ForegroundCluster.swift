@@ -33,7 +33,7 @@ struct ForegroundCluster {
         self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")
         for remark in self.configuration.choices + self.configuration.remarks { self.console.line("Note: \(remark)") }
         for line in NodeProxies(ClusterLayout(self.options)).summary { self.console.line(line) }
-        BackupSchedule.prepare(for: self.options, console: self.console)
+        BackupSchedule.reviewAtStart(for: self.options, console: self.console)
         for topic in FindingRecord.Topic.allCases where topic != .backup {
             FindingRecord(ClusterLayout(self.options), topic).write([])
         }

@@ -29,7 +29,7 @@ struct SubPath {
             // A regular file can be the mount point for anything but a directory.
             try pod.write([], to: target, mode: 0o640)
         }
-        try system.mount(Mount(source: "/proc/self/fd/\(place.number)", target: target, flags: .bind))
+        try system.mount(Mount(source: place.procPath, target: target, flags: .bind))
     }
 
     /// Opens the subpath. Symlinks are followed as long as they stay in the volume.
@@ -84,7 +84,7 @@ struct SubPath {
                 throw SyscallError(call: "mkdirat", object: "\(place.path ?? present)/\(name)", errno: Glibc.errno)
             }
             place = try Self.open(String(name), in: place)
-            try Files.setMode("/proc/self/fd/\(place.number)", mode)
+            try Files.setMode(place.procPath, mode)
         }
     }
 

@@ -61,7 +61,7 @@ struct VolumeOwnership: Sendable {
                 guard error.errno == ENOENT else { throw error }
             }
         }
-        let path = "/proc/self/fd/\(place.number)"
+        let path = place.procPath
         if fchownat(place.number, "", status.st_uid, self.group, Self.emptyPath) != 0 {
             let errno = Glibc.errno
             refusal = refusal ?? SyscallError(call: "fchownat", object: place.path ?? "", errno: errno)

@@ -67,6 +67,7 @@ extension ImageStore {
 
     private func pullAgainIfSwept(_ reference: ImageReference, _ sources: Sources) async throws -> ImageRecord {
         // The workers start while the registry is asked. A name that is known mostly has no new layer to unpack.
+        // A failure is ignored here, since the first use of a worker starts one again and throws.
         async let _ = BlockingWork.run {
             try sources.inspector.prepare()
             if try self.find(reference.description) == nil { try self.workers.startSpare() }

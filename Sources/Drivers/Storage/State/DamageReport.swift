@@ -31,7 +31,7 @@ package final class DamageReport: Sendable {
         self.path = path
     }
 
-    /// The pieces that were found damaged.
+    /// The damage that was found, by piece.
     var findings: [Piece: Finding] { self.state.withLock { $0.known } }
 
     /// Sets the callback for newly found damage. It runs on the reader's thread and must not block.

@@ -18,3 +18,8 @@ extension RenewableCertificate {
         try self.renew(chainPEM: pair.certificatePEM, privateKeyPEM: pair.privateKeyPEM)
     }
 }
+
+extension KeyPair {
+    /// True if TLS accepts the pair. It checks parts of a key that a CA does not, such as its copy of the public key.
+    package var isUsableForTLS: Bool { (try? RenewableCertificate(nil).renew(self)) != nil }
+}

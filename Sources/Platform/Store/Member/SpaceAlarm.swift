@@ -44,6 +44,14 @@ final class SpaceAlarm: Sendable {
 }
 
 extension StoreMember {
+    /// The time after an alarm in which objects are still expected to be deleted.
+    private static let emptyingTime = Duration.seconds(60)
+
+    /// The size above which `martlet status` calls the store nearly full.
+    private var nearlyFullBytes: Int { self.quotaBytes / 10 * 9 }
+    /// The size below which an alarm ends.
+    private var roomyBytes: Int { self.quotaBytes / 20 * 19 }
+
     /// Lets a full store take writes again as soon as objects are deleted or the quota is raised. etcd leaves that to
     /// an operator. Runs until the task is cancelled.
     package func reclaimSpace(clock: any WallClock) async throws {
@@ -53,8 +61,8 @@ extension StoreMember {
             do {
                 try await self.reclaimSpaceOnce()
                 // The first deletions end the alarm. The space of the later ones would stay in use for minutes.
-                let isBeingEmptied = lastAlarm.map { clock.steady() - $0 < .seconds(60) } ?? false
-                if isBeingEmptied, try self.state.sizeInUse() > self.quotaBytes / 10 * 9 {
+                let isBeingEmptied = lastAlarm.map { clock.steady() - $0 < Self.emptyingTime } ?? false
+                if isBeingEmptied, try self.state.sizeInUse() > self.nearlyFullBytes {
                     try await self.dropHistory()
                 }
                 self.logger.succeeded(to: "reclaim space in the store")
@@ -71,7 +79,7 @@ extension StoreMember {
     /// and one that is full nevertheless raises its alarm again.
     func reclaimSpaceOnce() async throws {
         guard self.status.now.hasSpaceAlarm else { return }
-        guard try self.state.sizeInUse() < self.quotaBytes / 20 * 19 else { return try await self.dropHistory() }
+        guard try self.state.sizeInUse() < self.roomyBytes else { return try await self.dropHistory() }
         _ = try await self.submit(.alarm(.deactivate(member: 0, kind: .noSpace)))
         self.logger.notice("the store has room again")
     }

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Linux
 
 /// A thread of its own for calls that block, such as `fdatasync`.
 enum StoreThread {
@@ -10,9 +11,14 @@ enum StoreThread {
         }
     }
 
-    /// Runs `body` on a new thread, which ends with it. `name` says in an error what it is for.
+    /// Runs `body` on a new thread, which ends with it. `name`, which begins with `store-`, shows in /proc.
     static func start(_ name: String, _ body: @escaping @Sendable () -> Void) throws(StoreError) {
-        let boxed = Unmanaged.passRetained(Body(body))
+        let boxed = Unmanaged.passRetained(
+            Body {
+                CurrentProcess.setName(name)
+                body()
+            }
+        )
         var thread = pthread_t()
         let result = pthread_create(
             &thread,

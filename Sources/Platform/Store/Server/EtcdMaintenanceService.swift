@@ -50,7 +50,7 @@ struct EtcdMaintenanceService: Sendable {
             // Anybody may ask for the status, also users who may not list keys.
             guard !self.member.auth.isEnabled else { return }
             let damaged = self.member.damagedKeys.prefix(Self.damagedKeysMax)
-            response.errors += damaged.map { StoreMember.damagedKeyPrefix + $0.debugDescription }
+            response.errors += damaged.map { "damaged key: \($0.debugDescription)" }
         }
     }
 

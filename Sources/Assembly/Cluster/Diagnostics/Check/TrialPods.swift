@@ -254,8 +254,8 @@ struct TrialPods: Sendable {
             }
             return nil
         } catch {
-            let remedy = "kubectl delete namespace \(self.name)"
-            return Finding(.trialFailed, "the check's namespace was not deleted", cause: "\(error)", remedy: remedy)
+            let steps = [RemedyStep.run("kubectl delete namespace \(self.name)")]
+            return Finding(.trialFailed, "the check's namespace was not deleted", cause: "\(error)", steps: steps)
         }
     }
 }

@@ -140,14 +140,13 @@ extension NodeStatus {
         guard let early = self.certificates.first(where: { $0.notBefore > self.time }) else { return findings }
         let what = "this machine's clock is \(offset(self.time &- early.notBefore)) the certificate \(early.name)"
         let reason = "the clock is wrong now, or was when the certificate was issued"
-        return findings + [
-            Finding(
-                .clockWrong,
-                what,
-                cause: reason,
-                steps: [RemedyStep(action: .setClock, text: "\(Self.setClock); if it is right: martlet certs renew")]
-            )
-        ]
+        let steps = [RemedyStep(action: .setClock, text: Self.setClock)] + self.renewal.map { $0.only(if: .clockRight) }
+        return findings + [Finding(.clockWrong, what, cause: reason, steps: steps)]
+    }
+
+    /// The steps that give this node new certificates.
+    private var renewal: [RemedyStep] {
+        self.role == NodeRole.worker.rawValue ? self.remedies.rejoinAsWorker() : [self.remedies.martlet("certs renew")]
     }
 
     private var certificateFindings: [Finding] {
@@ -158,13 +157,11 @@ extension NodeStatus {
                 return nil
             }
             let when = rest < 0 ? "expired \(TextColumns.age(0 &- rest)) ago" : "expires in \(TextColumns.age(rest))"
-            let isWorker = self.role == NodeRole.worker.rawValue
-            let renewal = isWorker ? self.remedies.rejoinAsWorker() : [self.remedies.martlet("certs renew")]
             return Finding(
                 .certificateExpiring,
                 "the certificate \(certificate.name) \(when)",
                 cause: certificate.isAuthority ? nil : "the node was off when it was due, or the clock is wrong",
-                steps: certificate.isAuthority ? [.manual("rotate it: see `martlet certs --help`")] : renewal
+                steps: certificate.isAuthority ? [.manual("rotate it: see `martlet certs --help`")] : self.renewal
             )
         }
     }

@@ -31,7 +31,9 @@ extension NodeStatus {
         let returns = silent.map { RemedyStep(action: .restoreMachine, node: $0.name) }
         let names = silent.map(\.name)
         // This member serves no client until it has had a quorum, so its own silence does not count.
-        guard silent.isEmpty || (self.store.count - silent.count) * 2 > self.store.count else {
+        let hasMajority = (self.store.count - silent.count) * 2 > self.store.count
+        // A silent learner looks like a voter, but the others keep their leader without it.
+        guard silent.isEmpty || hasMajority || self.store.contains(where: \.knowsLeader) else {
             let recovery = [
                 self.remedies.martlet("recover"), .run("kubectl delete node \(names.joined(separator: " "))"),
             ]
@@ -83,6 +85,12 @@ extension NodeStatus {
             return Finding(.storeFull, "the store refuses writes", cause: alarm, steps: [isOverQuota ? room : space])
         }
         if let error = member.alarms.first {
+            guard !member.knowsLeader else {
+                // All members repeat the alarm of a damaged one, which has its own finding if it answers.
+                guard !self.store.contains(where: \.isDamaged) else { return nil }
+                let remedy = "run `martlet status` on the control plane that it names"
+                return Finding(.storeDamaged, "\(name) reports an error", cause: error, remedy: remedy)
+            }
             let step = RemedyStep.wait("mend the other findings; the members then elect a leader by themselves")
             return Finding(.quorumLost, "\(name) reports an error", cause: error, steps: [step])
         }

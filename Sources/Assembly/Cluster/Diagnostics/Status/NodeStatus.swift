@@ -60,6 +60,8 @@ struct NodeStatus: Codable, Sendable {
         var time: Int64
         var path: String
         var summary: String?
+        /// True if the file is no longer at `path`.
+        var isGone: Bool?
     }
 
     /// The extent of the history of objects.

@@ -44,7 +44,8 @@ package struct StatusSurvey: Sendable {
         var status = self.blankStatus
         status.process = self.node.process
         let isRunning = status.process != nil
-        status.remedies = Remedies(self.options)
+        status.lastBackup = await self.options.lastBackup()
+        status.remedies = Remedies(self.options, backup: status.lastBackup)
         async let preflight = Preflight(options: self.options).findings(isRunning: isRunning)
         async let obstacles = StartObstacles(options: self.options, logger: self.node.logger).findings(
             isRunning: isRunning
@@ -144,7 +145,8 @@ package struct StatusSurvey: Sendable {
         if self.options.isWorker, case .failure(let error) = await nodes {
             status.isNodeDeleted = (error as? StatusError)?.isNotFound == true
             // A wrong clock makes a good certificate look bad, too.
-            let isClockRight = status.clockSkewSeconds?.magnitude ?? 0 <= ServerGreeting.clockSkewSecondsMax
+            let skew = status.clockSkewSeconds?.magnitude ?? 0
+            let isClockRight = skew <= ServerGreeting.clockSkewSecondsMax
             status.distrustsServer =
                 isClockRight && (error as? TransportError)?.handshakeProblem == .untrustedCertificate
         }
@@ -264,7 +266,6 @@ package struct StatusSurvey: Sendable {
 
     private func addRecords(to status: inout NodeStatus) {
         let layout = self.node.layout
-        status.lastBackup = self.options.lastBackup
         status.backupIntervalSeconds = self.options.backupSchedule?.intervalSeconds
         guard let path = CrashDirectory(path: layout.crashes).reports.last, let file = try? FileStatus(path) else {
             return
@@ -272,25 +273,5 @@ package struct StatusSurvey: Sendable {
         let summary = SavedLines(path: path).lines.filter { $0.hasPrefix("process: ") || $0.hasPrefix("cause: ") }
             .map { $0.drop { $0 != " " }.dropFirst() }.joined(separator: ", ")
         status.lastCrash = .init(time: Int64(file.modifiedSeconds), path: path, summary: summary)
-    }
-}
-
-extension ClusterOptions {
-    /// The newest backup that this node has made, by hand or by its schedule. Blocks.
-    var lastBackup: NodeStatus.Record? {
-        var records: [NodeStatus.Record] = []
-        let noted = ClusterLayout(self).lastBackup.lines
-        if noted.count == 2, let time = Int64(noted[0]) { records.append(.init(time: time, path: noted[1])) }
-        guard let directory = self.backupSchedule?.directory else { return records.first }
-        let series = BackupSeries(self, directory: directory)
-        if let last = series.entries.last {
-            records.append(.init(time: last.seconds, path: "\(directory)/\(last.name)"))
-        }
-        // A file's name proves nothing, but it is all there is if the store and the note are lost.
-        let named = BackupSchedule.backups(among: (try? Files.names(in: directory)) ?? [], node: self.nodeName)
-        if records.isEmpty { records = named.map { .init(time: $0.seconds, path: "\(directory)/\($0.name)") } }
-        var newest = records.max { $0.time < $1.time }
-        newest?.summary = series.remarkOnOthers
-        return newest
     }
 }

@@ -19,6 +19,9 @@ package enum EncryptionFile {
         return YAMLWriter.text(configuration)
     }
 
+    /// Throws `EncryptionError` if the API server would refuse a configuration.
+    package static func validate(_ yaml: String) throws { _ = try EncryptionConfiguration(yaml: yaml) }
+
     /// Adds a new first key to each rule's first provider, if that has keys. The older keys still decrypt.
     /// - Parameters:
     ///   - isPrimary: false puts the key last, where it only decrypts.
@@ -29,7 +32,7 @@ package enum EncryptionFile {
         isPrimary: Bool = true,
         makeSecret: () -> [UInt8]
     ) throws -> (yaml: String, keyNames: [String]) {
-        _ = try EncryptionConfiguration(yaml: yaml)
+        try Self.validate(yaml)
         var file = try YAMLReader.value(Array(yaml.utf8))
         var names: [String] = []
         let rules = (file["resources"]?.array ?? []).map { (rule: JSONValue) -> JSONValue in
