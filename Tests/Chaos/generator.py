@@ -110,6 +110,9 @@ class Incidents:
         backup = Step("backup", node, {"volumes": "yes"})
         return [backup, *self._operation("restore", node, volumes="yes", disks="same")]
 
+    def replaced_control_plane(self):
+        return [Step("restore", self._control_plane(), {"disks": "new"})]
+
     def recovery(self):
         node = self._control_plane()
         lag = self._maybe(0.5, [Step("partition", node), Step("write", None, {"count": 100})])
@@ -139,6 +142,7 @@ class Incidents:
             self.missing_disk: 3 * (shape.own_disk != "none"), self.full_store: 1, self.damaged_file: 5,
             self.wrong_clock: 1, self.failing_backup_command: shape.backups == "scheduled", self.backup: 1,
             self.restore: 3, self.recovery: 2 * has_peers, self.departure: 2 * has_peers, self.rotation: 2,
+            self.replaced_control_plane: has_peers,
             self.upgrade: 1, self.changed_setting: 1, self.restored_worker: shape.volume not in self._control_planes,
         }
 

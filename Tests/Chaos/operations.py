@@ -4,6 +4,7 @@ import functools
 from cluster import COMMAND_SECONDS, printed_command
 from faults import need, need_awake
 from model import Violation
+from system import wait_for
 
 ROTATIONS = {
     "secrets": "secrets rotate", "ca": "certs rotate-ca", "store-ca": "certs rotate-store-ca",
@@ -73,6 +74,8 @@ def restore(cluster, machine, age=0, volumes="no", disks="same", interrupted=Non
     """Restores the newest backup, or one that is `age` backups older."""
     need_member(cluster, machine, as_control_plane=volumes == "no")
     need_awake(machine)
+    if disks == "new" and len(cluster.machines) > 1:
+        return restore_beside_quorum(cluster, machine)
     with_volumes = volumes == "yes" or disks == "new"
     # A backup's volumes are bound to the name of their node.
     kept = [each for each in cluster.backups.kept if each.has_volume_of(machine)]
@@ -80,7 +83,6 @@ def restore(cluster, machine, age=0, volumes="no", disks="same", interrupted=Non
     need(kept, f"no backup has the volumes of {machine}")
     chosen = kept[-1 - age % len(kept)]
     if disks == "new":
-        need(len(cluster.machines) == 1, "only a cluster's single node is replaced")
         replace_disks(cluster, machine)
     command = f"martlet restore {cluster.backups.bring(chosen, machine)}{' --volumes' * with_volumes}"
     # It must be refused while other control planes have a quorum.
@@ -92,13 +94,29 @@ def restore(cluster, machine, age=0, volumes="no", disks="same", interrupted=Non
         cluster.unfinished[machine] = lambda: finish_restore(cluster, machine, command)
 
 
+def restore_beside_quorum(cluster, machine):
+    """The operator replaces one of three control planes, and tries a restore where a join is due."""
+    need(machine.is_control_plane and machine is not cluster.volume_machine, f"{machine} cannot be replaced")
+    need(not cluster.causes() and set(cluster.control_planes) <= set(cluster.expected_machines), "something is wrong")
+    backup = cluster.backups.of_the_store[-1]
+    replace_disks(cluster, machine)
+    cluster.workload.writes.held_by.pop(machine.name, None)
+    wait_for(lambda: any(each.holds_virtual_ip() for each in cluster.expected_machines), IMPATIENT_SECONDS)
+    command = f"martlet restore {cluster.backups.bring(backup, machine)} --control-plane-endpoint {machine.address}"
+    # A backup from before a rotation cannot tell its cluster.
+    if not cluster.rotates_keys:
+        attempt_refused(cluster, machine, command)
+    cluster.unfinished[machine] = functools.partial(join, cluster, machine)
+
+
 def replace_disks(cluster, machine):
     with cluster.workload.lock:
         machine.power_off(syncs=False)
         for disk in machine.disks:
             disk.erase()
         cluster.backups.forget_disk_of(machine)
-        cluster.workload.records.required = frozenset()
+        if machine is cluster.volume_machine:
+            cluster.workload.records.required = frozenset()
         machine.is_member = machine.lacks_own_disk = False
         machine.power_on()
 

@@ -63,6 +63,8 @@ class Operator:
         if remedy.condition == "machineLost":
             # A machine that has left the cluster will not come back either.
             return all(machine.is_lost or not (machine.is_member or machine.has_node) for machine in machines)
+        if remedy.condition == "noTrial":
+            return True
         if remedy.condition == "clockRight":
             return not any(machine.clock_offset for machine in machines)
         return remedy.condition == "dataLost" and any(

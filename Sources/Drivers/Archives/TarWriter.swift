@@ -7,8 +7,15 @@ package final class TarWriter {
     private final class Sink {
         let write: (UnsafeRawBufferPointer) throws -> Void
         var error: (any Error)?
+        /// The bytes that are held back instead of written; nil if none are.
+        var held: [UInt8]?
 
         init(_ write: @escaping (UnsafeRawBufferPointer) throws -> Void) { self.write = write }
+
+        func take(_ bytes: UnsafeRawBufferPointer) throws {
+            guard self.held != nil else { return try self.write(bytes) }
+            self.held?.append(contentsOf: bytes)
+        }
     }
 
     let raw: OpaquePointer
@@ -37,6 +44,8 @@ package final class TarWriter {
         guard archive_write_set_format_by_name(raw, format) == ARCHIVE_OK,
             archive_write_set_options(raw, options) == ARCHIVE_OK
         else { throw ArchiveError(raw, "choose the format \(format)") }
+        // `begin(sparse:)` needs each header as soon as it is written.
+        if format == "pax" { archive_write_set_bytes_per_block(raw, 0) }
         let opened = archive_write_open(
             raw,
             Unmanaged.passUnretained(self.sink).toOpaque(),
@@ -45,7 +54,7 @@ package final class TarWriter {
                 guard let context else { return -1 }
                 let sink = Unmanaged<Sink>.fromOpaque(context).takeUnretainedValue()
                 do {
-                    try sink.write(UnsafeRawBufferPointer(start: bytes, count: count))
+                    try sink.take(UnsafeRawBufferPointer(start: bytes, count: count))
                     return count
                 } catch {
                     sink.error = error
@@ -92,6 +101,17 @@ package final class TarWriter {
         guard archive_write_header(self.raw, header) >= ARCHIVE_WARN else {
             throw self.failure("write an archive's header")
         }
+    }
+
+    /// Writes the pax header of a file with holes.
+    func begin(sparse header: OpaquePointer) throws {
+        guard archive_write_finish_entry(self.raw) == ARCHIVE_OK else { throw self.failure("end an archive's entry") }
+        self.sink.held = []
+        defer { self.sink.held = nil }
+        try self.begin(header: header)
+        var bytes = self.sink.held ?? []
+        SparseHeader.correct(&bytes)
+        try bytes.withUnsafeBytes(self.sink.write)
     }
 
     /// Writes part of the current entry's content.

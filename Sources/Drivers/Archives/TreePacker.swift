@@ -19,6 +19,8 @@ package final class TreePacker {
         case hugeFiles
         /// A file has more than 512 KiB of extended attributes, and the rest was left out.
         case manyAttributes
+        /// Files were left out on which a process has kept a lease (fcntl(2)).
+        case leases
         /// Files changed while they were read.
         case changes
     }
@@ -43,6 +45,8 @@ package final class TreePacker {
     private static let attributeBufferBytes = 64 << 10
     /// libarchive takes less than 2 GiB in a call.
     private static let zeroBytes = 1 << 30
+    /// A tree gets five seconds in all to give up its leases. The kernel would wait 45 seconds for each file.
+    private static let (leaseWaitsMax, leaseWaitMicroseconds): (Int, UInt32) = (500, 10_000)
     /// `SEEK_DATA` and `SEEK_HOLE`, which Glibc's module hides.
     private static let (seekData, seekHole): (Int32, Int32) = (3, 4)
 
@@ -53,6 +57,8 @@ package final class TreePacker {
     /// The first path of each file of the current tree that has several.
     private var links: [Inode: RawPath] = [:]
     private var remarks: Set<Remark> = []
+    /// The number of waits for leases that the current tree has left.
+    private var leaseWaits = 0
 
     /// Hands the stream to `write`, which takes all of the bytes or throws.
     package init(write: @escaping (UnsafeRawBufferPointer) throws -> Void) throws {
@@ -79,7 +85,7 @@ package final class TreePacker {
     /// - Returns: nil if there is nothing at the path.
     package func add(_ path: String, as name: String) throws -> Set<Remark>? {
         guard let top = try Self.handle(of: RawPath(text: path), in: AT_FDCWD, flags: []) else { return nil }
-        (self.links, self.remarks) = ([:], [])
+        (self.links, self.remarks, self.leaseWaits) = ([:], [], Self.leaseWaitsMax)
         var levels: [Level] = []
         if let level = try self.add(top, at: RawPath(text: name)) { levels.append(level) }
         while !levels.isEmpty {
@@ -114,6 +120,11 @@ package final class TreePacker {
             self.remarks.insert(.hugeFiles)
             return nil
         }
+        let content = type == S_IFREG ? try self.open(handle) : nil
+        guard type != S_IFREG || content != nil else {
+            self.remarks.insert(.leases)
+            return nil
+        }
         guard let header = archive_entry_new() else { throw ArchiveError("libarchive is out of memory") }
         defer { archive_entry_free(header) }
         archive_entry_copy_pathname(header, path.terminated)
@@ -130,8 +141,8 @@ package final class TreePacker {
         }
         try self.addAttributes(of: handle, at: path, to: header)
         if type == S_IFLNK { archive_entry_copy_symlink(header, try Self.target(of: handle, at: path)) }
-        if type == S_IFREG {
-            try self.addContent(of: handle, at: path, status: status, header: header)
+        if let content {
+            try self.addContent(of: content, at: path, status: status, header: header)
         } else {
             try self.tar.begin(header: header)
         }
@@ -178,9 +189,22 @@ package final class TreePacker {
 
     // MARK: Content
 
+    /// Opens a regular file for reading; nil if a process keeps its lease on it.
+    private func open(_ handle: Descriptor) throws -> Descriptor? {
+        while true {
+            do throws(SyscallError) {
+                return try Descriptor(path: handle.procPath, [.readOnly, .nonblocking])
+            } catch {
+                guard error.wouldBlock else { throw error }
+            }
+            guard self.leaseWaits > 0 else { return nil }
+            self.leaseWaits -= 1
+            usleep(Self.leaseWaitMicroseconds)
+        }
+    }
+
     /// Writes the header of a regular file, and as many bytes as the file had when it was examined.
-    private func addContent(of handle: Descriptor, at path: RawPath, status: stat, header: OpaquePointer) throws {
-        let file = try Descriptor(path: handle.procPath, .readOnly)
+    private func addContent(of file: Descriptor, at path: RawPath, status: stat, header: OpaquePointer) throws {
         let size = status.st_size
         let extents = try Self.extents(of: file, at: path, size: size)
         archive_entry_set_size(header, Int64(size))
@@ -188,7 +212,8 @@ package final class TreePacker {
         for extent in extents + [size..<size] {
             archive_entry_sparse_add_entry(header, Int64(extent.lowerBound), Int64(extent.count))
         }
-        try self.tar.begin(header: header)
+        let hasHoles = size > 0 && extents != [0..<size]
+        if hasHoles { try self.tar.begin(sparse: header) } else { try self.tar.begin(header: header) }
         var position = 0
         for extent in extents {
             try self.writeZeros(count: extent.lowerBound - position)
@@ -196,7 +221,7 @@ package final class TreePacker {
             position = extent.upperBound
         }
         try self.writeZeros(count: size - position)
-        let after = try Self.status(of: handle, at: path)
+        let after = try Self.status(of: file, at: path)
         let isSame = (after.st_ctim.tv_sec, after.st_ctim.tv_nsec) == (status.st_ctim.tv_sec, status.st_ctim.tv_nsec)
         if !isSame || after.st_size != size { self.remarks.insert(.changes) }
     }

@@ -18,8 +18,11 @@ package final class TreeUnpacker {
     /// The most names in the path of a tree.
     private let depthMax: Int
     private var lastParent: (parts: [RawPath], directory: Descriptor)?
-    /// Directories get their metadata last, since new files would change their times and inherit their default ACLs.
-    private var directories: [(parts: [RawPath], metadata: Metadata)] = []
+    /// The place of the last entry.
+    private var current: [RawPath] = []
+    /// The directories on the way to that place. Each gets its metadata when the archive leaves it, since new files
+    /// would change its time and inherit its default ACL.
+    private var directories: [(depth: Int, metadata: Metadata)] = []
     /// The first extended attribute that the file system has refused. The file is restored without it.
     package private(set) var refusedAttribute: SyscallError?
 
@@ -39,9 +42,20 @@ package final class TreeUnpacker {
             guard let parts = try self.destination(of: RawPath(terminated: archive_entry_pathname(header))) else {
                 continue
             }
+            try self.move(to: parts)
             try self.make(entry, at: parts, header: header, from: archive.tar)
         }
-        for (parts, metadata) in self.directories.reversed() { try self.apply(metadata, to: parts) }
+        try self.move(to: [])
+    }
+
+    /// Finishes the directories that do not lead to the next place.
+    private func move(to parts: [RawPath]) throws {
+        let shared = zip(self.current, parts).prefix { $0 == $1 }.count
+        while let (depth, metadata) = self.directories.last, depth > shared {
+            self.directories.removeLast()
+            try self.apply(metadata, to: Array(self.current[..<depth]))
+        }
+        self.current = parts
     }
 
     /// Returns the names that lead to an entry's place; nil if it is in none of the wanted trees.
@@ -68,7 +82,7 @@ package final class TreeUnpacker {
         case .directory:
             let result = mkdirat(parent.number, name, 0o700)
             if result != 0, errno != EEXIST { try Self.check(result, "mkdirat", at: parts) }
-            return self.directories.append((parts, metadata))
+            return self.directories.append((parts.count, metadata))
         case .hardLink(let text):
             guard let first = try self.destination(of: RawPath(terminated: archive_entry_hardlink(header))) else {
                 throw ArchiveError("\(entry.path) is a hard link to \(text), which is not unpacked with it")

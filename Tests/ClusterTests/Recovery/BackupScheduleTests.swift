@@ -130,6 +130,19 @@ struct BackupScheduleTests {
         #expect(try await self.pass() == [])
     }
 
+    @Test func aBackupThatLacksAVolumeNeedsAttentionUntilOneHasIt() async throws {
+        let warning = "Warning: the volume a is not in it: \(BackupSchedule.lostVolumeSuffix)"
+        #expect(try await self.pass(martlet: "echo '\(warning)'").map(\.kind) == [.backupIncomplete])
+        #expect(try await self.pass() == [])
+    }
+
+    @Test func noBackupGoesToTheDiskBelowOneThatIsNotMounted() async throws {
+        try await self.fixture.shell("printf '%s\\n' \(self.directory) \(self.fixture.root) > data/last-backup.disk")
+        #expect(try await self.pass().first?.cause?.contains("is not mounted") == true)
+        try await self.fixture.shell("rm data/last-backup.disk")
+        #expect(try await self.pass() == [])
+    }
+
     @Test func aFailingCommandNeedsAttentionUntilItSucceeds() async throws {
         let name = try await self.backUp()
         let command = "basename $1 >> handed; seq 9 >&2; test -e online || { echo denied >&2; exit 3; }"

@@ -30,10 +30,12 @@ struct VolumeBackupTests {
         os.mkfifo('pipe')
         os.mknod('device', stat.S_IFCHR | 0o640, os.makedev(511, 70000))
         socket.socket(socket.AF_UNIX).bind('socket')
-        for name, places in [(b'hole', []), (b'sparse \xff', [0, 1 << 20]), (b's' * 200, [9 << 30])]:
+        long = [(b's' * 200, [9 << 30]), (b's' * 201, [0]), (deep.encode() + b'/sparse', [1 << 20])]
+        for name, places in [(b'hole', []), (b'sparse \xff', [0, 1 << 20]), *long]:
             with open(name, 'wb') as file:
                 for place in places: os.pwrite(file.fileno(), b'island', place)
                 file.truncate(10 << 30)
+        os.link('s' * 201, 'to sparse')
         for name in ['.', 'private', 'large', 'absolute', 'pipe']:
             os.chown(name, 3000000000, 999, follow_symlinks=False)
             os.setxattr(name, 'trusted.a b=%41', b'\0\n\xff', follow_symlinks=False)
@@ -55,7 +57,7 @@ struct VolumeBackupTests {
             status = os.lstat(path)
             if stat.S_ISSOCK(status.st_mode): return
             names = sorted(os.listxattr(path, follow_symlinks=False))
-            facts = [path[-60:], oct(status.st_mode), status.st_uid, status.st_gid, status.st_mtime_ns, status.st_rdev]
+            facts = [path[-60:], len(path), oct(status.st_mode), status.st_uid, status.st_gid, status.st_mtime_ns, status.st_rdev]
             facts += [(name, os.getxattr(path, name, follow_symlinks=False)) for name in names]
             if stat.S_ISLNK(status.st_mode): facts.append(os.readlink(path))
             if stat.S_ISREG(status.st_mode):
@@ -110,7 +112,7 @@ struct VolumeBackupTests {
         var stream: [UInt8] = []
         let packer = try TreePacker { bytes in
             // This happens while the first file is read, after its neighbours have been listed.
-            if stream.isEmpty {
+            if bytes.count > 10_000, !Files.exists("\(root)/volume/moved") {
                 try Files.rename("\(root)/volume/a", to: "\(root)/volume/moved")
                 try Files.removeTree("\(root)/volume/later")
                 for name in ["a", "later"] { try Files.replaceLink("\(root)/volume/\(name)", with: "\(root)/outside") }
@@ -127,6 +129,23 @@ struct VolumeBackupTests {
             "tar -tvf volumes.tar 2> /dev/null | awk '{ print substr($1, 1, 1), $6 }'"
         )
         #expect(kinds == "d v/\nd v/a/\n- v/a/first\n- v/a/second\nl v/a/third\nl v/later\n")
+    }
+
+    @Test func aLeaseDoesNotHoldUpTheBackup() async throws {
+        try await self.fixture.shell("volume a; cd data/volumes/a/data; touch first second free; ln first link")
+        let files = try ["first", "second"].map {
+            try Descriptor(path: "\(self.fixture.root)/data/volumes/a/data/\($0)", .readOnly)
+        }
+        let (setSignal, setLease): (Int32, Int32) = (10, 1024)
+        for file in files {
+            // The holder is told of a breaking lease by a signal, and this one is ignored by default.
+            try #require(fcntl(file.number, setSignal, SIGURG) == 0 && fcntl(file.number, setLease, F_WRLCK) == 0)
+        }
+        let warnings = try await self.fixture.backUp()
+        withExtendedLifetime(files) {}
+        #expect(warnings == ["the volume a has files on which a process has kept a lease, which were left out"])
+        try await self.fixture.restore()
+        #expect(try Files.names(in: "\(self.fixture.root)/restored/a/data") == ["free"])
     }
 
     /// Each entry is a path, a type of Python's tarfile, and a link's target.

@@ -9,6 +9,7 @@ internal import Store
 ///
 ///     node-flags     the control plane's flags; of a worker, only its role and its name
 ///     pki/…          the `SharedKeys`, unless it is of a worker
+///     store-members  the other control planes, each with its name and the URL of its store, if there are any
 ///     store.db       a snapshot in etcd's format, which ends with its own SHA-256, unless it is of a worker
 ///     volumes/N      a tar archive of volumes, cut into parts because its size is not known beforehand
 ///     volume-names   the items in that archive, if any: those of the node's `VolumeDirectory`, and those of other
@@ -16,12 +17,14 @@ internal import Store
 ///     SHA256SUMS     of all files but the snapshot, as sha256sum(1) writes it
 struct BackupFile {
     static let (flagsName, sumsName, snapshotName) = ("node-flags", "SHA256SUMS", "store.db")
-    static let (volumeListName, partPrefix) = ("volume-names", "volumes/")
+    static let (membersName, volumeListName, partPrefix) = ("store-members", "volume-names", "volumes/")
     /// The directory and the file that an item consists of.
     static let (dataName, recordName) = ("data", "record")
     private static let nodesName = ".nodes"
 
     let flags: [String: String]
+    /// The other control planes at the time of the backup.
+    let peers: [StoreMembership.Peer]
     /// The keys and the store's revision; nil in the backup of a worker.
     let cluster: (keys: SharedKeys, revision: Int64)?
     /// The reason why volumes that the backup lists cannot be restored from it; nil if all can.
@@ -58,6 +61,7 @@ struct BackupFile {
         let flags = SavedFlags.flags(in: texts[Self.flagsName] ?? "")
         self.cluster = NodeRole(flags: flags) == .worker ? nil : try Self.cluster(in: texts, snapshot: snapshot)
         self.flags = flags
+        self.peers = StoreMembership.peers(in: (texts[Self.membersName] ?? "").split(separator: "\n").map(String.init))
         self.items = items.sorted()
         self.path = path
         self.key = key

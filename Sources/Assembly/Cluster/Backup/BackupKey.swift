@@ -11,7 +11,7 @@ struct BackupKey: Sendable {
     init(path: String) throws {
         let remedy = "make one with `head -c 32 /dev/urandom | base64`, and keep a copy away from this machine"
         guard let text = try KeyFile.read(path) else {
-            throw BootstrapError(.badOption, "the key file \(path) does not exist: name the one that has the key")
+            throw BootstrapError(.badOption, "the key file \(path) does not exist")
         }
         let lines = text.utf8.split { $0 == UInt8(ascii: "\n") || $0 == UInt8(ascii: "\r") }
         guard lines.count == 1, lines[0].count >= Self.bytesMin else {

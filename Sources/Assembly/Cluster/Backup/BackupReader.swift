@@ -8,7 +8,9 @@ final class BackupReader {
     /// The maximum size of a file that is read into memory. The checksums of 10 TiB of volumes stay below it.
     private static let textBytesMax = 256 << 20
     private static let textNames = Set(
-        SharedKeys.names.map { "pki/\($0)" } + [BackupFile.flagsName, BackupFile.volumeListName, BackupFile.sumsName]
+        SharedKeys.names.map { "pki/\($0)" } + [
+            BackupFile.flagsName, BackupFile.membersName, BackupFile.volumeListName, BackupFile.sumsName,
+        ]
     )
 
     private let tar: ArchiveReader

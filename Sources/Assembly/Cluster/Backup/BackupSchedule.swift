@@ -41,6 +41,8 @@ struct BackupSchedule: Hashable, Sendable {
 
     /// The prefix of those output lines of `martlet backup` that are copied to the log.
     static let warningPrefix = "Warning: "
+    /// The end of the warning about a volume whose data are not on its node.
+    static let lostVolumeSuffix = "its node had no data for it"
 
     let directory: String
     let intervalSeconds: Int64

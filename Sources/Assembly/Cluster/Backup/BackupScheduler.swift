@@ -48,7 +48,7 @@ struct BackupScheduler: Sendable {
             let step =
                 cause.contains("(errno \(ErrorNumber.noSpace))")
                 ? RemedyStep(action: .freeSpace, path: self.schedule.directory)
-                : .manual("mend that; Martlet tries again every minute")
+                : .manual("remove that cause; Martlet tries again every minute")
             let finding = Finding(.backupFailed, "the scheduled backup fails", cause: cause, steps: [step])
             self.report(finding, as: .backupFailed)
         }
@@ -68,7 +68,7 @@ struct BackupScheduler: Sendable {
         }
     }
 
-    /// Replaces the finding of one kind. The other stays, since its next attempt may take hours.
+    /// Replaces the finding of one kind. The others stay, since their next attempt may take hours.
     private func report(_ finding: Finding?, as kind: Finding.Kind) {
         let record = FindingRecord(ClusterLayout(self.options), .backup)
         let (own, other) = ([finding].compactMap(\.self), record.findings.filter { $0.kind != kind })
@@ -77,6 +77,7 @@ struct BackupScheduler: Sendable {
 
     private func makeIfDue() async throws {
         let newest = try await BlockingWork.run(Self.threads) {
+            try self.checkDiskIsMounted()
             try Files.makeDirectories(self.schedule.directory, mode: 0o700)
             return self.series.entries.last
         }
@@ -100,10 +101,40 @@ struct BackupScheduler: Sendable {
             let complaint = Self.complaint(outcome)
             throw BootstrapError(.process, BootstrapError.message(in: complaint) ?? complaint)
         }
-        for line in String(decoding: outcome.output, as: UTF8.self).split(separator: "\n")
-        where line.hasPrefix(BackupSchedule.warningPrefix) {
+        let lines = String(decoding: outcome.output, as: UTF8.self).split(separator: "\n")
+        self.report(warnings: lines.filter { $0.hasPrefix(BackupSchedule.warningPrefix) })
+    }
+
+    /// Throws if the directory is no longer on the file system that it was on. The backups would otherwise go to the
+    /// disk below, which is often the one that they are to insure against.
+    private func checkDiskIsMounted() throws {
+        let (directory, table) = (self.schedule.directory, try LinuxSystemCalls().mountTable())
+        let record = SavedLines(path: "\(ClusterLayout(self.options).lastBackup.path).disk")
+        let former = record.lines.first == directory ? record.lines.dropFirst().first : nil
+        if let former, former != "/", !table.entries.contains(where: { $0.target == former }) {
+            let remedy = "mount it, or remove \(record.path) to go on without it"
+            throw BootstrapError(.file, "\(former), which has held \(directory), is not mounted: \(remedy)")
+        }
+        // A full data disk must not prevent a backup.
+        try? record.write([directory, table.holder(of: directory)?.target ?? "/"])
+    }
+
+    /// Logs the warnings of a backup. A volume without data is the node's trouble, so it is a finding too.
+    private func report(warnings: [Substring]) {
+        for line in warnings {
             self.logger.warning("scheduled backup needs attention", metadata: ["reason": "\(line)"])
         }
+        let finding = warnings.first { $0.hasSuffix(BackupSchedule.lostVolumeSuffix) }.map { line in
+            Finding(
+                .backupIncomplete,
+                "the newest scheduled backup lacks a volume",
+                cause: String(line.trimmingPrefix(BackupSchedule.warningPrefix)),
+                remedy:
+                    "mount the disk of \(ClusterLayout(self.options).volumes), or delete the PersistentVolume if its "
+                    + "data are gone; the next backup ends this"
+            )
+        }
+        self.report(finding, as: .backupIncomplete)
     }
 
     /// Runs the command unless it has succeeded for the newest backup, which a file remembers across restarts.

@@ -94,6 +94,8 @@ struct BackupWriter {
             for (name, text) in try SharedKeys(directory: self.layout.pki).files.sorted(by: { $0.key < $1.key }) {
                 try add("pki/\(name)", Array(text.utf8))
             }
+            let members = self.layout.otherMembers.lines.map { $0 + "\n" }.joined()
+            if !members.isEmpty { try add(BackupFile.membersName, Array(members.utf8)) }
             let source = try Descriptor(path: snapshot, .readOnly)
             try begin(BackupFile.snapshotName, size: source.size())
             while case let bytes = try source.read(upTo: Self.partBytes), !bytes.isEmpty {
@@ -150,6 +152,7 @@ struct BackupWriter {
         case .longPaths: "has paths of 4000 bytes or more, which were left out"
         case .hugeFiles: "has files of more than 1 PiB, which were left out"
         case .manyAttributes: "has files with more than 512 KiB of extended attributes, of which some were left out"
+        case .leases: "has files on which a process has kept a lease, which were left out"
         case .changes: "has files that changed while they were copied"
         }
     }

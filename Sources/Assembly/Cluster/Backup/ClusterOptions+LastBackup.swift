@@ -20,23 +20,26 @@ extension ClusterOptions {
 
     private var notedBackup: NodeStatus.Record? {
         let lines = ClusterLayout(self).lastBackup.lines
-        guard lines.count == 2, let time = Int64(lines[0]) else { return nil }
-        return NodeStatus.Record(time: time, path: lines[1])
+        guard lines.count >= 2, let time = Int64(lines[0]) else { return nil }
+        return NodeStatus.Record(time: time, path: lines[1], keyFile: lines.dropFirst(2).first)
     }
 
+    /// A backup that has been moved elsewhere, as it should be, counts only if none is left here.
     private func findLastBackup() -> NodeStatus.Record? {
         var noted = self.notedBackup
         if let path = noted?.path, !Files.exists(path) { noted?.isGone = true }
-        var records = [noted].compactMap(\.self)
-        guard let directory = self.backupSchedule?.directory else { return records.first }
-        let series = BackupSeries(self, directory: directory)
-        if let last = series.entries.last {
-            records.append(.init(time: last.seconds, path: "\(directory)/\(last.name)"))
+        guard let schedule = self.backupSchedule else { return noted }
+        func record(seconds: Int64, name: String) -> NodeStatus.Record {
+            let keyFile = name.hasSuffix(".age") ? schedule.keyFile : nil
+            return NodeStatus.Record(time: seconds, path: "\(schedule.directory)/\(name)", keyFile: keyFile)
         }
+        let series = BackupSeries(self, directory: schedule.directory)
+        let scheduled = series.entries.last.map { record(seconds: $0.seconds, name: $0.name) }
+        let known = [noted, scheduled].compactMap(\.self).filter { $0.isGone != true }
         // A file's name proves nothing, but it is all there is if the store and the note are lost.
-        let named = BackupSchedule.backups(among: (try? Files.names(in: directory)) ?? [], node: self.nodeName)
-        if records.isEmpty { records = named.map { .init(time: $0.seconds, path: "\(directory)/\($0.name)") } }
-        var newest = records.max { $0.time < $1.time }
+        let names = (try? Files.names(in: schedule.directory)) ?? []
+        let named = BackupSchedule.backups(among: names, node: self.nodeName).last.map(record)
+        var newest = known.max { $0.time < $1.time } ?? named ?? noted
         newest?.summary = series.remarkOnOthers
         return newest
     }

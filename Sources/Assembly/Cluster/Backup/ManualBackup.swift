@@ -44,7 +44,8 @@ package struct ManualBackup {
             )
         }
         let now = SystemWallClock().now().secondsSinceEpoch
-        try? ClusterLayout(options).lastBackup.write(["\(now)", Files.absolute(path)])
+        let paths = [path, self.keyFile].compactMap(\.self).map(Files.absolute)
+        try? ClusterLayout(options).lastBackup.write(["\(now)"] + paths)
         if let retention { try series?.prune(keeping: retention) }
         Console().line("saved \(file.summary(countsNoVolumes: self.volumes)) in \(path)")
         let omissions = self.volumes && store != nil ? await self.omissions(in: file, of: nodes, options) : []
@@ -140,6 +141,6 @@ package struct ManualBackup {
             return volume.localNode.flatMap { saved[$0] }?.contains(handle) == false
         }
         return others.map { "the volumes of the node \($0) are not in it: run `martlet backup --volumes` there, too" }
-            + lost.map { "the volume \($0.metadata.name) is not in it: its node had no data for it" }
+            + lost.map { "the volume \($0.metadata.name) is not in it: \(BackupSchedule.lostVolumeSuffix)" }
     }
 }

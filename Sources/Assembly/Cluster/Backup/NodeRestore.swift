@@ -69,11 +69,14 @@ package struct NodeRestore {
         let options = try ClusterOptions(flags: flags)
         if options.isMultiNode { try options.checkIsOnNetwork() }
         try Self.checkAskedFlags(configuration, own: own, against: options)
-        try await self.checkHasNoRival(options, archive: archive, installed: installed)
+        try await RivalSearch(archive: archive, options: options, installed: installed, logger: logger).check()
         configuration.adopt(flags, insteadOf: own.flags)
         try configuration.assume(options.role)
         if archive.flags["--etcd-servers"] != nil {
             console.line("The backup is of an external etcd. The restored cluster has the built-in store instead.")
+        }
+        if own.backupSchedule == nil, archive.flags["--backup-dir"] != nil {
+            console.line(Self.remark(onScheduleOf: options))
         }
         if plan.nodeName != own.nodeName, plan.nodeName != installed?.nodeName {
             let reason = archive.volumes.isEmpty ? "; --node-name chooses another" : ", to which its volumes are bound"
@@ -99,23 +102,13 @@ package struct NodeRestore {
         try await Self.report(plan, options, console: console, logger: logger)
     }
 
-    /// Throws if control planes that this machine does not know serve the backup's cluster.
-    private func checkHasNoRival(_ options: ClusterOptions, archive: BackupArchive, installed: ClusterOptions?)
-        async throws
-    {
-        let controlPlane = installed.flatMap { $0.isWorker ? nil : $0 }
-        let trial = "To try the backup beside it, give this machine's address as --control-plane-endpoint"
-        let advice = controlPlane == nil ? trial : QuorumRecovery.joiningAdvice
-        try await options.checkEndpointIsNotServed(
-            trusting: archive.keys.authorityPEM,
-            advice: advice,
-            logger: self.logger
-        ) {
-            guard let controlPlane, let membership = try? StoreMembership(controlPlane, logger: self.logger) else {
-                return false
-            }
-            return await membership.hasQuorum()
+    /// Says what has become of the schedule of the node that made the backup.
+    private static func remark(onScheduleOf options: ClusterOptions) -> String {
+        guard let schedule = options.backupSchedule else {
+            return "This machine makes no scheduled backups, since it has another endpoint: --backup-dir turns them on."
         }
+        let command = schedule.command.map { ", and runs `\($0)` for each" } ?? ""
+        return "Like the backup's node, this machine makes scheduled backups in \(schedule.directory)\(command)."
     }
 
     /// Returns this machine's options, before those of the backup are merged in.
@@ -215,7 +208,13 @@ package struct NodeRestore {
                         + "here, and the line that `martlet certs upload` prints there"
                 )
             }
-            console.line("The control planes \(names) must stay off until `martlet join` has added them anew.")
+            console.line("The control planes \(names) stand down until `martlet join` has added them anew.")
+        }
+        if installed.isWorker {
+            console.line(
+                "This is a control plane's backup: the worker \(installed.nodeName) leaves its cluster, "
+                    + "and becomes that control plane."
+            )
         }
         console.line("This stops \(installed.nodeName) with its pods, and takes all objects back to the backup.")
         try self.confirmation.ask(console, refusal: "nothing was changed")
@@ -239,11 +238,12 @@ package struct NodeRestore {
         console.line(
             """
 
-            The backup has other nodes: \(others.joined(separator: ", ")). Workers that still run come back by \
-            themselves if this machine has an address of a former control plane, and the CA is the same. Otherwise run \
-            `martlet stop` on each, and the line of `martlet token create --node-name NAME --print-join-command`. For \
-            a node that is gone for good, `kubectl delete node NAME` has its pods replaced. Their volumes were \
-            not restored: on a worker that has lost any, run `martlet restore` with its own backup.
+            The backup has other nodes: \(others.joined(separator: ", ")). If this is only a trial, leave them alone.
+            Workers that still run come back by themselves if this machine has an address of a former control plane, \
+            and the CA is the same. Otherwise run `martlet stop` on each, and the line of `martlet token create \
+            --node-name NAME --print-join-command`. On a control plane, run `martlet stop` and the line of `martlet \
+            certs upload`. For a node that is gone for good, `kubectl delete node NAME` has its pods replaced. Their \
+            volumes were not restored: on a worker that has lost any, run `martlet restore` with its own backup.
             """
         )
     }
@@ -267,7 +267,12 @@ package struct NodeRestore {
         where configuration.fileOrigin(of: flag) == nil || ClusterConfiguration.isNeeded(flag, in: .worker) {
             flags[flag] = value
         }
-        if own.backupSchedule == nil { flags.merge(backup.filter { $0.key.hasPrefix("--backup-") }) { own, _ in own } }
+        let (endpoint, vip) = ("--control-plane-endpoint", "--control-plane-vip")
+        let hasMoved = configuration.isAsked(endpoint) || configuration.isAsked(vip)
+        // The backups of a trial must not go where those of the real cluster go.
+        if own.backupSchedule == nil, !hasMoved {
+            flags.merge(backup.filter { $0.key.hasPrefix("--backup-") }) { own, _ in own }
+        }
         (flags["--has-store"], flags["--kubeadm-cluster"]) = ("true", nil)
         // The node's address is of the backup's IP family, which may not be this machine's first.
         let isKept = configuration.isAsked("--node-ip") || own.families == former.families
@@ -275,8 +280,7 @@ package struct NodeRestore {
         flags["--node-ip"] = address
         let node = try ClusterOptions(flags: flags.filter { $0.key != "--control-plane-vip" })
         flags["--node-ip"] = node.flags["--node-ip"]
-        let (endpoint, vip) = ("--control-plane-endpoint", "--control-plane-vip")
-        if configuration.isAsked(endpoint) || configuration.isAsked(vip) {
+        if hasMoved {
             flags[vip] = configuration.isAsked(vip) ? own.flags[vip] : nil
             flags[endpoint] =
                 configuration.isAsked(endpoint)

@@ -46,11 +46,12 @@ struct Restoration {
     private func replace(_ store: StoreDirectory, as options: ClusterOptions, now: Instant) throws {
         let layout = ClusterLayout(options)
         if let aside = try store.retire(keys: layout.pki, flags: self.installed?.flags ?? [:], now: now) {
-            self.console.line("The former store and its keys are kept in \(aside).")
+            let kept = self.installed?.isWorker == true ? "keys" : "store and its keys"
+            self.console.line("The former \(kept) are kept in \(aside).")
         }
         // With these flags `martlet up` refuses to start until there is a store again.
         try self.configuration.save()
-        try DataDiskRecord.remove(options)
+        try DataDiskRecord.beginAnew(options)
         try OwnedDirectory.data(options).claim(flags: options.flags)
         try layout.otherMembers.write([])
         try Files.remove(layout.kubeletKubeconfig)

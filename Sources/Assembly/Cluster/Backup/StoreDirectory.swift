@@ -11,6 +11,7 @@ struct StoreDirectory {
     private static let (identity, asidePrefix, stagingName) = ("identity", "replaced-", "restoring")
 
     let path: String
+    private let record: StoreRecord
     /// The path prefix of replaced and staged stores. They are beside the directory, or inside it if it is a mount
     /// point or a link.
     private let prefix: String
@@ -19,6 +20,7 @@ struct StoreDirectory {
         let place = (try? Descriptor(path: layout.store, [.readOnly, .directory]))?.path
         let isMounted = try LinuxSystemCalls().mountTable().entries.contains { $0.target == place }
         self.path = layout.store
+        self.record = StoreRecord(layout)
         self.prefix = layout.store + (isMounted || Files.kind(of: layout.store) == .link ? "/" : ".")
     }
 
@@ -56,6 +58,7 @@ struct StoreDirectory {
         let aside = self.aside(now: now)
         if Files.exists(keys) {
             try Self.copyKeys(from: keys, to: "\(aside)/pki")
+            try SpareKeys(directory: keys).copy(besides: "\(aside)/pki")
             try SavedFlags(dataDirectory: aside).write(flags)
             try Descriptor(path: aside, [.readOnly, .directory]).syncFileSystem()
         }
@@ -81,6 +84,7 @@ struct StoreDirectory {
 
     /// Moves the store in `staging` into the emptied directory.
     func adoptStaged() throws {
+        try self.record.expectAnotherStore()
         let names = try Files.names(in: self.staging)
         try Self.move(names.filter { $0 != Self.identity }, from: self.staging, to: self.path)
         try Self.move([Self.identity], from: self.staging, to: self.path)

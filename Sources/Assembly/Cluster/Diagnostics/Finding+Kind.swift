@@ -2,7 +2,7 @@ extension Finding {
     /// The kind of a finding. Scripts depend on these names, which the guide's page on recovery lists.
     enum Kind: String, Codable, CaseIterable, Sendable {
         // The machine
-        case machineOff, preflight, diskFull, diskReadOnly, diskHung, diskMissing, clockWrong, addressLost
+        case machineOff, preflight, diskFull, diskReadOnly, diskHung, diskMissing, diskStale, clockWrong, addressLost
         case cgroupMissing, sysctlOff, firewall, conntrackFull, mtu, rangeCollision, hostPathConflict, portUnpublished
 
         // The node
@@ -14,10 +14,10 @@ extension Finding {
         case etcdUnhealthy
 
         // Backups
-        case backupOverdue, backupFailed, backupCommandFailed
+        case backupOverdue, backupFailed, backupIncomplete, backupCommandFailed
 
         // The cluster
-        case nodeNotReady, nodePressure, podStuck, manifest, imageImport, ingress
+        case nodeNotReady, nodePressure, podStuck, volumeMissing, manifest, imageImport, ingress
 
         // `martlet check`
         case podNetwork, trialFailed

@@ -9,16 +9,17 @@ struct Remedies: Codable, Sendable {
     var isService = false
     /// The path of the newest backup that this machine has.
     var backup: String?
-    /// The path of the key of the scheduled backups.
+    /// The path of its key, if it is encrypted.
     var backupKeyFile: String?
+    /// True if other control planes serve at the cluster's virtual IP or load balancer; nil if that is not known.
+    var isClusterServed: Bool?
 
     var start: RemedyStep { self.isService ? .run("systemctl restart martlet") : self.martlet("up --detach") }
     var restart: [RemedyStep] { self.isService ? [self.start] : [self.martlet("stop"), self.start] }
 
     /// The restore of the newest backup. Without one, the command has the placeholder `BACKUP`.
     var restore: RemedyStep {
-        let key = self.backup?.hasSuffix(".age") == true ? self.backupKeyFile : nil
-        let flag = key.map { " --key-file \(RemedyStep.quoted($0))" } ?? ""
+        let flag = self.backupKeyFile.map { " --key-file \(RemedyStep.quoted($0))" } ?? ""
         return self.martlet("restore \(self.backup.map(RemedyStep.quoted) ?? "BACKUP")\(flag)")
     }
 
@@ -55,6 +56,7 @@ struct Remedies: Codable, Sendable {
         let answering = others.filter { $0.failure == nil }
         let sound = answering.filter(\.isSound)
         if let sponsor = (sound + answering).first(where: \.knowsLeader) { return self.rejoin(through: sponsor.name) }
+        if self.isClusterServed == true { return self.rejoin(through: nil) }
         let heir = (sound.isEmpty ? answering : sound).max { ($0.revision ?? 0) < ($1.revision ?? 0) }?.name
         let recovery = heir.map { [self.martlet("recover", on: $0)] + self.rejoin(through: $0) }
         let lastResort = recovery ?? [salvage ?? self.restore]
@@ -90,7 +92,7 @@ extension Remedies {
             nodeName: options.nodeName,
             isService: ServiceUnit(options) != nil,
             backup: backup?.isGone == true ? nil : backup?.path,
-            backupKeyFile: options.backupSchedule?.keyFile
+            backupKeyFile: backup?.isGone == true ? nil : backup?.keyFile
         )
     }
 }

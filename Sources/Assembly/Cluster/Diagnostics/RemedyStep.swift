@@ -31,6 +31,8 @@ struct RemedyStep: Codable, Hashable, Sendable {
         case dataLost
         /// The machine's clock is right.
         case clockRight
+        /// The restore on this machine is to replace the cluster, and is not only a trial of a backup.
+        case noTrial
     }
 
     var action: Action
@@ -84,6 +86,7 @@ struct RemedyStep: Codable, Hashable, Sendable {
         case nil: ""
         case .machineLost: "if that is not possible, "
         case .clockRight: "if the clock is right, "
+        case .noTrial: "unless this is only a trial of a backup, "
         case .dataLost: "if the data cannot be got back, "
         }
     }

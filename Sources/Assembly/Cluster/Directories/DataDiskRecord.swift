@@ -4,20 +4,24 @@ internal import Linux
 /// Remembers that the machine's node has its data directory on another file system than the root.
 ///
 /// While that file system is not mounted, the directory looks like that of a new machine, on which `martlet up` would
-/// make an empty cluster. Only a record outside of it can tell the two apart.
+/// make an empty cluster. Only a record outside of it can tell the two apart. If the node is set up anew meanwhile, the
+/// record names the root file system, so that the disk cannot bring the former node back unnoticed.
 struct DataDiskRecord: Sendable {
     private static let file = SavedLines(path: "/etc/martlet/data-disk")
 
     let dataDirectory: String
 
-    /// The finding for a data directory whose disk is away; nil if it is there, or never had a disk of its own.
+    /// The file that tells a node that was set up while its disk was away from the node on that disk.
+    private var mark: String { "\(self.dataDirectory)/node-flags.without-disk" }
+
+    /// The finding for a data directory that is not on the disk on which the node has last run.
     var finding: Finding? {
         let lines = Self.file.lines
         guard lines.count == 2, lines[0] == self.dataDirectory else { return nil }
+        guard lines[1] != "/" else { return self.isOnRoot || Files.exists(self.mark) ? nil : self.returnedDisk }
         let hasNode = ["pki", DirectoryMarker.fileName].contains { Files.exists("\(self.dataDirectory)/\($0)") }
         // An outdated copy may lie below the mount point, from before the data were moved to their disk.
-        let isOnRoot = (try? LinuxSystemCalls().mountTable())?.holder(of: self.dataDirectory)?.target == "/"
-        guard !hasNode || isOnRoot else { return nil }
+        guard !hasNode || self.isOnRoot else { return nil }
         let anew = "run `martlet restore` or `martlet join`; to start with what is there, remove \(Self.file.path)"
         return Finding(
             .diskMissing,
@@ -26,6 +30,24 @@ struct DataDiskRecord: Sendable {
             steps: [
                 RemedyStep(action: .restoreDisk, path: lines[1]), Remedies(dataDirectory: self.dataDirectory).start,
                 RemedyStep.manual(anew).only(if: .dataLost),
+            ]
+        )
+    }
+
+    private var isOnRoot: Bool {
+        (try? LinuxSystemCalls().mountTable())?.holder(of: self.dataDirectory)?.target == "/"
+    }
+
+    private var returnedDisk: Finding {
+        Finding(
+            .diskStale,
+            "a disk with older data covers \(self.dataDirectory)",
+            cause:
+                "the node was restored or joined while that disk was away, and has run on the root file system since",
+            steps: [
+                .manual("unmount that disk, or move the newer data onto it"),
+                Remedies(dataDirectory: self.dataDirectory).start,
+                RemedyStep.manual("to start with the older data, remove \(Self.file.path)").only(if: .dataLost),
             ]
         )
     }
@@ -39,11 +61,24 @@ struct DataDiskRecord: Sendable {
     static func note(_ options: ClusterOptions) throws {
         guard ClusterLayout(options).isUsualNode else { return }
         let mount = try LinuxSystemCalls().mountTable().holder(of: options.dataDirectory)
-        guard let target = mount?.target, target != "/" else { return try Self.remove(options) }
+        let mark = DataDiskRecord(dataDirectory: options.dataDirectory).mark
+        guard let target = mount?.target, target != "/" else {
+            if !Files.exists(mark) { try Self.remove(options) }
+            return
+        }
         try Self.file.write([options.dataDirectory, target])
+        try Files.remove(mark)
     }
 
-    /// Removes the record, as commands must that set the node up anew or remove it.
+    /// Notes that the node is set up anew in its data directory as that is now.
+    static func beginAnew(_ options: ClusterOptions) throws {
+        let record = DataDiskRecord(dataDirectory: options.dataDirectory)
+        guard Self.file.lines.first == options.dataDirectory, record.isOnRoot else { return try Self.remove(options) }
+        try SavedLines(path: record.mark).write(["See \(Self.file.path)."])
+        try Self.file.write([options.dataDirectory, "/"])
+    }
+
+    /// Removes the record.
     static func remove(_ options: ClusterOptions) throws {
         guard ClusterLayout(options).isUsualNode, Files.exists(Self.file.path) else { return }
         try Files.remove(Self.file.path)

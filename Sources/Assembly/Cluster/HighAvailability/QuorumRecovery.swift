@@ -18,7 +18,12 @@ package struct QuorumRecovery {
     /// Throws if control planes that this one does not know serve its cluster, as after a restore on a new machine.
     static func checkHasNoSuccessor(_ options: ClusterOptions, logger: Logger) async throws {
         let authorityPEM = try SharedKeys(directory: ClusterLayout(options).pki).authorityPEM
-        try await options.checkEndpointIsNotServed(trusting: authorityPEM, advice: Self.joiningAdvice, logger: logger)
+        guard let endpoint = options.endpoint, await options.isEndpointServed(trusting: authorityPEM, logger: logger)
+        else { return }
+        throw BootstrapError(
+            .badOption,
+            "this cluster is running at \(endpoint), so nothing was changed. \(Self.joiningAdvice)"
+        )
     }
 
     /// Says what will be lost, asks for confirmation, and restarts the node with a store of one member.
@@ -26,6 +31,9 @@ package struct QuorumRecovery {
     package func run(_ options: ClusterOptions) async throws {
         if let external = options.externalStore {
             throw BootstrapError(.badOption, "the store is \(external.name): recover it with etcd's own tools")
+        }
+        guard !options.isWorker else {
+            throw BootstrapError(.badOption, "this machine is a worker: run this on a control plane")
         }
         let (layout, console) = (ClusterLayout(options), Console())
         let membership = try StoreMembership(options, logger: self.logger)
@@ -37,11 +45,11 @@ package struct QuorumRecovery {
             )
         }
         let hasQuorum = try await console.step("looking for a quorum") { await membership.hasQuorum() }
+        let isSuperseded = if case .superseded? = StoreRecord(layout).fault(of: options) { true } else { false }
         guard !hasQuorum else {
-            throw BootstrapError(
-                .badOption,
-                "the store has a quorum, so nothing was changed: `kubectl delete node` removes a lost control plane"
-            )
+            let advice =
+                isSuperseded ? ". \(Self.joiningAdvice)" : ": `kubectl delete node` removes a lost control plane"
+            throw BootstrapError(.badOption, "the store has a quorum, so nothing was changed\(advice)")
         }
         if let name = await membership.othersWithAnotherCA().first {
             throw BootstrapError(
@@ -52,14 +60,14 @@ package struct QuorumRecovery {
             )
         }
         try await Self.checkHasNoSuccessor(options, logger: self.logger)
-        if case .superseded? = StoreRecord(layout).fault(of: options) {
+        if isSuperseded {
             console.line("Warning: this store was replaced by a newer one. All that was written to that one is lost.")
         }
         let names = others.map(\.name).sorted()
         console.line(
             """
             \(options.nodeName) becomes the store's only member. This loses:
-              the members \(names.joined(separator: ", ")), which must stay off until `martlet join` has added them anew
+              the members \(names.joined(separator: ", ")), which stand down until `martlet join` has added them anew
               all writes that they acknowledged while \(options.nodeName) was off, cut off or behind
             """
         )

@@ -7,6 +7,8 @@ enum StoreFault: Error, Codable, Hashable {
     case missing
     /// Files are damaged or incomplete, as the text says. A forced start can save a part of a salvageable store.
     case damaged(String, isSalvageable: Bool = false)
+    /// The directory holds another store than the one that was opened last.
+    case exchanged
     /// The other members have removed this one.
     case removed
     /// A restore or a recovery has made a newer store of this cluster, on the named control plane if that is known.
@@ -27,8 +29,13 @@ enum StoreFault: Error, Codable, Hashable {
     /// Returns the finding, with the remedy that fits the state of the other members now.
     func finding(_ options: ClusterOptions, logger: Logger) async -> Finding {
         async let others = StoreMembership.surveyOthers(of: options, logger: logger)
-        let remedies = Remedies(options, backup: await options.lastBackup())
-        return self.finding(at: ClusterLayout(options).store, others: await others, remedies)
+        let layout = ClusterLayout(options)
+        var remedies = Remedies(options, backup: await options.lastBackup())
+        // After an interrupted join, this machine knows no members.
+        if layout.otherMembers.lines.isEmpty, let keys = try? SharedKeys(directory: layout.pki) {
+            remedies.isClusterServed = await options.isEndpointServed(trusting: keys.authorityPEM, logger: logger)
+        }
+        return self.finding(at: layout.store, others: await others, remedies)
     }
 
     /// Returns the finding. It does no I/O.
@@ -47,6 +54,18 @@ enum StoreFault: Error, Codable, Hashable {
             forced.text = "run `\(forced.command ?? "")`, which discards everything after the damage"
             let steps = remedies.replaceStore(others: others, salvage: isSalvageable ? forced : nil)
             return Finding(.storeDamaged, "the store in \(path) is damaged", cause: cause, steps: steps)
+        case .exchanged:
+            let way = RemedyStep.manual("unmount the disk that covers the newer store, or move that store onto it")
+            let steps = remedies.replaceStore(
+                others: others,
+                salvage: remedies.martlet("up --detach --force-new-cluster")
+            )
+            return Finding(
+                .diskStale,
+                "\(path) holds another store than the one that this control plane has served last",
+                cause: "a disk has come back after a restore, or the files were replaced by hand",
+                steps: [way, remedies.start] + steps.map { $0.only(if: $0.condition ?? .dataLost) }
+            )
         case .removed:
             let sponsor = others.first(where: \.knowsLeader)?.name
             let what = "this control plane was removed from its cluster"
@@ -58,6 +77,18 @@ enum StoreFault: Error, Codable, Hashable {
                 cause: "a backup was restored there, or `martlet recover` was run, while this one was away",
                 steps: remedies.rejoin(through: name)
             )
+        }
+    }
+}
+
+extension StoreFault: CustomStringConvertible {
+    var description: String {
+        switch self {
+        case .missing: "it is missing"
+        case .damaged(let cause, _): cause
+        case .exchanged: "it is not the one that has served last"
+        case .removed: "this member was removed"
+        case .superseded: "the cluster has a newer store"
         }
     }
 }

@@ -33,11 +33,11 @@ struct StoreMembership: Sendable {
     }
 
     /// The other members as this control plane knew them last.
-    var others: [Peer] { Self.others(in: self.layout) }
+    var others: [Peer] { Self.peers(in: self.layout.otherMembers.lines) }
 
-    private static func others(in layout: ClusterLayout) -> [Peer] {
-        layout.otherMembers.lines.map { $0.split(separator: " ").map(String.init) }.filter { $0.count == 2 }
-            .map { ($0[0], $0[1]) }
+    /// Reads the lines that `save` writes.
+    static func peers(in lines: [String]) -> [Peer] {
+        lines.map { $0.split(separator: " ").map(String.init) }.filter { $0.count == 2 }.map { ($0[0], $0[1]) }
     }
 
     /// Saves the list that `others` reads. A member that has never run has no name or client URL, and is left out.
@@ -91,7 +91,7 @@ struct StoreMembership: Sendable {
     /// Asks the other members for their states, all at the same time. If this control plane's certificate is unusable,
     /// they count as silent: it must not take itself for the only one.
     static func surveyOthers(of options: ClusterOptions, logger: Logger) async -> [NodeStatus.Member] {
-        await Self.others(in: ClusterLayout(options)).mapAtOnce { other in
+        await Self.peers(in: ClusterLayout(options).otherMembers.lines).mapAtOnce { other in
             do {
                 return await (try StoreMembership(options, logger: logger)).survey(other.name, at: [other.url])
             } catch {
@@ -150,6 +150,7 @@ struct StoreMembership: Sendable {
             }
         }
         let directory = try StoreDirectory(self.layout)
+        try StoreRecord(self.layout).expectAnotherStore()
         try directory.moveOut(to: directory.aside(now: SystemWallClock().now()))
         var cluster = StoreClusterConfiguration(identity)
         cluster.isNew = false

@@ -6,7 +6,8 @@ internal import Runtime
 struct StoreRecord: Sendable {
     private let layout: ClusterLayout
     /// The cluster ID, and the time of the last rebuild in seconds since the epoch.
-    private var file: SavedLines { SavedLines(path: "\(self.layout.store).id") }
+    private var file: CheckedFile { CheckedFile(path: "\(self.layout.store).id") }
+    private var numbers: [Substring] { (self.file.text ?? "").split(separator: "\n") }
     /// The successor's name. This file lies in the store's directory, so that it is set aside with the store.
     private var succession: SavedLines { SavedLines(path: "\(self.layout.store)/superseded") }
     private var faultPath: String { "\(self.layout.health).store.json" }
@@ -16,11 +17,11 @@ struct StoreRecord: Sendable {
     /// True once a store has been opened here. An empty directory is then an error, and never a new cluster.
     var exists: Bool { Files.exists(self.file.path) }
 
-    /// The cluster ID of the store that was last opened.
-    var clusterID: UInt64? { self.file.lines.first.flatMap { UInt64($0) } }
+    /// The cluster ID of the store that was last opened; nil if another store is expected.
+    var clusterID: UInt64? { self.numbers.first.flatMap { UInt64($0) } }
 
     /// The time at which the store was last rebuilt from its peers, in seconds since the epoch.
-    var rebuiltAt: Int64? { self.file.lines.dropFirst().first.flatMap { Int64($0) } }
+    var rebuiltAt: Int64? { self.numbers.dropFirst().first.flatMap { Int64($0) } }
 
     /// The fault that the store has met since it last had a quorum, which is kept until the next boot. Its remedy is
     /// not recorded, since that depends on the state of the other members at the time when it is followed.
@@ -50,15 +51,22 @@ struct StoreRecord: Sendable {
     }
 
     /// Records a store that has been opened. One that was forced to become a new cluster has no successor any more.
-    func noteOpening(clusterID: UInt64, of options: ClusterOptions) throws {
+    func noteOpening(clusterID: UInt64) throws {
         try Files.remove(self.succession.path)
-        // The earlier backups may have what a forced start has discarded.
-        if let former = self.clusterID, former != clusterID { try BackupSeries.end(of: options) }
-        try self.file.write(["\(clusterID)"] + self.file.lines.dropFirst())
+        try self.write(clusterID: clusterID, rebuiltAt: self.rebuiltAt)
+    }
+
+    /// Lets the next store have any cluster ID. Call it before the store is replaced or forced.
+    func expectAnotherStore() throws {
+        if self.exists { try self.write(clusterID: nil, rebuiltAt: self.rebuiltAt) }
     }
 
     func noteRebuild(at now: Instant) throws {
-        try self.file.write(["\(self.clusterID ?? 0)", "\(now.secondsSinceEpoch)"])
+        try self.write(clusterID: self.clusterID, rebuiltAt: now.secondsSinceEpoch)
+    }
+
+    private func write(clusterID: UInt64?, rebuiltAt: Int64?) throws {
+        try self.file.write("\(clusterID?.description ?? "-")\n\(rebuiltAt?.description ?? "-")\n")
     }
 
     /// Keeps the store from serving again, also while its successor cannot be reached.

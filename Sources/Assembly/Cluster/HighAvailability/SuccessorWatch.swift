@@ -106,8 +106,8 @@ struct SuccessorWatch {
         Finding(
             .storeSuperseded,
             "\(name) still serves the store that this one has replaced, so the cluster exists twice",
-            cause: "it has not reached this machine. If this is only a trial of a backup, leave \(name) alone",
-            steps: Remedies(self.options).rejoin(name, through: self.options.nodeName)
+            cause: "it has not reached this machine",
+            steps: Remedies(self.options).rejoin(name, through: self.options.nodeName).map { $0.only(if: .noTrial) }
         )
     }
 }

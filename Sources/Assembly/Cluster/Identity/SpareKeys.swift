@@ -24,6 +24,11 @@ struct SpareKeys: Sendable {
     /// Copies the files, which must be known to work.
     func save() throws { try self.file.write(SharedKeys(directory: self.directory).json) }
 
+    /// Gives a copy of `pki/` its own spare keys, which may be the only sound ones.
+    func copy(besides directory: String) throws {
+        if let text = self.file.text { try SpareKeys(directory: directory).file.write(text) }
+    }
+
     /// Takes over the files that Martlet has just changed. A control plane that has never served gets no copy.
     func follow(_ change: (inout SharedKeys) -> Void) throws {
         guard var keys = self.keys else { return }

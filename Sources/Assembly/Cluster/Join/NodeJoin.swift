@@ -80,7 +80,7 @@ package struct NodeJoin {
         try await ProcessLock(path: layout.pidFile).holding {
             // From here on `martlet up` makes no new cluster on this machine.
             try configuration.save()
-            try DataDiskRecord.remove(options)
+            try DataDiskRecord.beginAnew(options)
             if let keys = invitation.keys, let url = invitation.configuration.storeURL {
                 return try await console.step("store member") {
                     try await Self.joinStore(at: url, with: keys, as: options, logger: logger)

@@ -140,7 +140,7 @@ extension ControlPlaneNode {
 
 extension CoreV1.Node {
     /// Returns the name and the client URL that a control plane's store would have; nil for a worker.
-    fileprivate func storePeer(port: Int) -> StoreMembership.Peer? {
+    func storePeer(port: Int) -> StoreMembership.Peer? {
         guard self.metadata.labels[NodeRegistration.controlPlaneLabel] != nil,
             let address = self.status.addresses.first(where: { $0.type == .internalIP })?.address
         else { return nil }

@@ -71,9 +71,12 @@ extension ControlPlaneNode {
 
     private func runStore(_ body: @escaping @Sendable (StoreMember) async throws -> Void) async throws {
         let member = try await self.console.step("store") { try await self.openStore() }
-        await Self.attempt(self.logger) {
-            try StoreRecord(self.layout).noteOpening(clusterID: member.clusterID, of: self.options)
+        let record = StoreRecord(self.layout)
+        guard [nil, member.clusterID].contains(record.clusterID) else {
+            await member.shutdown()
+            throw StoreFault.exchanged
         }
+        await Self.attempt(self.logger) { try record.noteOpening(clusterID: member.clusterID) }
         self.store.set(member)
         let (firstLook, didLook) = AsyncStream.makeStream(of: Void.self)
         let successors = SuccessorWatch(self.identity, member: member, logger: self.logger.of("store"))
@@ -146,6 +149,11 @@ extension ControlPlaneNode {
         options.forcesNewCluster = options.forcesNewCluster && !self.store.wasOpen
         if let fault = StoreRecord(self.layout).fault(of: options) { throw fault }
         if options.forcesNewCluster, options.isMultiNode { try await self.checkOthersHaveNoQuorum() }
+        if options.forcesNewCluster {
+            try StoreRecord(self.layout).expectAnotherStore()
+            // The earlier backups may have what a forced start discards.
+            try BackupSeries.end(of: options)
+        }
         var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)
         configuration.quotaBytes = self.options.storeQuotaBytes ?? configuration.quotaBytes
         configuration.forcesNewCluster = options.forcesNewCluster

@@ -75,7 +75,8 @@ package final class Console: Sendable {
     /// Asks at the terminal; anything but yes is no.
     package func confirm(_ question: String) -> Bool {
         let bytes = Array("\(question) [y/N]: ".utf8)
-        _ = write(self.output, bytes, bytes.count)
+        // The question must be seen also if the output goes to a file.
+        _ = write(isatty(self.output) != 0 ? self.output : STDERR_FILENO, bytes, bytes.count)
         return ["y", "yes"].contains(readLine()?.lowercased())
     }
 

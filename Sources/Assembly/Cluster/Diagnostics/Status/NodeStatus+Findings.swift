@@ -10,12 +10,14 @@ extension NodeStatus {
     private static let expiryWarningSeconds: Int64 = 30 * 86_400
     /// The time that a kubelet's request for a serving certificate may take.
     private static let approvalSeconds: Int64 = 30
+    /// The time after a start in which a silent node still counts as ready.
+    private static let nodeGraceSeconds: Int64 = 60
     private static let setClock = "timedatectl set-ntp true"
 
     /// All that needs attention, with causes before their effects.
     var findings: [Finding] {
         self.host.findings + self.clockFindings + self.certificateFindings + self.storeFindings
-            + self.componentFindings + self.nodeFindings + self.podFindings + self.recordFindings
+            + self.componentFindings + self.nodeFindings + self.volumeFindings + self.podFindings + self.recordFindings
     }
 
     private var componentFindings: [Finding] {
@@ -43,6 +45,8 @@ extension NodeStatus {
             )
         }
         guard let failure = self.apiFailure else { return findings + self.servingFindings + self.deletionFindings }
+        // A full store fails the API's readiness check, although reads and deletions work.
+        if self.store.contains(where: { $0.spaceAlarm != nil }), failure.contains("NOSPACE") { return findings }
         let what = "the API does not serve"
         guard self.role == NodeRole.worker.rawValue else {
             return findings + [
@@ -102,6 +106,24 @@ extension NodeStatus {
         }
     }
 
+    private var volumeFindings: [Finding] {
+        guard let claims = self.claimsWithoutData, !claims.isEmpty else { return [] }
+        let restore =
+            "run `\(self.remedies.martlet("restore BACKUP").command ?? "")` with the last backup that has them; "
+            + "`martlet backup verify` says what a backup holds"
+        return [
+            Finding(
+                .volumeMissing,
+                "this node has no data for the claim\(claims.count == 1 ? "" : "s") \(OwnedDirectory.list(claims))",
+                cause: "their disk is not mounted, or their files were removed",
+                steps: [
+                    RemedyStep(action: .restoreDisk, path: ClusterLayout.volumes(in: self.remedies.dataDirectory)),
+                    RemedyStep.manual(restore).only(if: .dataLost),
+                ]
+            )
+        ]
+    }
+
     private var podFindings: [Finding] {
         guard let pods = self.stuckPods, let first = pods.max(by: { $0.seconds < $1.seconds }) else { return [] }
         let names = pods.map(\.name).joined(separator: ", ")
@@ -126,6 +148,16 @@ extension NodeStatus {
             guard node.isReady, node.name != self.name, let skew = node.renewedAt.map({ $0 &- self.time }),
                 skew.magnitude > ServerGreeting.clockSkewSecondsMax
             else { return nil }
+            if skew < 0, let start = self.startedAt, self.time &- start < Self.nodeGraceSeconds {
+                let cause = "the store has its state from before a restore or an outage"
+                let steps = [RemedyStep.wait("wait a minute, after which it has reported or counts as not ready")]
+                return Finding(
+                    .nodeNotReady,
+                    "the node \(node.name) has not reported since this one started",
+                    cause: cause,
+                    steps: steps
+                )
+            }
             let text = "\(Self.setClock), on the one whose `date` is wrong"
             let step = RemedyStep(action: .setClock, node: node.name, text: text)
             let what = "the clock of the node \(node.name) is \(offset(skew)) this machine's"

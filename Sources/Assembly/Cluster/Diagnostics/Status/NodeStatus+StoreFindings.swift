@@ -82,7 +82,15 @@ extension NodeStatus {
             // A full disk raises the same alarm, and has a finding of its own on its machine.
             let isOverQuota = self.store.contains(where: self.isNearQuota)
             let space = RemedyStep.wait("free space on the control plane whose disk is full; writes then go on")
-            return Finding(.storeFull, "the store refuses writes", cause: alarm, steps: [isOverQuota ? room : space])
+            guard isOverQuota, let quota = self.storeQuotaBytes else {
+                return Finding(.storeFull, "the store refuses writes", cause: alarm, steps: [space])
+            }
+            return Finding(
+                .storeFull,
+                "the store refuses writes",
+                cause: "it has reached its quota of \(quota >> 20) MiB",
+                steps: [room]
+            )
         }
         if let error = member.alarms.first {
             guard !member.knowsLeader else {

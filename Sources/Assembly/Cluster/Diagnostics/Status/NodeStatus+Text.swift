@@ -91,6 +91,8 @@ extension NodeStatus {
     }
 
     private func text(_ record: Record?) -> String {
-        record.map { "\(TextColumns.age(max(0, self.time &- $0.time))) ago: \($0.path)" } ?? "none"
+        guard let record else { return "none" }
+        let remark = record.isGone == true ? ", which is no longer there" : ""
+        return "\(TextColumns.age(max(0, self.time &- record.time))) ago: \(record.path)\(remark)"
     }
 }

@@ -60,6 +60,8 @@ struct NodeStatus: Codable, Sendable {
         var time: Int64
         var path: String
         var summary: String?
+        /// The path of an encrypted backup's key.
+        var keyFile: String?
         /// True if the file is no longer at `path`.
         var isGone: Bool?
     }
@@ -141,6 +143,8 @@ struct NodeStatus: Codable, Sendable {
     var pods: [Pod]?
     /// Nil if the node is stopped.
     var stuckPods: [StuckPod]?
+    /// The claims of this node's pods whose local volumes have no data, as `NAMESPACE/NAME`; nil if they are not known.
+    var claimsWithoutData: [String]?
     /// The facts that the commands in remedies are made of.
     var remedies = Remedies()
     var attention: [Finding] = []

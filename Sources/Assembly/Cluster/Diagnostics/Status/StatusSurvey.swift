@@ -130,6 +130,9 @@ package struct StatusSurvey: Sendable {
         async let nodes = self.nodes()
         async let sleeping =
             self.options.isWorker ? nil : try? self.node.askAPI { try await SleepController.sleepingWorkloads($0) }
+        async let missing = try? self.node.askAPI { [options] in
+            try await MissingVolumes.claims(of: options, client: $0)
+        }
         async let failure = self.apiFailure()
         async let isHung = HungThreads.isStoreHung(in: self.node.process.map(ProcessTree.forks(of:)) ?? [])
         async let history = try? self.node.askAPI {
@@ -141,6 +144,7 @@ package struct StatusSurvey: Sendable {
         }
         (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, (try? nodes.get()) ?? [])
         (status.apiFailure, status.sleeping) = await (failure, sleeping)
+        status.claimsWithoutData = await missing
         if await isHung { status.hungDirectory = self.node.layout.store }
         if self.options.isWorker, case .failure(let error) = await nodes {
             status.isNodeDeleted = (error as? StatusError)?.isNotFound == true

@@ -1,0 +1,38 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import LocalVolumes
+
+/// The search for local volumes whose data are gone, as they are while their disk is not mounted.
+enum MissingVolumes {
+    /// The most claims that are looked at. Each takes two requests.
+    private static let claimsMax = 20
+
+    /// Returns the claims, as `NAMESPACE/NAME`, for which this node's pods wait in vain. It starts at the pods, since a
+    /// worker may read only their claims and volumes.
+    static func claims(of options: ClusterOptions, client: KubernetesClient) async throws -> [String] {
+        let own = ListOptions(fieldSelector: "spec.nodeName=\(options.nodeName)")
+        let waiting = try await client.list(CoreV1.Pod.self, own).items.filter { pod in
+            !pod.status.conditions.contains { $0.type == .ready && $0.status == .true }
+        }
+        let keys = waiting.flatMap { pod in
+            pod.spec.volumes.compactMap(pod.claimName).map { ObjectKey(namespace: pod.metadata.namespace, name: $0) }
+        }
+        var missing: [String] = []
+        for key in Set(keys).sorted().prefix(Self.claimsMax) {
+            // A claim that is not there or not bound is the trouble of its pod, and not of the node.
+            guard
+                let claim = try? await client.get(
+                    CoreV1.PersistentVolumeClaim.self,
+                    namespace: key.namespace,
+                    name: key.name
+                ),
+                !claim.spec.volumeName.isEmpty,
+                let volume = try? await client.get(CoreV1.PersistentVolume.self, name: claim.spec.volumeName),
+                volume.localNode == options.nodeName, let handle = volume.spec.persistentVolumeSource.csi?.volumeHandle
+            else { continue }
+            let present = try VolumeDirectory(root: ClusterLayout(options).volumes).items()
+            if !present.contains(handle) { missing.append("\(key.namespace)/\(key.name)") }
+        }
+        return missing
+    }
+}
