@@ -49,6 +49,23 @@ import TransportTestSupport
         await client.shutdown()
     }
 
+    @Test func aClientThatNeverAnswersDoesNotHoldUpTheEnd() async throws {
+        var limits = HTTPLimits()
+        limits.drainTimeout = .seconds(3600)
+        let server = try Self.server(.tcp(host: "127.0.0.1", port: 0), limits: limits) { _, _ in }
+        let endpoint = try await server.bind()[0]
+        try await withThrowingTaskGroup { group in
+            group.addTask { try await server.run() }
+            try await RawConnection.open(endpoint) { connection in
+                // The preface and empty settings, after which the client acknowledges nothing.
+                try await connection.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\u{4}\0\0\0\0\0")
+                #expect(try await connection.readSome() > 0)
+                group.cancelAll()
+                try await group.waitForAll()
+            }
+        }
+    }
+
     /// The answer is much larger than the sockets' buffers, and the server ends while its client has read none of it.
     @Test(arguments: ExchangeTests.versions)
     func aLargeAnswerIsWholeAlthoughTheServerEnds(_ version: HTTPClientOptions.Version) async throws {

@@ -36,7 +36,8 @@ package struct QuorumRecovery {
             throw BootstrapError(.badOption, "this machine is a worker: run this on a control plane")
         }
         let (layout, console) = (ClusterLayout(options), Console())
-        let membership = try StoreMembership(options, logger: self.logger)
+        let logger = self.logger
+        let membership = try StoreMembership(options, logger: logger)
         let others = membership.others
         guard !others.isEmpty else {
             throw BootstrapError(
@@ -44,6 +45,9 @@ package struct QuorumRecovery {
                 "this is the only control plane, with no quorum to lose: if it is stopped, run `martlet up --detach`"
             )
         }
+        // Each of these questions waits for the machines that are off.
+        async let strangers = membership.othersWithAnotherCA()
+        async let successorCheck: Void = Self.checkHasNoSuccessor(options, logger: logger)
         let hasQuorum = try await console.step("looking for a quorum") { await membership.hasQuorum() }
         let isSuperseded = if case .superseded? = StoreRecord(layout).fault(of: options) { true } else { false }
         guard !hasQuorum else {
@@ -51,7 +55,7 @@ package struct QuorumRecovery {
                 isSuperseded ? ". \(Self.joiningAdvice)" : ": `kubectl delete node` removes a lost control plane"
             throw BootstrapError(.badOption, "the store has a quorum, so nothing was changed\(advice)")
         }
-        if let name = await membership.othersWithAnotherCA().first {
+        if let name = await strangers.first {
             throw BootstrapError(
                 .badOption,
                 "\(name) runs with a certificate that this control plane does not trust, so nothing was changed. If "
@@ -59,7 +63,7 @@ package struct QuorumRecovery {
                     + "upload` there. To go on with this control plane's data instead, stop \(name) first"
             )
         }
-        try await Self.checkHasNoSuccessor(options, logger: self.logger)
+        try await successorCheck
         if isSuperseded {
             console.line("Warning: this store was replaced by a newer one. All that was written to that one is lost.")
         }

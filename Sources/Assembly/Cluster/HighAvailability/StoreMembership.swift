@@ -120,19 +120,21 @@ struct StoreMembership: Sendable {
 
     /// The names of the other members that run with a store CA which this control plane does not trust.
     func othersWithAnotherCA() async -> [String] {
-        var names: [String] = []
-        for (name, url) in self.others {
-            guard let endpoint = HTTPURL(origin: url)?.endpoint,
-                let http = try? HTTPClient(endpoint: endpoint, tls: self.tls, logger: self.logger)
-            else { continue }
-            do {
-                _ = try await http.execute(HTTPRequestHead(method: "GET", path: "/version"), timeout: .seconds(3))
-            } catch {
-                if (error as? TransportError)?.handshakeProblem == .untrustedCertificate { names.append(name) }
-            }
-            await http.shutdown()
+        await self.others.mapAtOnce { await self.hasAnotherCA($0.url) ? $0.name : nil }.compactMap(\.self)
+    }
+
+    private func hasAnotherCA(_ url: String) async -> Bool {
+        guard let endpoint = HTTPURL(origin: url)?.endpoint,
+            let http = try? HTTPClient(endpoint: endpoint, tls: self.tls, logger: self.logger)
+        else { return false }
+        var problem: (any Error)?
+        do {
+            _ = try await http.execute(HTTPRequestHead(method: "GET", path: "/version"), timeout: .seconds(3))
+        } catch {
+            problem = error
         }
-        return names
+        await http.shutdown()
+        return (problem as? TransportError)?.handshakeProblem == .untrustedCertificate
     }
 
     /// Adds this machine as a learner, and makes its store directory. A learner does not count towards the quorum; it

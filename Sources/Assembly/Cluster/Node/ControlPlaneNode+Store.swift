@@ -163,9 +163,10 @@ extension ControlPlaneNode {
 
     /// A store that is forced to become a new cluster supersedes the others, which would then stand down.
     private func checkOthersHaveNoQuorum() async throws {
-        try await QuorumRecovery.checkHasNoSuccessor(self.options, logger: self.logger)
         let membership = try StoreMembership(self.options, logger: self.logger)
-        guard await membership.healthyCount(of: membership.others.map(\.url)) > 0 else { return }
+        async let healthyCount = membership.healthyCount(of: membership.others.map(\.url))
+        try await QuorumRecovery.checkHasNoSuccessor(self.options, logger: self.logger)
+        guard await healthyCount > 0 else { return }
         let what = "--force-new-cluster would replace a store that has a quorum, so nothing was changed"
         throw BootstrapError(.badOption, Finding(.startRefused, what, steps: [Remedies(self.options).start]))
     }

@@ -135,6 +135,11 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
         self.session.announceShutdown()
         self.session.ping(Self.drainPing)
         self.pump()
+        // A client whose machine is gone never answers, and would hold up the server's end for the whole drain timeout.
+        self.context?.eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { [weak self] in
+            guard let self, self.liveness != nil, self.streams.isEmpty else { return }
+            self.act(on: .close(.idle))
+        }
     }
 
     private func act(on action: LivenessMachine.Action) {

@@ -176,7 +176,7 @@ final class HTTPServerCore: Sendable {
         let logger = self.logger
         let deadline = TransportLoops.shared.next().scheduleTask(in: TimeAmount(self.limits.drainTimeout)) {
             logger.debug("closed connections with requests in flight")
-            for channel in channels { channel.close(promise: nil) }
+            for channel in channels { channel.eventLoop.execute { channel.abort() } }
         }
         await self.connections.waitUntilEmpty()
         deadline.cancel()

@@ -1,3 +1,4 @@
+internal import NIOCore
 internal import NIOSSL
 
 extension TLSClientConfiguration {
@@ -8,6 +9,8 @@ extension TLSClientConfiguration {
             var configuration = TLSConfiguration.makeClientConfiguration()
             configuration.minimumTLSVersion = .tlsv12
             configuration.certificateVerification = .noHostnameVerification
+            // A server that is gone never answers `close_notify`.
+            configuration.shutdownTimeout = .seconds(1)
             configuration.applicationProtocols =
                 switch version {
                 case .http1: ["http/1.1"]

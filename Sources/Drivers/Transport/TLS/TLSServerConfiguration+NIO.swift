@@ -1,3 +1,4 @@
+internal import NIOCore
 internal import NIOSSL
 
 extension TLSServerConfiguration {
@@ -13,6 +14,8 @@ extension TLSServerConfiguration {
                 privateKey: .privateKey(key)
             )
             configuration.minimumTLSVersion = self.allowsTLS12 ? .tlsv12 : .tlsv13
+            // Connections are closed only after their last write, and a peer that is gone never answers `close_notify`.
+            configuration.shutdownTimeout = .seconds(1)
             configuration.applicationProtocols = ["h2", "http/1.1"]
             switch self.clientCertificates {
             case .none: configuration.certificateVerification = .none

@@ -119,7 +119,8 @@ final class LogThread {
             guard self.hasStopped else { return true }
             self.finish(StoreError(.stopped, EtcdText.stopped))
         } catch let error as StoreError {
-            self.context.logger.critical("WAL failed", metadata: ["error": "\(error)"])
+            let message: Logger.Message = error.isOfRemovedMember ? "member was removed" : "WAL failed"
+            self.context.logger.critical(message, metadata: ["error": "\(error)"])
             self.finish(error)
         } catch {
             self.context.logger.critical("WAL failed", metadata: ["error": "\(error)"])
