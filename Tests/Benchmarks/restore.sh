@@ -19,7 +19,7 @@ export KUBECONFIG=$D/kubeconfig
 # shellcheck source=real-kubernetes.sh
 . "$here/real-kubernetes.sh"
 fail() { tail $D/*.log >&2; exit 1; }
-until_true() { for _ in $(seq 6000); do "$@" >/dev/null 2>&1 && return; sleep 0.05; done; fail; }
+until_true() { for _ in $(seq 1200); do "$@" >/dev/null 2>&1 && return; sleep 0.05; done; fail; }
 quietly() { "$@" >> $D/commands.log 2>&1 || fail; }
 mctl() { ${M%martlet}mctl "$@"; }
 row() { printf '%-72s %6d ms\n' "$1" $(($(milliseconds) - start)); }
@@ -28,15 +28,14 @@ trap exit INT TERM
 printf '%s\n' 'link set lo up' 'link add eth0 up type bridge' "address add $address/24 dev eth0" \
     'route add default via 192.0.2.2' | ip -batch -
 
-# Both stores pack values of 15 kB into their pages with little waste.
+# Both stores pack values of 64 kB into their pages with little waste.
 fill() {
     PYTHONPATH=$here python3 -B - $D $megabytes <<'PYTHON' || fail
 import secrets, sys
 from apiclient import Client
 client, path = Client(sys.argv[1]), "/api/v1/namespaces/default/configmaps"
-for batch in range(int(sys.argv[2])):
-    client.send_all(("POST", path, {"metadata": {"generateName": f"fill-{batch}-"}, "data": {"a": secrets.token_hex(7500)}})
-                    for _ in range(64))
+item = {"metadata": {"generateName": "fill-"}, "data": {"a": secrets.token_hex(32_000)}}
+client.send_all([("POST", path, item)] * (16 * int(sys.argv[2])))
 client.send("POST", path, {"metadata": {"name": "last"}})
 PYTHON
 }
@@ -77,8 +76,8 @@ measure_kubernetes() {
 
 # The worker runs all the time. It must start the pod that the backup has, and end the one that it lacks.
 measure_worker() {
-    run() { quietly mctl run $1 --image idle:1 --overrides "$spec" --command -- sleep $2; }
-    runs() { pgrep -fx "sleep $1"; }
+    run() { quietly mctl run $1 --image idle:1 --overrides "$spec" --command -- /bin/busybox sleep $2; }
+    runs() { pgrep -fx "/bin/busybox sleep $1"; }
     has_followed() { runs 86401 && ! runs 86402; }
     local spec='{"spec": {"nodeName": "node-2", "terminationGracePeriodSeconds": 0}}'
     quietly $M up --nodes 2 $F

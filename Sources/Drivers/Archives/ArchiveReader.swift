@@ -12,6 +12,7 @@ package final class ArchiveReader {
         let raw: OpaquePointer
         let input: Input?
         var hash = SHA256()
+        var isHashed = true
         /// The number of uncompressed bytes so far.
         var length: Int64 = 0
         var hasEnded = false
@@ -34,7 +35,9 @@ package final class ArchiveReader {
             guard !self.hasEnded else { return 0 }
             let count = archive_read_data(self.raw, self.buffer.baseAddress, self.buffer.count)
             guard count >= 0 else { return count }
-            self.hash.update(bufferPointer: UnsafeRawBufferPointer(rebasing: self.buffer[..<count]))
+            if self.isHashed {
+                self.hash.update(bufferPointer: UnsafeRawBufferPointer(rebasing: self.buffer[..<count]))
+            }
             self.length += Int64(count)
             self.hasEnded = count == 0
             return count
@@ -134,6 +137,9 @@ package final class ArchiveReader {
 
     /// Lets the archive end right after an entry's content, as Go's reader does. Some tools write such image layers.
     package func acceptMissingPadding() { self.stage.acceptsMissingPadding = true }
+
+    /// Stops hashing, which takes most of the time. The digest that `finish` returns then means nothing.
+    package func skipDigest() { self.stage.isHashed = false }
 
     /// The next entry; nil at the end.
     package func next() throws(ArchiveError) -> ArchiveEntry? {

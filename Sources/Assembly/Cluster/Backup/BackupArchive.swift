@@ -12,9 +12,10 @@ struct BackupArchive {
     var volumes: [String] { self.file.volumes(of: self.file.nodeName) }
 
     /// Reads an archive and verifies every byte of its files. Throws an error that says what is wrong with it.
-    init(path: String, key: BackupKey?, unpackingSnapshotTo snapshot: String) throws {
+    /// - Parameter hashesSnapshot: false to leave the snapshot's hash to `Restoration`.
+    init(path: String, key: BackupKey?, unpackingSnapshotTo snapshot: String, hashesSnapshot: Bool = true) throws {
         let output = try Descriptor(path: snapshot, [.writeOnly, .create, .truncate, .noFollow])
-        let file = try BackupFile(path: path, key: key, snapshot: output)
+        let file = try BackupFile(path: path, key: key, snapshot: output, hashesSnapshot: hashesSnapshot)
         guard let cluster = file.cluster else {
             throw BootstrapError(.badOption, "\(path) holds only the volumes of the worker \(file.nodeName)")
         }

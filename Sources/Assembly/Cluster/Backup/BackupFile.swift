@@ -31,21 +31,25 @@ struct BackupFile {
     let volumeFault: String?
     /// The items that can be restored, by their paths in the volumes' archive.
     private let items: [String]
-    private let path: String
+    let path: String
     private let key: BackupKey?
 
     /// The name of the node that made the backup.
     var nodeName: String { self.flags["--node-name"] ?? "" }
 
     /// Reads a backup to its end. Throws an error that says what is wrong with it.
-    /// - Parameter snapshot: an empty file, which receives the store's snapshot; nil for the backup of a worker.
-    init(path: String, key: BackupKey?, snapshot: Descriptor?) throws {
+    /// - Parameters:
+    ///   - snapshot: an empty file, which receives the store's snapshot; nil for the backup of a worker.
+    ///   - hashesSnapshot: false if the caller loads the snapshot, which checks its hash at the same time.
+    init(path: String, key: BackupKey?, snapshot: Descriptor?, hashesSnapshot: Bool = true) throws {
         self = try BackupReader.reading(path, key: key, snapshot: snapshot) {
-            try BackupFile(path: path, key: key, snapshot: snapshot, reader: $0)
+            try BackupFile(path: path, key: key, reader: $0) {
+                try Self.revision(of: snapshot, checksHash: hashesSnapshot)
+            }
         }
     }
 
-    private init(path: String, key: BackupKey?, snapshot: Descriptor?, reader: BackupReader) throws {
+    private init(path: String, key: BackupKey?, reader: BackupReader, revision: () throws -> Int64) throws {
         // If the file itself is damaged, `finish` throws. Otherwise its store can be restored without the volumes.
         let found = Result { try Self.itemParts(in: reader) }
         let texts = try reader.finish()
@@ -59,7 +63,7 @@ struct BackupFile {
             self.volumeFault = lacking.isEmpty ? nil : "it lacks the data of \(OwnedDirectory.list(lacking))"
         }
         let flags = SavedFlags.flags(in: texts[Self.flagsName] ?? "")
-        self.cluster = NodeRole(flags: flags) == .worker ? nil : try Self.cluster(in: texts, snapshot: snapshot)
+        self.cluster = NodeRole(flags: flags) == .worker ? nil : (try Self.keys(in: texts), try revision())
         self.flags = flags
         self.peers = StoreMembership.peers(in: (texts[Self.membersName] ?? "").split(separator: "\n").map(String.init))
         self.items = items.sorted()
@@ -149,13 +153,17 @@ struct BackupFile {
         return own.count == (VolumeDirectory.isSnapshot(own.joined(separator: "/")) ? 3 : 2)
     }
 
-    private static func cluster(in texts: [String: String], snapshot: Descriptor?) throws -> (SharedKeys, Int64) {
+    private static func keys(in texts: [String: String]) throws -> SharedKeys {
         guard let keys = SharedKeys({ texts["pki/\($0)"] }) else {
             throw BootstrapError(.file, "it lacks the cluster's keys")
         }
+        return keys
+    }
+
+    private static func revision(of snapshot: Descriptor?, checksHash: Bool) throws -> Int64 {
         guard let snapshot, try snapshot.size() > 0 else { throw BootstrapError(.file, "it lacks the store") }
         // The file may have no name.
         defer { withExtendedLifetime(snapshot) {} }
-        return (keys, try SnapshotStatus(path: snapshot.procPath, checksHash: true).revision)
+        return try SnapshotStatus(path: snapshot.procPath, checksHash: checksHash).revision
     }
 }

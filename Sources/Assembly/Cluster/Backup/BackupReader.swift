@@ -57,11 +57,13 @@ final class BackupReader {
                 "--key-file does not open \(path): \(error). Name the file that the backup was made with"
             )
         } catch {
-            throw BootstrapError(
-                .file,
-                "\(path) is damaged, or no backup: \(error). Use another copy or an earlier backup"
-            )
+            throw Self.damage(of: path, error)
         }
+    }
+
+    /// Returns the error for a file that has failed a check.
+    static func damage(of path: String, _ cause: any Error) -> BootstrapError {
+        BootstrapError(.file, "\(path) is damaged, or no backup: \(cause). Use another copy or an earlier backup")
     }
 
     /// Returns the text of `SHA256SUMS` for digests that are keyed by file name.
@@ -162,6 +164,7 @@ final class BackupReader {
                     throw error
                 }
             }
+            archive.skipDigest()
             return try body(archive)
         } catch {
             throw cause ?? error

@@ -60,7 +60,8 @@ package struct NodeRestore {
         let snapshot = "\(ClusterLayout(own).store).db"
         defer { try? Files.remove(snapshot) }
         let archive = try await console.step("archive") {
-            try BackupArchive(path: self.path, key: self.keyFile.map(BackupKey.init), unpackingSnapshotTo: snapshot)
+            let key = try self.keyFile.map(BackupKey.init)
+            return try BackupArchive(path: self.path, key: key, unpackingSnapshotTo: snapshot, hashesSnapshot: false)
         }
         try await archive.warnOfFaults(on: console, replacesNode: installed != nil)
         let plan = try self.plan(archive, own: own, isNamed: configuration.isAsked("--node-name"), installed: installed)

@@ -1,6 +1,7 @@
 internal import Core
 internal import Linux
 internal import Logging
+internal import Store
 
 /// Replaces the node on this machine with a verified backup, without deleting any of that node's data.
 ///
@@ -27,7 +28,7 @@ struct Restoration {
             try? Files.removeTree(store.staging)
             volumes.discardStaged()
         }
-        try await self.console.step("revision \(self.archive.revision)") { try store.stage(self.snapshot, as: options) }
+        try await self.console.step("revision \(self.archive.revision)") { try self.stage(store, as: options) }
         try await volumes.stage(console: self.console)
         if let installed {
             // Otherwise a pod that is not in the backup could share its volume with a restored pod.
@@ -40,6 +41,15 @@ struct Restoration {
         try await ProcessLock(path: layout.pidFile).holding {
             try self.replace(store, as: options, now: SystemWallClock().now())
             try volumes.adopt(console: self.console)
+        }
+    }
+
+    /// Loads the snapshot, and verifies its hash meanwhile.
+    private func stage(_ store: StoreDirectory, as options: ClusterOptions) throws {
+        do {
+            try store.stage(self.snapshot, as: options)
+        } catch let error as SnapshotError where [.missingHash, .wrongHash, .damaged].contains(error.code) {
+            throw BackupReader.damage(of: self.archive.file.path, error)
         }
     }
 
