@@ -5,23 +5,24 @@ internal import Linux
 ///
 /// While that file system is not mounted, the directory looks like that of a new machine, on which `martlet up` would
 /// make an empty cluster. Only a record outside of it can tell the two apart. If the node is set up anew meanwhile, the
-/// record names the root file system, so that the disk cannot bring the former node back unnoticed.
+/// record gets a third line, so that the disk cannot bring the former node back unnoticed.
 struct DataDiskRecord: Sendable {
     private static let file = SavedLines(path: "/etc/martlet/data-disk")
+    private static let withoutDisk = "without-disk"
 
     let dataDirectory: String
 
     /// The file that tells a node that was set up while its disk was away from the node on that disk.
-    private var mark: String { "\(self.dataDirectory)/node-flags.without-disk" }
+    private var mark: String { "\(self.dataDirectory)/node-flags.\(Self.withoutDisk)" }
 
     /// The finding for a data directory that is not on the disk on which the node has last run.
     var finding: Finding? {
         let lines = Self.file.lines
-        guard lines.count == 2, lines[0] == self.dataDirectory else { return nil }
-        guard lines[1] != "/" else { return self.isOnRoot || Files.exists(self.mark) ? nil : self.returnedDisk }
+        guard lines.count >= 2, lines[0] == self.dataDirectory else { return nil }
+        if lines.count > 2 { return self.mountPoint == lines[1] || Files.exists(self.mark) ? nil : self.returnedDisk }
         let hasNode = ["pki", DirectoryMarker.fileName].contains { Files.exists("\(self.dataDirectory)/\($0)") }
         // An outdated copy may lie below the mount point, from before the data were moved to their disk.
-        guard !hasNode || self.isOnRoot else { return nil }
+        guard !hasNode || self.mountPoint == "/" else { return nil }
         let anew = "run `martlet restore` or `martlet join`; to start with what is there, remove \(Self.file.path)"
         return Finding(
             .diskMissing,
@@ -34,16 +35,18 @@ struct DataDiskRecord: Sendable {
         )
     }
 
-    private var isOnRoot: Bool {
-        (try? LinuxSystemCalls().mountTable())?.holder(of: self.dataDirectory)?.target == "/"
-    }
+    /// The mount point of the file system that has the data directory now.
+    private var mountPoint: String? { (try? LinuxSystemCalls().mountTable())?.holder(of: self.dataDirectory)?.target }
+
+    /// True if the node was set up without its disk, and is still where it was set up.
+    private var isWithoutDisk: Bool { Self.file.lines == [self.dataDirectory, self.mountPoint, Self.withoutDisk] }
 
     private var returnedDisk: Finding {
         Finding(
             .diskStale,
             "a disk with older data covers \(self.dataDirectory)",
             cause:
-                "the node was restored or joined while that disk was away, and has run on the root file system since",
+                "the node was restored or joined while that disk was away, and has run without it since",
             steps: [
                 .manual("unmount that disk, or move the newer data onto it"),
                 Remedies(dataDirectory: self.dataDirectory).start,
@@ -60,22 +63,24 @@ struct DataDiskRecord: Sendable {
     /// Brings the record up to date with the mounts. Blocks.
     static func note(_ options: ClusterOptions) throws {
         guard ClusterLayout(options).isUsualNode else { return }
-        let mount = try LinuxSystemCalls().mountTable().holder(of: options.dataDirectory)
-        let mark = DataDiskRecord(dataDirectory: options.dataDirectory).mark
-        guard let target = mount?.target, target != "/" else {
-            if !Files.exists(mark) { try Self.remove(options) }
-            return
+        let record = DataDiskRecord(dataDirectory: options.dataDirectory)
+        guard !record.isWithoutDisk else { return }
+        if let target = record.mountPoint, target != "/" {
+            try Self.file.write([options.dataDirectory, target])
+        } else {
+            try Self.remove(options)
         }
-        try Self.file.write([options.dataDirectory, target])
-        try Files.remove(mark)
+        try Files.remove(record.mark)
     }
 
     /// Notes that the node is set up anew in its data directory as that is now.
     static func beginAnew(_ options: ClusterOptions) throws {
-        let record = DataDiskRecord(dataDirectory: options.dataDirectory)
-        guard Self.file.lines.first == options.dataDirectory, record.isOnRoot else { return try Self.remove(options) }
+        let (record, lines) = (DataDiskRecord(dataDirectory: options.dataDirectory), Self.file.lines)
+        guard lines.first == options.dataDirectory, let target = record.mountPoint,
+            record.isWithoutDisk || lines.dropFirst().first != target
+        else { return try Self.remove(options) }
         try SavedLines(path: record.mark).write(["See \(Self.file.path)."])
-        try Self.file.write([options.dataDirectory, "/"])
+        try Self.file.write([options.dataDirectory, target, Self.withoutDisk])
     }
 
     /// Removes the record.

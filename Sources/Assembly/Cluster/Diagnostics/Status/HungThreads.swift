@@ -7,7 +7,7 @@ enum HungThreads {
     /// The time for which a single call may keep a thread waiting.
     static let patience = Duration.seconds(3)
 
-    /// True if one of the store's threads is in one uninterruptible wait for all of `patience`.
+    /// True if a thread of the API server's process is in one uninterruptible wait for all of `patience`.
     /// - Parameter processes: the node's processes.
     static func isStoreHung(in processes: [Int32]) async -> Bool {
         let first = Self.waits(in: processes)
@@ -28,9 +28,9 @@ enum HungThreads {
             ((try? Files.names(in: "/proc/\(pid)/task")) ?? []).map { "/proc/\(pid)/task/\($0)/status" }
         }
         let waits = threads.compactMap { path -> String? in
-            guard let text = Files.line(path), text.hasPrefix("Name:\tstore-"), text.contains("\nState:\tD") else {
-                return nil
-            }
+            guard let text = Files.line(path), text.contains("\nState:\tD") else { return nil }
+            // The threads of `BlockingWork` may wait for the backups' share, which does not concern the store.
+            guard !text.hasPrefix("Name:\tblocking\n") else { return nil }
             return path + text.split(separator: "\n").filter { $0.contains("ctxt_switches") }.joined()
         }
         return Set(waits)

@@ -145,7 +145,7 @@ package struct StatusSurvey: Sendable {
         (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, (try? nodes.get()) ?? [])
         (status.apiFailure, status.sleeping) = await (failure, sleeping)
         status.claimsWithoutData = await missing
-        if await isHung { status.hungDirectory = self.node.layout.store }
+        if await isHung, self.options.externalStore == nil { status.hungDirectory = self.node.layout.store }
         if self.options.isWorker, case .failure(let error) = await nodes {
             status.isNodeDeleted = (error as? StatusError)?.isNotFound == true
             // A wrong clock makes a good certificate look bad, too.
