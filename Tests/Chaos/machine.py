@@ -9,7 +9,7 @@ import network
 import registry
 from cgroups import Cgroup
 from disk import Disk
-from system import WORLD, HarnessError, processes, require, run, send
+from system import WORLD, HarnessError, processes, run, send, wait_for
 from terminal import Terminal
 
 HERE = pathlib.Path(__file__).parent
@@ -155,7 +155,10 @@ class Machine:
                 disk.resume()
                 disk.sync()
             disk.cut_power()
-        require(lambda: not self.signal(signal.SIGKILL), f"the processes of {self} to end")
+        if not wait_for(lambda: not self.signal(signal.SIGKILL), 60):
+            stats, stacks = processes("stat"), processes("stack")
+            left = "".join(f"\n{stats.get(pid, '')[:40]}\n{stacks.get(pid, '')}" for pid in self.pids())
+            raise HarnessError(f"processes of {self} do not end:{left}")
         self.holder.wait()
         self.holder = self.pid = self.start = None
         self.is_paused = False

@@ -12,7 +12,7 @@ ROTATIONS = {
 }
 # Martlet has to refuse the last two, and to start as before afterwards.
 SETTINGS = {
-    "valid": "--pod-max-pids 2048", "port-in-use": "--kubelet-port 10053", "immutable": "--cluster-domain other.test",
+    "valid": "--pod-max-pids 2048", "port-in-use": "--kubelet-port 10053", "immutable": "--service-cidr 10.7.0.0/16",
 }
 # While something is wrong, a command may wait for minutes. The operator then loses patience, and interrupts it.
 IMPATIENT_SECONDS = 60

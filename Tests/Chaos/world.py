@@ -60,7 +60,10 @@ def main():
                 (evidence / "verdict.json").write_text(json.dumps(verdict))
             finally:
                 os._exit(0)
-        select.select([sys.stdin, os.pidfd_open(player)], [], [])
+        end = os.pidfd_open(player)
+        # The kernel now reaps orphans. A machine cannot end while a command that was killed with its nsenter is a zombie.
+        signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+        select.select([sys.stdin, end], [], [])
     finally:
         remove(cgroup)
 

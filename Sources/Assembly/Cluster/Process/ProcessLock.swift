@@ -57,6 +57,7 @@ struct ProcessLock {
     }
 
     /// Ends the lock holder, if there is one, and returns once it has let go.
+    /// - Throws: `BootstrapError` if even SIGKILL does not end it.
     static func endHolder(path: String) async throws {
         let clock = SystemWallClock()
         let deadline = clock.steady() + Self.endTime
@@ -65,6 +66,10 @@ struct ProcessLock {
             if process != asked { kill(process, SIGTERM) }
             asked = process
             if clock.steady() > deadline { kill(process, SIGKILL) }
+            guard clock.steady() < deadline + Self.endTime else {
+                let remedy = "bring back the disk that `martlet status` names, and run this command again"
+                throw BootstrapError(.process, "a process of the node waits for a disk, and cannot be ended: \(remedy)")
+            }
             try await clock.sleep(for: .milliseconds(20))
         }
     }

@@ -23,7 +23,8 @@ package enum ProcessTree {
         return family
     }
 
-    private static var all: [Int32] { ((try? Files.names(in: "/proc")) ?? []).compactMap { Int32($0) } }
+    /// The PIDs of all processes.
+    static var all: [Int32] { ((try? Files.names(in: "/proc")) ?? []).compactMap { Int32($0) } }
 
     /// Returns the parent's PID. It is field 4 of /proc/PID/stat, after the process's name in parentheses.
     private static func parent(of pid: Int32) -> Int32? {

@@ -65,11 +65,21 @@ struct ContainerFactory: Sendable {
         }
     }
 
+    /// Returns an image's configuration. If that is damaged, the image is removed, so that the kubelet pulls it again.
+    private func configuration(of image: ImageRecord) async throws -> ImageConfiguration {
+        do {
+            return try self.images.configuration(image)
+        } catch let error as RuntimeError where error.code == .corrupt || error.code == .notFound {
+            try await BlockingWork.run(.layers) { try self.images.repair() }
+            throw error
+        }
+    }
+
     private func makeContainer(_ config: CRI.ContainerConfig, in sandbox: SandboxRecord) async throws -> String {
         guard let image = try self.images.find(config.image.image) else {
             throw RuntimeError(.notFound, "image \(config.image.image) not found")
         }
-        let imageConfiguration = try self.images.configuration(image)
+        let imageConfiguration = try await self.configuration(of: image)
         let layers = self.images.layerDirectories(image)
         let id = RandomID.make()
         let user = try await UserResolver(layers: layers).resolve(

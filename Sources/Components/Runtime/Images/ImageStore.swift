@@ -76,7 +76,9 @@ package final class ImageStore: Sendable {
 
     /// An image's configuration, which a worker has accepted when the image came.
     package func configuration(_ image: ImageRecord) throws -> ImageConfiguration {
-        try ImageConfiguration(checking: try self.content.read(image.id), "configuration \(image.id)")
+        let bytes = try self.content.read(image.id)
+        try image.id.verify(ImageDigest(of: bytes))
+        return try ImageConfiguration(checking: bytes, "configuration \(image.id)")
     }
 
     /// Removes a name, and the content that no other image or container needs. An unknown name is not an error. Blocks.

@@ -4,12 +4,13 @@ extension NodeStatus {
         guard self.process != nil else { return [] }
         // The servers of an external etcd go by their URLs.
         guard !self.store.contains(where: { $0.name.contains("://") }) else {
-            return self.store.compactMap { member in
-                (member.failure ?? member.alarms.first).map {
-                    let what = "the etcd at \(member.name) is not healthy"
-                    return Finding(.etcdUnhealthy, what, cause: $0, remedy: "see that etcd's log")
+            return self.diskFindings
+                + self.store.compactMap { member in
+                    (member.failure ?? member.alarms.first).map {
+                        let what = "the etcd at \(member.name) is not healthy"
+                        return Finding(.etcdUnhealthy, what, cause: $0, remedy: "see that etcd's log")
+                    }
                 }
-            }
         }
         let silence = self.silenceFindings
         // Members that lack a leader add nothing to the finding that names the silent ones.
@@ -23,7 +24,7 @@ extension NodeStatus {
         guard let path = self.hungDirectory else { return [] }
         let cause = "its disk has not answered for \(HungThreads.patience.components.seconds) s; `dmesg` may say why"
         let step = RemedyStep(action: .restoreDisk, path: path)
-        return [Finding(.diskHung, "the store in \(path) cannot write", cause: cause, steps: [step])]
+        return [Finding(.diskHung, "nothing can be written in \(path)", cause: cause, steps: [step])]
     }
 
     private var silenceFindings: [Finding] {

@@ -115,7 +115,7 @@ struct NodeStatus: Codable, Sendable {
     var distrustsServer = false
     /// True if a worker's API server has no Node of its name.
     var isNodeDeleted = false
-    /// The store's directory, if its disk hangs.
+    /// The directory of the store, of the volumes or of all data, if its disk hangs.
     var hungDirectory: String?
     var store: [Member] = []
     var storeQuotaBytes: Int64?

@@ -134,7 +134,7 @@ package struct StatusSurvey: Sendable {
             try await MissingVolumes.claims(of: options, client: $0)
         }
         async let failure = self.apiFailure()
-        async let isHung = HungThreads.isStoreHung(in: self.node.process.map(ProcessTree.forks(of:)) ?? [])
+        async let hungDirectory = self.hungDirectory()
         async let history = try? self.node.askAPI {
             do {
                 return try await NodeStatus.History($0.json(APIRequest(path: "/martlet/history")))
@@ -145,7 +145,7 @@ package struct StatusSurvey: Sendable {
         (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, (try? nodes.get()) ?? [])
         (status.apiFailure, status.sleeping) = await (failure, sleeping)
         status.claimsWithoutData = await missing
-        if await isHung, self.options.externalStore == nil { status.hungDirectory = self.node.layout.store }
+        status.hungDirectory = await hungDirectory
         if self.options.isWorker, case .failure(let error) = await nodes {
             status.isNodeDeleted = (error as? StatusError)?.isNotFound == true
             // A wrong clock makes a good certificate look bad, too.
@@ -173,6 +173,18 @@ package struct StatusSurvey: Sendable {
             }
         }
         if status.apiFailure != nil { status.pods = self.pods(answer) }
+    }
+
+    /// Returns the first of the node's directories whose disk does not answer.
+    private func hungDirectory() async -> String? {
+        let layout = self.node.layout
+        async let probed = [self.options.dataDirectory, layout.volumes].mapAtOnce {
+            await DiskProbe.hangs($0) ? $0 : nil
+        }
+        if self.options.externalStore == nil, await HungThreads.isStoreHung(holding: layout.pidFile) {
+            return layout.store
+        }
+        return await probed.compactMap(\.self).first
     }
 
     private func components(of supervisor: Int32) -> [NodeStatus.Component] {
