@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make bench-restore`: the time from a backup to an API that serves, and from there to a worker that acts on it.
+# `make bench-restore`: the time from the start of a restore to an API that serves, and to a worker that acts on it.
 # Usage: restore.sh MARTLET [DIRECTORY], where DIRECTORY has the kube-apiserver to compare with. MEGABYTES sets the
 # size of the store, and ROUNDS the number of restores.
 set -uo pipefail
@@ -74,12 +74,15 @@ measure_kubernetes() {
     done
 }
 
+run() {
+    local spec='{"spec": {"nodeName": "node-2", "terminationGracePeriodSeconds": 0}}'
+    quietly mctl run $1 --image idle:1 --overrides "$spec" --command -- /bin/busybox sleep $2
+}
+runs() { pgrep -fx "/bin/busybox sleep $1"; }
+has_followed() { runs 86401 && ! runs 86402; }
+
 # The worker runs all the time. It must start the pod that the backup has, and end the one that it lacks.
 measure_worker() {
-    run() { quietly mctl run $1 --image idle:1 --overrides "$spec" --command -- /bin/busybox sleep $2; }
-    runs() { pgrep -fx "/bin/busybox sleep $1"; }
-    has_followed() { runs 86401 && ! runs 86402; }
-    local spec='{"spec": {"nodeName": "node-2", "terminationGracePeriodSeconds": 0}}'
     quietly $M up --nodes 2 $F
     import_image node-2 idle:1 0
     run saved 86401; until_true runs 86401
@@ -87,11 +90,10 @@ measure_worker() {
     for _ in $(seq $rounds); do
         quietly mctl delete pod saved
         run later 86402; until_true runs 86402
-        at node-1 restore --force $D/backup >> $D/commands.log &
-        until_true mctl get pod saved
         start=$(milliseconds)
+        at node-1 restore --force $D/backup >> $D/commands.log &
         until_true has_followed
-        row "a worker runs the restored pods, and no others, after the API serves"
+        row "a small restore, to a worker that runs its pods and no others"
         wait $!
     done
 }

@@ -38,9 +38,12 @@ struct RivalSearch {
         throw BootstrapError(.badOption, "this cluster is running at \(place), so nothing was changed. \(advice)")
     }
 
-    /// True if this machine is a control plane of the cluster that runs, which the restore deals with itself.
+    /// True if this machine is a control plane of the cluster that runs, which the restore deals with itself. The
+    /// store of an earlier trial has a quorum too, but another endpoint.
     private func isMember() async -> Bool {
-        guard let installed, let membership = try? StoreMembership(installed, logger: self.logger) else { return false }
+        guard let installed, installed.endpoint == self.options.endpoint,
+            let membership = try? StoreMembership(installed, logger: self.logger)
+        else { return false }
         return await membership.hasQuorum()
     }
 
