@@ -10,10 +10,10 @@ import Wire
 
 /// Pods that a real node gives up.
 @Suite(.isolatedRoot, .serialized) struct EvictionTests {
-    private static func manager(_ kubelet: KubeletFixture) -> EvictionManager {
+    private static func manager(_ kubelet: KubeletFixture) throws -> EvictionManager {
         EvictionManager(
             context: kubelet.context,
-            cgroups: CgroupLayout(MountTable(entries: [])),
+            cgroups: CgroupLayout(try LinuxSystemCalls().mountTable()),
             pressure: kubelet.pressure,
             pods: kubelet.pods,
             images: ImageCollector(context: kubelet.context, pods: kubelet.pods, pulls: nil),
@@ -45,7 +45,7 @@ import Wire
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 try await eventually { try await kubelet.log(pod).contains("full") }
-                let manager = Self.manager(kubelet)
+                let manager = try Self.manager(kubelet)
                 var state = manager.begin()
                 await manager.look(&state)
                 let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
@@ -68,7 +68,7 @@ import Wire
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 try await eventually { try await kubelet.log(pod).contains("full") }
-                let manager = Self.manager(kubelet)
+                let manager = try Self.manager(kubelet)
                 var state = manager.begin()
                 await manager.look(&state)
                 let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
@@ -93,7 +93,7 @@ import Wire
                 $0.systemReserved = ["memory": reserved]
                 $0.evictionThresholds = thresholds
             } _: { kubelet in
-                let manager = Self.manager(kubelet)
+                let manager = try Self.manager(kubelet)
                 var state = manager.begin()
                 await manager.look(&state)
                 #expect(kubelet.pressure.pressures == [.memory])
@@ -126,7 +126,7 @@ import Wire
                     let usage = await reader.read([], withFiles: false)
                     return usage[greedy.metadata.uid].map { $0.memoryBytes > 30 << 20 } ?? false
                 }
-                let manager = Self.manager(kubelet)
+                let manager = try Self.manager(kubelet)
                 var state = manager.begin()
                 await manager.look(&state)
                 #expect(kubelet.pressure.pressures == [.memory])

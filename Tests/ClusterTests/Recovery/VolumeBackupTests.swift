@@ -57,7 +57,8 @@ struct VolumeBackupTests {
             status = os.lstat(path)
             if stat.S_ISSOCK(status.st_mode): return
             names = sorted(os.listxattr(path, follow_symlinks=False))
-            facts = [path[-60:], len(path), oct(status.st_mode), status.st_uid, status.st_gid, status.st_mtime_ns, status.st_rdev]
+            facts = [path[-60:], len(path), oct(status.st_mode), status.st_uid, status.st_gid]
+            facts += [status.st_mtime_ns, status.st_rdev]
             facts += [(name, os.getxattr(path, name, follow_symlinks=False)) for name in names]
             if stat.S_ISLNK(status.st_mode): facts.append(os.readlink(path))
             if stat.S_ISREG(status.st_mode):

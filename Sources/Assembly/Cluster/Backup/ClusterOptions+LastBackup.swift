@@ -2,8 +2,8 @@ internal import Blocking
 internal import Linux
 
 extension ClusterOptions {
-    /// Returns the newest backup that this node has made, by hand or by its schedule. If the backups are on a share that
-    /// hangs, it is the one that the node has noted last.
+    /// Returns the newest backup that this node has made, by hand or by its schedule. If the backups are on a share
+    /// that hangs, it is the one that the node has noted last.
     func lastBackup() async -> NodeStatus.Record? {
         let (answers, answer) = AsyncStream.makeStream(of: NodeStatus.Record?.self)
         // Nothing waits for this task, since its call may never return.
