@@ -17,6 +17,25 @@ import Testing
         #expect(try Files.names(in: directory) == ["a"])
     }
 
+    @Test func writersOfOneFileTakeTurns() async throws {
+        let directory = try self.scratch()
+        defer { try? Files.removeTree(directory) }
+        let (path, versions) = (directory + "/a", (1...4).map { [UInt8](repeating: $0, count: Int($0) * 1000) })
+        try Files.write([UInt8](repeating: 0, count: 9000), to: path + ".new")
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            for version in versions {
+                group.addTask {
+                    for _ in 0..<200 {
+                        try Files.replace(path, with: version, durable: false)
+                        try #require(versions.contains(Files.read(path)))
+                    }
+                }
+            }
+            try await group.waitForAll()
+        }
+        #expect(try Files.names(in: directory) == ["a"])
+    }
+
     @Test func removingATreeFollowsNoLink() throws {
         let directory = try self.scratch()
         defer { try? Files.removeTree(directory) }

@@ -43,7 +43,7 @@ package enum Files {
     }
 
     /// Replaces a file atomically: a reader sees either the old or the new content, even after a crash. With `durable`,
-    /// the result also survives a power loss.
+    /// the result also survives a power loss. Writers of the same path take turns, also across processes.
     package static func replace(
         _ path: String,
         with bytes: [UInt8],
@@ -51,8 +51,17 @@ package enum Files {
         durable: Bool = true
     ) throws(SyscallError) {
         let temporary = path + ".new"
+        var file: Descriptor
+        repeat {
+            file = try Descriptor(path: temporary, [.writeOnly, .create], mode: mode)
+            // A file system without locks must still be written to.
+            try? file.lockWaiting()
+            // The writer that had the lock has renamed or removed the file.
+        } while Self.identity(of: file)?.inode != Self.identity(of: temporary)?.inode
+        defer { withExtendedLifetime(file) {} }
         do throws(SyscallError) {
-            let file = try Descriptor(path: temporary, [.writeOnly, .create, .truncate], mode: mode)
+            // A writer that was killed may have left bytes.
+            if case let size = try file.size(), size > 0 { try file.shorten(by: Int(size)) }
             try file.writeAll(bytes)
             if durable { try file.sync() }
             try Self.rename(temporary, to: path)
