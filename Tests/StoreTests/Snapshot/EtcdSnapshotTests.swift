@@ -102,6 +102,7 @@ struct EtcdSnapshotTests {
             #expect(Self.number("totalKey", in: told.text) == status.totalKeys)
             let revision = try await member.currentRevision()
             #expect(status.revision == revision)
+            #expect(try SnapshotStatus.revision(at: file) == revision)
             let data = directory.path + "/etcd"
             let restored = try await ours.run("snapshot", "restore", file, "--data-dir", data)
             #expect(restored.status == 0, "\(restored.errors)")
@@ -138,6 +139,7 @@ struct EtcdSnapshotTests {
                     #expect(Self.number("hash", in: told.text) == Int(status.hash))
                     #expect(Self.number("totalKey", in: told.text) == status.totalKeys)
                     #expect(Self.number("totalSize", in: told.text) == status.totalBytes)
+                    #expect(try SnapshotStatus.revision(at: file) == status.revision)
                     let data = directory.path + "/martlet"
                     let summary = try StoreRestore(path: file, dataDirectory: data).run()
                     #expect(summary.compactRevision == compacted)

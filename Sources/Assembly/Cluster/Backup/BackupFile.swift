@@ -40,7 +40,7 @@ struct BackupFile {
     /// Reads a backup to its end. Throws an error that says what is wrong with it.
     /// - Parameters:
     ///   - snapshot: an empty file, which receives the store's snapshot; nil for the backup of a worker.
-    ///   - hashesSnapshot: false if the caller loads the snapshot, which checks its hash at the same time.
+    ///   - hashesSnapshot: false if the caller loads the snapshot, which checks its pages and its hash.
     init(path: String, key: BackupKey?, snapshot: Descriptor?, hashesSnapshot: Bool = true) throws {
         self = try BackupReader.reading(path, key: key, snapshot: snapshot) {
             try BackupFile(path: path, key: key, reader: $0) {
@@ -164,6 +164,7 @@ struct BackupFile {
         guard let snapshot, try snapshot.size() > 0 else { throw BootstrapError(.file, "it lacks the store") }
         // The file may have no name.
         defer { withExtendedLifetime(snapshot) {} }
-        return try SnapshotStatus(path: snapshot.procPath, checksHash: checksHash).revision
+        guard checksHash else { return try SnapshotStatus.revision(at: snapshot.procPath) }
+        return try SnapshotStatus(path: snapshot.procPath, checksHash: true).revision
     }
 }

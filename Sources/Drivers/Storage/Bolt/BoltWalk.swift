@@ -48,6 +48,17 @@ package final class BoltWalk {
         }
     }
 
+    /// Returns a bucket's last key, and reads only the pages on the way to it; nil if the bucket is empty.
+    package func lastKey(of bucket: Bucket) throws -> [UInt8]? {
+        var page: BoltPage
+        switch bucket.root {
+        case .page(let number): page = try self.enter(number)
+        case .inline(let inline): page = inline
+        }
+        while page.kind == .branch, page.count > 0 { page = try self.enter(page.child(page.count - 1).page) }
+        return page.count == 0 ? nil : Array(page.bytes[try page.element(page.count - 1).key])
+    }
+
     /// The bucket that a value stands for.
     package func bucket(_ value: Span<UInt8>, page: UInt64) throws(StorageError) -> Bucket {
         guard value.count >= BoltFormat.bucketHeaderSize else {
@@ -72,9 +83,7 @@ package final class BoltWalk {
         guard depth < Self.depthMax else {
             throw StorageError.damaged(self.file.path, page: number, "the tree is deeper than \(Self.depthMax)")
         }
-        let extent = try self.file.extent(of: number)
-        for offset in 0..<extent { try self.reach(number + offset) }
-        let page = try self.file.page(number, extent: extent)
+        let page = try self.enter(number)
         guard page.kind == .branch else { return try self.visitLeaf(page, last: &last, body) }
         for index in 0..<page.count {
             let (key, child) = try page.child(index)
@@ -105,6 +114,13 @@ package final class BoltWalk {
                 element.isBucket ? page.number : nil
             )
         }
+    }
+
+    /// Reads a page that the walk has not come to before.
+    private func enter(_ number: UInt64) throws -> BoltPage {
+        let extent = try self.file.extent(of: number)
+        for offset in 0..<extent { try self.reach(number + offset) }
+        return try self.file.page(number, extent: extent)
     }
 
     private func reach(_ page: UInt64) throws(StorageError) {

@@ -1,3 +1,4 @@
+internal import CLinux
 internal import MVCC
 
 /// The applied state on disk: an LMDB file that trails the log.
@@ -102,6 +103,9 @@ package final class StateFile: Sendable {
     package func makeCheckpoint() throws(StorageError) -> Checkpoint {
         try Checkpoint(of: self.environment, view: self.view(), disk: self.disk, order: self.checkpointOrder)
     }
+
+    /// Has the kernel begin to write what is committed, so that the next checkpoint has less to wait for.
+    package func startWriteback() throws(StorageError) { martlet_start_writeback(try self.environment.descriptor()) }
 
     /// The file's path.
     package var path: String { self.environment.path }

@@ -150,6 +150,7 @@ final class EtcdLoad {
         self.groupBytes += bytes
         guard self.groupRecords >= Self.groupRecordsMax || self.groupBytes >= Self.groupBytesMax else { return }
         try self.change.commit()
+        try self.state.startWriteback()
         self.change = try self.state.change()
         self.groupRecords = 0
         self.groupBytes = 0

@@ -23,6 +23,20 @@ package struct SnapshotStatus: Hashable, Sendable {
         }
     }
 
+    /// Returns only the `revision`, without reading or checking the rest of the file.
+    package static func revision(at path: String) throws -> Int64 {
+        let walk = BoltWalk(try EtcdDatabase(path: path, skipsHashCheck: true).file)
+        var last: [UInt8]?
+        do {
+            try walk.visitBuckets { if $0 == EtcdBucket.key { last = try walk.lastKey(of: $1) } }
+        } catch {
+            throw SnapshotError(error)
+        }
+        guard let last else { return 0 }
+        guard let key = EtcdRevisionKey(last.span) else { throw SnapshotError(.damaged, "the last key is no revision") }
+        return key.revision.main
+    }
+
     private mutating func examine(_ walk: BoltWalk) throws {
         var hash = Castagnoli()
         var status = self
