@@ -205,7 +205,7 @@ import Testing
             try self.shell("cd \(path)/in; echo text >f; tar -czf ../layer f; head -c 3000 /dev/zero >>../layer")
             let file = try Descriptor(path: path + "/layer", .readOnly)
             var received = 0
-            let reader = try ArchiveReader("layer") { buffer in
+            let reader = try ArchiveReader("layer", hashes: true) { buffer in
                 let count = try file.read(into: UnsafeMutableRawBufferPointer(rebasing: buffer.prefix(7)))
                 received += count
                 return count

@@ -1,18 +1,17 @@
 internal import CArchive
 package import Crypto
 
-/// Reads a tar archive entry by entry, with any compression that libarchive supports, and hashes the uncompressed
-/// stream.
+/// Reads a tar archive entry by entry, with any compression that libarchive supports.
 ///
-/// Two readers are chained: one decompresses and the other parses the tar format. The bytes that pass between them are
-/// hashed. Use it only on the thread that created it.
+/// Two readers are chained: one decompresses and the other parses the tar format. The bytes that pass between them can
+/// be hashed. Use it only on the thread that created it.
 package final class ArchiveReader {
     /// The state accessible to libarchive's callbacks.
     private final class Stage {
         let raw: OpaquePointer
         let input: Input?
-        var hash = SHA256()
-        var isHashed = true
+        /// The hash of the uncompressed stream; nil if nobody has asked for it.
+        var hash: SHA256?
         /// The number of uncompressed bytes so far.
         var length: Int64 = 0
         var hasEnded = false
@@ -35,9 +34,7 @@ package final class ArchiveReader {
             guard !self.hasEnded else { return 0 }
             let count = archive_read_data(self.raw, self.buffer.baseAddress, self.buffer.count)
             guard count >= 0 else { return count }
-            if self.isHashed {
-                self.hash.update(bufferPointer: UnsafeRawBufferPointer(rebasing: self.buffer[..<count]))
-            }
+            self.hash?.update(bufferPointer: UnsafeRawBufferPointer(rebasing: self.buffer[..<count]))
             self.length += Int64(count)
             self.hasEnded = count == 0
             return count
@@ -72,20 +69,23 @@ package final class ArchiveReader {
     private var content: (start: Int64, size: Int64) = (0, 0)
 
     /// Opens an archive file.
-    package convenience init(path: String) throws(ArchiveError) {
-        try self.init(path, nil) { archive_read_open_filename($0, path, 64 << 10) }
+    /// - Parameter hashes: true to compute the `digest`, which takes most of the time.
+    package convenience init(path: String, hashes: Bool = false) throws(ArchiveError) {
+        try self.init(path, nil, hashes: hashes) { archive_read_open_filename($0, path, 64 << 10) }
     }
 
     /// Reads an archive from a stream.
     /// - Parameters:
     ///   - name: the archive's name in error messages.
+    ///   - hashes: true to compute the `digest`.
     ///   - read: fills a buffer with the next bytes and returns their number, or 0 at the end; it may block.
     package convenience init(
         _ name: String,
+        hashes: Bool = false,
         read: @escaping (UnsafeMutableRawBufferPointer) throws -> Int
     ) throws(ArchiveError) {
         let input = Input(read)
-        try self.init(name, input) { raw in
+        try self.init(name, input, hashes: hashes) { raw in
             archive_read_open(
                 raw,
                 Unmanaged.passUnretained(input).toOpaque(),
@@ -101,9 +101,10 @@ package final class ArchiveReader {
         }
     }
 
-    private init(_ name: String, _ input: Input?, open: (OpaquePointer) -> Int32) throws(ArchiveError) {
+    private init(_ name: String, _ input: Input?, hashes: Bool, open: (OpaquePointer) -> Int32) throws(ArchiveError) {
         guard let raw = archive_read_new() else { throw ArchiveError("libarchive is out of memory") }
         self.stage = Stage(raw: raw, input: input)
+        self.stage.hash = hashes ? SHA256() : nil
         self.tar = try TarEntries("archive")
         archive_read_support_filter_gzip(raw)
         archive_read_support_filter_zstd(raw)
@@ -138,8 +139,8 @@ package final class ArchiveReader {
     /// Lets the archive end right after an entry's content, as Go's reader does. Some tools write such image layers.
     package func acceptMissingPadding() { self.stage.acceptsMissingPadding = true }
 
-    /// Stops hashing, which takes most of the time. The digest that `finish` returns then means nothing.
-    package func skipDigest() { self.stage.isHashed = false }
+    /// The digest of the uncompressed stream, which is complete after `finish`; nil if the reader does not hash.
+    package var digest: SHA256.Digest? { self.stage.hash?.finalize() }
 
     /// The next entry; nil at the end.
     package func next() throws(ArchiveError) -> ArchiveEntry? {
@@ -162,9 +163,8 @@ package final class ArchiveReader {
         throw ArchiveError("cannot read archive: it ends within an entry")
     }
 
-    /// Reads the rest and returns the digest of the uncompressed stream. A streamed archive is consumed to its last
-    /// byte.
-    package func finish() throws(ArchiveError) -> SHA256.Digest {
+    /// Reads the rest. A streamed archive is consumed to its last byte.
+    package func finish() throws(ArchiveError) {
         while true {
             let count = self.stage.next()
             guard count >= 0 else { throw ArchiveError(self.stage.raw, "read archive end") }
@@ -174,6 +174,5 @@ package final class ArchiveReader {
             guard let count = try? input.read(input.buffer) else { throw ArchiveError("cannot read archive end") }
             if count == 0 { break }
         }
-        return self.stage.hash.finalize()
     }
 }

@@ -29,13 +29,16 @@ package final class TarWriter {
     /// Hands the stream to `write`, which takes all of the bytes or throws.
     package convenience init(write: @escaping (UnsafeRawBufferPointer) throws -> Void) throws(ArchiveError) {
         // Long names and large sizes are kept, and names are bytes, whatever the locale.
-        try self.init(format: "gnutar", options: "", write: write)
+        try self.init(format: "gnutar", options: "", isBuffered: true, write: write)
     }
 
-    /// - Parameter options: those of the format, as archive_write_set_options(3) takes them.
+    /// - Parameters:
+    ///   - options: those of the format, as archive_write_set_options(3) takes them.
+    ///   - isBuffered: false to hand each header on as soon as it is written, which `begin(sparse:)` needs.
     init(
         format: String,
         options: String,
+        isBuffered: Bool,
         write: @escaping (UnsafeRawBufferPointer) throws -> Void
     ) throws(ArchiveError) {
         guard let raw = archive_write_new() else { throw ArchiveError("libarchive is out of memory") }
@@ -44,8 +47,7 @@ package final class TarWriter {
         guard archive_write_set_format_by_name(raw, format) == ARCHIVE_OK,
             archive_write_set_options(raw, options) == ARCHIVE_OK
         else { throw ArchiveError(raw, "choose the format \(format)") }
-        // `begin(sparse:)` needs each header as soon as it is written.
-        if format == "pax" { archive_write_set_bytes_per_block(raw, 0) }
+        if !isBuffered { archive_write_set_bytes_per_block(raw, 0) }
         let opened = archive_write_open(
             raw,
             Unmanaged.passUnretained(self.sink).toOpaque(),

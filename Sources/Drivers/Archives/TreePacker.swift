@@ -63,7 +63,8 @@ package final class TreePacker {
     /// Hands the stream to `write`, which takes all of the bytes or throws.
     package init(write: @escaping (UnsafeRawBufferPointer) throws -> Void) throws {
         // GNU tar reads only this spelling of extended attributes.
-        self.tar = try TarWriter(format: "pax", options: "hdrcharset=BINARY,xattrheader=SCHILY", write: write)
+        let options = "hdrcharset=BINARY,xattrheader=SCHILY"
+        self.tar = try TarWriter(format: "pax", options: options, isBuffered: false, write: write)
         let start = mmap(nil, Self.zeroBytes, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0)
         guard start != MAP_FAILED else { throw SyscallError(call: "mmap", object: "zeros", errno: errno) }
         self.zeros = UnsafeMutableRawBufferPointer(start: start, count: Self.zeroBytes)

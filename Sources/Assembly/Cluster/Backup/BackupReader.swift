@@ -87,7 +87,7 @@ final class BackupReader {
     /// - Returns: the files other than the snapshot and the volumes.
     func finish() throws -> [String: String] {
         try Self.withBuffer { while try self.readVolumes(into: $0) > 0 {} }
-        _ = try self.tar.finish()
+        try self.tar.finish()
         guard self.texts[BackupFile.sumsName] == Array(Self.sums(self.digests).utf8) else {
             throw BootstrapError(.file, "its files do not match \(BackupFile.sumsName)")
         }
@@ -164,7 +164,6 @@ final class BackupReader {
                     throw error
                 }
             }
-            archive.skipDigest()
             return try body(archive)
         } catch {
             throw cause ?? error

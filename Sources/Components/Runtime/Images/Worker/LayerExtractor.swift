@@ -16,10 +16,11 @@ package enum LayerExtractor {
 
     /// Extracts a layer in this process, for the fuzzer. The directory must exist and be empty.
     package static func extract(archive: String, to directory: String) throws -> Content {
-        try self.extract(try ArchiveReader(path: archive), into: DiskRoom(directory: directory))
+        try self.extract(try ArchiveReader(path: archive, hashes: true), into: DiskRoom(directory: directory))
     }
 
     /// Extracts a layer, and blocks until done. Afterwards, all earlier writes to the file system are durable.
+    /// - Parameter reader: one that hashes.
     static func extract(_ reader: ArchiveReader, into room: DiskRoom) throws -> Content {
         reader.acceptMissingPadding()
         var writer = try TreeWriter(root: room.directory)
@@ -32,7 +33,8 @@ package enum LayerExtractor {
             let listed: String? = if case .directory = entry.kind { entry.path } else { nil }
             try bounds.addDirectories(listed: listed, implied: writer.undescribed)
         }
-        let digest = ImageDigest(try reader.finish())
+        try reader.finish()
+        guard let digest = reader.digest.map(ImageDigest.init) else { preconditionFailure("the reader does not hash") }
         try writer.finishAll()
         return Content(diffID: digest, undescribed: Array(writer.undescribed))
     }

@@ -49,7 +49,9 @@ package enum WorkerProgram {
             let jail = try WorkerJail(directory: directory, time: job.timeMax)
             let root = jail.root ?? directory
             let room = DiskRoom(directory: root, name: unpacking.directory)
-            func open() throws -> ArchiveReader { try ArchiveReader(unpacking.name) { try input.read(into: $0) } }
+            func open() throws -> ArchiveReader {
+                try ArchiveReader(unpacking.name, hashes: unpacking.kind == .layer) { try input.read(into: $0) }
+            }
             switch unpacking.kind {
             case .layer:
                 try Self.answer(to: output, gaps: jail.gaps) { try LayerExtractor.extract(try open(), into: room) }
