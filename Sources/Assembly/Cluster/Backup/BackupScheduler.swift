@@ -110,7 +110,8 @@ struct BackupScheduler: Sendable {
     private func checkDiskIsMounted() throws {
         let (directory, table) = (self.schedule.directory, try LinuxSystemCalls().mountTable())
         let record = SavedLines(path: "\(ClusterLayout(self.options).lastBackup.path).disk")
-        let former = record.lines.first == directory ? record.lines.dropFirst().first : nil
+        let lines = record.lines
+        let former = lines.first == directory ? lines.dropFirst().first : nil
         if let former, former != "/", !table.entries.contains(where: { $0.target == former }) {
             let remedy = "mount it, or remove \(record.path) to go on without it"
             throw BootstrapError(.file, "\(former), which has held \(directory), is not mounted: \(remedy)")

@@ -1,18 +1,11 @@
-internal import Blocking
 internal import Linux
 
 extension ClusterOptions {
     /// Returns the newest backup that this node has made, by hand or by its schedule. If the backups are on a share
     /// that hangs, it is the one that the node has noted last.
     func lastBackup() async -> NodeStatus.Record? {
-        let (answers, answer) = AsyncStream.makeStream(of: NodeStatus.Record?.self)
-        // Nothing waits for this task, since its call may never return.
-        Task { answer.yield(try? await BlockingWork.run { self.findLastBackup() }) }
         do {
-            return try await withTimeLimit {
-                for await record in answers { return record }
-                throw CancellationError()
-            }
+            return try await withTimeLimit { try await abandonable(self.findLastBackup) }
         } catch {
             return self.notedBackup
         }
@@ -34,13 +27,13 @@ extension ClusterOptions {
             return NodeStatus.Record(time: seconds, path: "\(schedule.directory)/\(name)", keyFile: keyFile)
         }
         let series = BackupSeries(self, directory: schedule.directory)
-        let scheduled = series.entries.last.map { record(seconds: $0.seconds, name: $0.name) }
+        let (entries, files) = (series.entries, series.files)
+        let scheduled = entries.last.map { record(seconds: $0.seconds, name: $0.name) }
         let known = [noted, scheduled].compactMap(\.self).filter { $0.isGone != true }
         // A file's name proves nothing, but it is all there is if the store and the note are lost.
-        let names = (try? Files.names(in: schedule.directory)) ?? []
-        let named = BackupSchedule.backups(among: names, node: self.nodeName).last.map(record)
+        let named = files.last.map(record)
         var newest = known.max { $0.time < $1.time } ?? named ?? noted
-        newest?.summary = series.remarkOnOthers
+        newest?.summary = series.remark(on: files, besides: entries)
         return newest
     }
 }

@@ -35,7 +35,12 @@ struct RivalSearch {
             return
         }
         guard await !self.isMember() else { return }
-        throw BootstrapError(.badOption, "this cluster is running at \(place), so nothing was changed. \(advice)")
+        throw Self.refusal(runningAt: place, advice: advice)
+    }
+
+    /// Returns the error of a command that would make a second cluster beside one that is running.
+    static func refusal(runningAt place: String, advice: String) -> BootstrapError {
+        BootstrapError(.badOption, "this cluster is running at \(place), so nothing was changed. \(advice)")
     }
 
     /// True if this machine is a control plane of the cluster that runs, which the restore deals with itself. The

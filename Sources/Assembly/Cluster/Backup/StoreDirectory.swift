@@ -66,14 +66,20 @@ struct StoreDirectory {
         return Files.exists(aside) ? aside : nil
     }
 
+    /// Moves the store aside, so that one with any cluster ID can be made in its place.
+    func makeRoom(now: Instant) throws {
+        try self.record.expectAnotherStore()
+        try self.moveOut(to: self.aside(now: now))
+    }
+
     /// Returns an unused path to which the current store can be moved.
-    func aside(now: Instant) -> String {
+    private func aside(now: Instant) -> String {
         let names = (now.secondsSinceEpoch...).lazy.map { "\(self.prefix)\(Self.asidePrefix)\($0)" }
         return names.first { Files.kind(of: $0) == nil } ?? self.prefix + Self.asidePrefix
     }
 
     /// Moves the store, or what is left of it, into `aside`, which is made if there is anything to move.
-    func moveOut(to aside: String) throws {
+    private func moveOut(to aside: String) throws {
         guard Files.exists(self.path) else { return }
         let names = try Files.names(in: self.path).filter { name in
             ![TreeRemoval.lostAndFound, Self.stagingName].contains(name) && !name.hasPrefix(Self.asidePrefix)

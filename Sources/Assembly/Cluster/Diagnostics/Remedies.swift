@@ -87,12 +87,13 @@ extension Remedies {
     /// Looks up what the commands need to know of a node. Blocks.
     /// - Parameter backup: the newest backup, which only `restore` needs.
     init(_ options: ClusterOptions, backup: NodeStatus.Record? = nil) {
+        let present = backup?.isGone == true ? nil : backup
         self.init(
             dataDirectory: options.dataDirectory,
             nodeName: options.nodeName,
             isService: ServiceUnit(options) != nil,
-            backup: backup?.isGone == true ? nil : backup?.path,
-            backupKeyFile: backup?.isGone == true ? nil : backup?.keyFile
+            backup: present?.path,
+            backupKeyFile: present?.keyFile
         )
     }
 }

@@ -1,3 +1,4 @@
+internal import Blocking
 internal import Core
 
 /// The time after which a server counts as silent for `martlet status`.
@@ -19,4 +20,18 @@ package func withTimeLimit<Result: Sendable>(
         guard let result = try await group.next() else { throw CancellationError() }
         return result
     }
+}
+
+/// Runs a blocking call that may never return, as on a share whose server is away. A cancelled caller leaves it behind.
+func abandonable<Value: Sendable>(_ body: @escaping @Sendable () throws -> Value) async throws -> Value {
+    let (answers, answer) = AsyncThrowingStream.makeStream(of: Value.self)
+    Task {
+        do {
+            answer.yield(try await BlockingWork.run(.common, body))
+        } catch {
+            answer.finish(throwing: error)
+        }
+    }
+    for try await value in answers { return value }
+    throw CancellationError()
 }

@@ -7,6 +7,16 @@ internal import Linux
 /// make an empty cluster. Only a record outside of it can tell the two apart. If the node is set up anew meanwhile, the
 /// record gets a third line, so that the disk cannot bring the former node back unnoticed.
 struct DataDiskRecord: Sendable {
+    /// The content of the record.
+    private struct Entry {
+        var dataDirectory: String
+        var mountPoint: String
+        /// True if the node was set up anew while its disk was away.
+        var isWithoutDisk = false
+
+        var lines: [String] { [self.dataDirectory, self.mountPoint] + (self.isWithoutDisk ? [withoutDisk] : []) }
+    }
+
     private static let file = SavedLines(path: "/etc/martlet/data-disk")
     private static let withoutDisk = "without-disk"
 
@@ -15,11 +25,19 @@ struct DataDiskRecord: Sendable {
     /// The file that tells a node that was set up while its disk was away from the node on that disk.
     private var mark: String { "\(self.dataDirectory)/node-flags.\(Self.withoutDisk)" }
 
-    /// The finding for a data directory that is not on the disk on which the node has last run.
-    var finding: Finding? {
+    /// The record; nil if there is none for this data directory.
+    private var entry: Entry? {
         let lines = Self.file.lines
         guard lines.count >= 2, lines[0] == self.dataDirectory else { return nil }
-        if lines.count > 2 { return self.mountPoint == lines[1] || Files.exists(self.mark) ? nil : self.returnedDisk }
+        return Entry(dataDirectory: lines[0], mountPoint: lines[1], isWithoutDisk: lines.count > 2)
+    }
+
+    /// The finding for a data directory that is not on the disk on which the node has last run.
+    var finding: Finding? {
+        guard let entry = self.entry else { return nil }
+        if entry.isWithoutDisk {
+            return self.mountPoint == entry.mountPoint || Files.exists(self.mark) ? nil : self.returnedDisk
+        }
         let hasNode = ["pki", DirectoryMarker.fileName].contains { Files.exists("\(self.dataDirectory)/\($0)") }
         // An outdated copy may lie below the mount point, from before the data were moved to their disk.
         guard !hasNode || self.mountPoint == "/" else { return nil }
@@ -27,9 +45,10 @@ struct DataDiskRecord: Sendable {
         return Finding(
             .diskMissing,
             "\(self.dataDirectory) is not on the disk that has held this machine's node",
-            cause: "the disk that belongs at \(lines[1]) is not mounted, or was replaced",
+            cause: "the disk that belongs at \(entry.mountPoint) is not mounted, or was replaced",
             steps: [
-                RemedyStep(action: .restoreDisk, path: lines[1]), Remedies(dataDirectory: self.dataDirectory).start,
+                RemedyStep(action: .restoreDisk, path: entry.mountPoint),
+                Remedies(dataDirectory: self.dataDirectory).start,
                 RemedyStep.manual(anew).only(if: .dataLost),
             ]
         )
@@ -37,9 +56,6 @@ struct DataDiskRecord: Sendable {
 
     /// The mount point of the file system that has the data directory now.
     private var mountPoint: String? { (try? LinuxSystemCalls().mountTable())?.holder(of: self.dataDirectory)?.target }
-
-    /// True if the node was set up without its disk, and is still where it was set up.
-    private var isWithoutDisk: Bool { Self.file.lines == [self.dataDirectory, self.mountPoint, Self.withoutDisk] }
 
     private var returnedDisk: Finding {
         Finding(
@@ -64,9 +80,10 @@ struct DataDiskRecord: Sendable {
     static func note(_ options: ClusterOptions) throws {
         guard ClusterLayout(options).isUsualNode else { return }
         let record = DataDiskRecord(dataDirectory: options.dataDirectory)
-        guard !record.isWithoutDisk else { return }
-        if let target = record.mountPoint, target != "/" {
-            try Self.file.write([options.dataDirectory, target])
+        let target = record.mountPoint
+        if let entry = record.entry, entry.isWithoutDisk, entry.mountPoint == target { return }
+        if let target, target != "/" {
+            try Self.file.write(Entry(dataDirectory: options.dataDirectory, mountPoint: target).lines)
         } else {
             try Self.remove(options)
         }
@@ -75,12 +92,12 @@ struct DataDiskRecord: Sendable {
 
     /// Notes that the node is set up anew in its data directory as that is now.
     static func beginAnew(_ options: ClusterOptions) throws {
-        let (record, lines) = (DataDiskRecord(dataDirectory: options.dataDirectory), Self.file.lines)
-        guard lines.first == options.dataDirectory, let target = record.mountPoint,
-            record.isWithoutDisk || lines.dropFirst().first != target
+        let record = DataDiskRecord(dataDirectory: options.dataDirectory)
+        guard let entry = record.entry, let target = record.mountPoint,
+            entry.isWithoutDisk || entry.mountPoint != target
         else { return try Self.remove(options) }
         try SavedLines(path: record.mark).write(["See \(Self.file.path)."])
-        try Self.file.write([options.dataDirectory, target, Self.withoutDisk])
+        try Self.file.write(Entry(dataDirectory: options.dataDirectory, mountPoint: target, isWithoutDisk: true).lines)
     }
 
     /// Removes the record.

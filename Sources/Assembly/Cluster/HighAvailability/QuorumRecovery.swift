@@ -20,10 +20,7 @@ package struct QuorumRecovery {
         let authorityPEM = try SharedKeys(directory: ClusterLayout(options).pki).authorityPEM
         guard let endpoint = options.endpoint, await options.isEndpointServed(trusting: authorityPEM, logger: logger)
         else { return }
-        throw BootstrapError(
-            .badOption,
-            "this cluster is running at \(endpoint), so nothing was changed. \(Self.joiningAdvice)"
-        )
+        throw RivalSearch.refusal(runningAt: "\(endpoint)", advice: Self.joiningAdvice)
     }
 
     /// Says what will be lost, asks for confirmation, and restarts the node with a store of one member.

@@ -91,12 +91,12 @@ struct StoreMembership: Sendable {
     /// Asks the other members for their states, all at the same time. If this control plane's certificate is unusable,
     /// they count as silent: it must not take itself for the only one.
     static func surveyOthers(of options: ClusterOptions, logger: Logger) async -> [NodeStatus.Member] {
-        await Self.peers(in: ClusterLayout(options).otherMembers.lines).mapAtOnce { other in
-            do {
-                return await (try StoreMembership(options, logger: logger)).survey(other.name, at: [other.url])
-            } catch {
-                return NodeStatus.Member(name: other.name, failure: "\(error)")
-            }
+        let others = Self.peers(in: ClusterLayout(options).otherMembers.lines)
+        do {
+            let membership = try StoreMembership(options, logger: logger)
+            return await others.mapAtOnce { await membership.survey($0.name, at: [$0.url]) }
+        } catch {
+            return others.map { NodeStatus.Member(name: $0.name, failure: "\(error)") }
         }
     }
 
@@ -151,9 +151,7 @@ struct StoreMembership: Sendable {
                 }
             }
         }
-        let directory = try StoreDirectory(self.layout)
-        try StoreRecord(self.layout).expectAnotherStore()
-        try directory.moveOut(to: directory.aside(now: SystemWallClock().now()))
+        try StoreDirectory(self.layout).makeRoom(now: SystemWallClock().now())
         var cluster = StoreClusterConfiguration(identity)
         cluster.isNew = false
         cluster.initialMembers = members.map { .init(name: $0.name, peerURLs: $0.peerURLs) }

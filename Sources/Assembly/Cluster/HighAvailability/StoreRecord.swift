@@ -5,9 +5,12 @@ internal import Runtime
 /// The facts about a control plane's store that are kept outside of it, since they matter when it cannot be read.
 struct StoreRecord: Sendable {
     private let layout: ClusterLayout
-    /// The cluster ID, and the time of the last rebuild in seconds since the epoch.
+    /// A line for each of the `numbers`.
     private var file: CheckedFile { CheckedFile(path: "\(self.layout.store).id") }
-    private var numbers: [Substring] { (self.file.text ?? "").split(separator: "\n") }
+    private var numbers: (clusterID: UInt64?, rebuiltAt: Int64?) {
+        let lines = (self.file.text ?? "").split(separator: "\n")
+        return (lines.first.flatMap { UInt64($0) }, lines.dropFirst().first.flatMap { Int64($0) })
+    }
     /// The successor's name. This file lies in the store's directory, so that it is set aside with the store.
     private var succession: SavedLines { SavedLines(path: "\(self.layout.store)/superseded") }
     private var faultPath: String { "\(self.layout.health).store.json" }
@@ -18,10 +21,10 @@ struct StoreRecord: Sendable {
     var exists: Bool { Files.exists(self.file.path) }
 
     /// The cluster ID of the store that was last opened; nil if another store is expected.
-    var clusterID: UInt64? { self.numbers.first.flatMap { UInt64($0) } }
+    var clusterID: UInt64? { self.numbers.clusterID }
 
     /// The time at which the store was last rebuilt from its peers, in seconds since the epoch.
-    var rebuiltAt: Int64? { self.numbers.dropFirst().first.flatMap { Int64($0) } }
+    var rebuiltAt: Int64? { self.numbers.rebuiltAt }
 
     /// The fault that the store has met since it last had a quorum, which is kept until the next boot. Its remedy is
     /// not recorded, since that depends on the state of the other members at the time when it is followed.

@@ -14,8 +14,8 @@ extension LogThread {
                 ready = self.node.ready()
                 if ready.isEmpty { break }
                 // Update the status before entries are handed out, so that the apply thread knows their term.
-                self.context.status.update(self.node)
-                self.logChangeOfLeader()
+                let formerLeader = self.context.status.update(self.node)
+                self.logChange(ofLeader: formerLeader)
                 self.context.peers.send(ready.earlyMessages)
                 // Committed commands are on disk already, so their clients need not wait for the sync of later ones.
                 if ready.snapshot == nil, ready.committed.allSatisfy({ $0.kind == .command }) {
@@ -36,10 +36,9 @@ extension LogThread {
     }
 
     /// Frequent elections are the sign of an overloaded machine, disk or network, and nothing else shows them.
-    private func logChangeOfLeader() {
-        let (former, leader) = (self.loggedLeader, self.node.leader)
+    private func logChange(ofLeader former: NodeID?) {
+        let leader = self.node.leader
         guard leader != former, !self.isAlone, let id = leader ?? former else { return }
-        self.loggedLeader = leader
         let name = self.context.book.member(id)?.name ?? ""
         let message: Logger.Message = leader == nil ? "lost the leader" : "elected a leader"
         self.context.logger.notice(

@@ -64,8 +64,6 @@ final class LogThread {
     var transfer: (target: NodeID, answer: PendingAnswer<Void>, deadline: Duration)?
     var nextTick: Duration
     var hasStopped = false
-    /// The leader that was logged last.
-    var loggedLeader: NodeID?
     /// The `Ready` waiting for disk space, and its retry time. Until it is written nothing else is done, as if the disk
     /// were slow.
     var unwritten: (ready: Ready, retryAt: Duration)?

@@ -81,11 +81,11 @@ final class MemberStatus: Sendable {
     /// The error with which a command is currently rejected, if any.
     func refusal(of command: Command) -> StoreError? { self.values.withLock { $0.refusal(of: command) } }
 
-    /// Updates the values that come from the Raft node.
-    func update(_ node: RaftNode) {
+    /// Updates the values that come from the Raft node, and returns the leader of before.
+    func update(_ node: RaftNode) -> NodeID? {
         let id = node.id
         self.leaderPresence.update(hasLeader: node.leader != nil)
-        self.values.withLock { values in
+        return self.values.withLock { values in
             precondition(node.term >= values.term, "term \(node.term) after term \(values.term)")
             precondition(node.commitIndex >= values.commitIndex, "commit \(node.commitIndex) after a later one")
             values.term = node.term
@@ -93,9 +93,8 @@ final class MemberStatus: Sendable {
             values.role = node.role
             values.isSole = node.isLeader && node.membership.voters == [id]
             values.isLearner = node.membership.learners.contains(id)
-            guard values.leader != node.leader else { return }
-            if node.leader != nil { values.leaderChanges += 1 }
-            values.leader = node.leader
+            if node.leader != nil, node.leader != values.leader { values.leaderChanges += 1 }
+            return exchange(&values.leader, with: node.leader)
         }
     }
 

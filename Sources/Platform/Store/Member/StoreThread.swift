@@ -11,7 +11,7 @@ enum StoreThread {
         }
     }
 
-    /// Runs `body` on a new thread, which ends with it. `name`, which begins with `store-`, shows in /proc.
+    /// Runs `body` on a new thread, which ends with it. `name` shows in /proc.
     static func start(_ name: String, _ body: @escaping @Sendable () -> Void) throws(StoreError) {
         let boxed = Unmanaged.passRetained(
             Body {

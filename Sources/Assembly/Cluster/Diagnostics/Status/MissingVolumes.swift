@@ -17,6 +17,8 @@ enum MissingVolumes {
         let keys = waiting.flatMap { pod in
             pod.spec.volumes.compactMap(pod.claimName).map { ObjectKey(namespace: pod.metadata.namespace, name: $0) }
         }
+        guard !keys.isEmpty else { return [] }
+        let present = try await abandonable { try VolumeDirectory(root: ClusterLayout(options).volumes).items() }
         var missing: [String] = []
         for key in Set(keys).sorted().prefix(Self.claimsMax) {
             // A claim that is not there or not bound is the trouble of its pod, and not of the node.
@@ -30,7 +32,6 @@ enum MissingVolumes {
                 let volume = try? await client.get(CoreV1.PersistentVolume.self, name: claim.spec.volumeName),
                 volume.localNode == options.nodeName, let handle = volume.spec.persistentVolumeSource.csi?.volumeHandle
             else { continue }
-            let present = try VolumeDirectory(root: ClusterLayout(options).volumes).items()
             if !present.contains(handle) { missing.append("\(key.namespace)/\(key.name)") }
         }
         return missing

@@ -16,7 +16,7 @@ extension NodeStatus {
 
     /// All that needs attention, with causes before their effects.
     var findings: [Finding] {
-        self.host.findings + self.clockFindings + self.certificateFindings + self.storeFindings
+        self.host.findings + self.silenceFindings + self.clockFindings + self.certificateFindings + self.storeFindings
             + self.componentFindings + self.nodeFindings + self.volumeFindings + self.podFindings + self.recordFindings
     }
 
@@ -46,7 +46,8 @@ extension NodeStatus {
         }
         guard let failure = self.apiFailure else { return findings + self.servingFindings + self.deletionFindings }
         // A full store fails the API's readiness check, although reads and deletions work.
-        if self.store.contains(where: { $0.spaceAlarm != nil }), failure.contains("NOSPACE") { return findings }
+        let isFull = self.store.contains { $0.spaceAlarm != nil }
+        if isFull, failure.contains(Member.spaceAlarmName) { return findings }
         let what = "the API does not serve"
         guard self.role == NodeRole.worker.rawValue else {
             return findings + [
@@ -138,26 +139,39 @@ extension NodeStatus {
         ]
     }
 
+    /// Returns the seconds by which the Lease of another node, which counts as ready, is too new or (below 0) too old.
+    /// Such a node renews its Lease every half minute at least.
+    private func leaseSkew(of node: Node) -> Int64? {
+        guard node.isReady, node.name != self.name, let skew = node.renewedAt.map({ $0 &- self.time }) else {
+            return nil
+        }
+        return skew.magnitude > ServerGreeting.clockSkewSecondsMax ? skew : nil
+    }
+
+    /// True if a node's Lease is old, and this node has started too recently to tell why.
+    private func isUnheardOf(_ node: Node) -> Bool {
+        guard let skew = self.leaseSkew(of: node), let start = self.startedAt else { return false }
+        return skew < 0 && self.time &- start < Self.nodeGraceSeconds
+    }
+
+    private var silenceFindings: [Finding] {
+        self.nodes.filter(self.isUnheardOf).map { node in
+            Finding(
+                .nodeNotReady,
+                "the node \(node.name) has not reported since this one started",
+                cause: "the store has its state from before a restore or an outage",
+                steps: [.wait("wait a minute, after which it has reported or counts as not ready")]
+            )
+        }
+    }
+
     private var clockFindings: [Finding] {
         func offset(_ seconds: Int64) -> String {
             "\(TextColumns.age(Int64(clamping: seconds.magnitude))) \(seconds > 0 ? "ahead of" : "behind")"
         }
         let cause = "one of the two has no time synchronization; certificates and tokens then seem invalid"
         var findings = self.nodes.compactMap { node -> Finding? in
-            // A node that is ready renews its Lease every half minute at least.
-            guard node.isReady, node.name != self.name, let skew = node.renewedAt.map({ $0 &- self.time }),
-                skew.magnitude > ServerGreeting.clockSkewSecondsMax
-            else { return nil }
-            if skew < 0, let start = self.startedAt, self.time &- start < Self.nodeGraceSeconds {
-                let cause = "the store has its state from before a restore or an outage"
-                let steps = [RemedyStep.wait("wait a minute, after which it has reported or counts as not ready")]
-                return Finding(
-                    .nodeNotReady,
-                    "the node \(node.name) has not reported since this one started",
-                    cause: cause,
-                    steps: steps
-                )
-            }
+            guard let skew = self.leaseSkew(of: node), !self.isUnheardOf(node) else { return nil }
             let text = "\(Self.setClock), on the one whose `date` is wrong"
             let step = RemedyStep(action: .setClock, node: node.name, text: text)
             let what = "the clock of the node \(node.name) is \(offset(skew)) this machine's"

@@ -26,8 +26,11 @@ struct NodeStatus: Codable, Sendable {
         /// The reason why it did not answer.
         var failure: String?
 
+        /// etcd's name for the alarm of a full store, which the API's readiness check repeats.
+        static let spaceAlarmName = "NOSPACE"
+
         /// A NOSPACE alarm of this member or of another one.
-        var spaceAlarm: String? { self.alarms.first { $0.contains("NOSPACE") } }
+        var spaceAlarm: String? { self.alarms.first { $0.contains(Self.spaceAlarmName) } }
 
         /// True if it answers, and has no damage.
         var isSound: Bool { self.failure == nil && !self.isDamaged }

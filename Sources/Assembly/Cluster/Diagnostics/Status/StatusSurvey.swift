@@ -179,9 +179,9 @@ package struct StatusSurvey: Sendable {
     private func hungDirectory() async -> String? {
         let layout = self.node.layout
         async let probed = [self.options.dataDirectory, layout.volumes].mapAtOnce {
-            await DiskProbe.hangs($0) ? $0 : nil
+            await HungDisk.holdsUpWrite(to: $0) ? $0 : nil
         }
-        if self.options.externalStore == nil, await HungThreads.isStoreHung(holding: layout.pidFile) {
+        if self.options.externalStore == nil, await HungDisk.holdsUpStore(holding: layout.pidFile) {
             return layout.store
         }
         return await probed.compactMap(\.self).first
