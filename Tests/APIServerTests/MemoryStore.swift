@@ -28,7 +28,9 @@ final class MemoryStore: KeyValueStore {
     let boundsPages = Mutex(true)
     /// Keys whose values can not be read any more.
     let damaged = Mutex<Set<[UInt8]>>([])
-    /// Why the store takes no writes.
+    /// True to refuse all writes but deletions.
+    let isFull = Mutex(false)
+    /// What the store says about why it takes no writes.
     let obstacle = Mutex<String?>(nil)
     var writeObstacle: String? { self.obstacle.withLock { $0 } }
     /// As etcd's by default.
@@ -87,6 +89,7 @@ final class MemoryStore: KeyValueStore {
         guard key.count + value.count <= Self.requestBytesMax else {
             throw StoreError(.requestTooLarge, "request is too large")
         }
+        if self.isFull.withLock({ $0 }) { throw StoreError(.noSpace, "database space exceeded") }
         try self.timingOut.withLock { name in
             guard key == Array((name ?? "").utf8) else { return }
             name = nil

@@ -89,6 +89,35 @@ struct ServerHealthTests {
         }
     }
 
+    @Test func aServerStartsOnAFullStoreSoThatObjectsCanBeDeleted() async throws {
+        let path = "/api/v1/namespaces/default/configmaps"
+        try await TestServer.run { first in
+            _ = try await first.send("POST", path, #"{"metadata":{"name":"junk"}}"#)
+            let store = first.store.copy()
+            store.isFull.withLock { $0 = true }
+            // This server has another address, which it cannot write to the Service `kubernetes`.
+            try await TestServer.run(store: store) {
+                $0.advertiseAddress = "192.0.2.7"
+                $0.ownObjectsInterval = .milliseconds(50)
+            } _: { server in
+                #expect(try await server.send("DELETE", "\(path)/junk").status == 200)
+                store.isFull.withLock { $0 = false }
+                try await eventually {
+                    let endpoints = try await server.send("GET", "/api/v1/namespaces/default/endpoints/kubernetes")
+                    return endpoints.text.contains("192.0.2.7")
+                }
+            }
+        }
+    }
+
+    @Test func aServerThatFailsToStartFreesItsPort() async throws {
+        let store = MemoryStore()
+        store.damaged.withLock { $0 = [Array("/registry/namespaces/kube-system".utf8)] }
+        try await TestServer.runUntilStopped(store: store) { server, _ in
+            try await eventually { (try? await server.send("GET", "/livez")) == nil }
+        }
+    }
+
     @Test func metricsHaveKubernetesNames() async throws {
         try await TestServer.run { server in
             _ = try await server.send("POST", "/api/v1/namespaces/default/configmaps", #"{"metadata":{"name":"a"}}"#)

@@ -276,8 +276,11 @@ package final class APIServer: Sendable {
                 group.addPart("encryption at rest") { await encryption.run(self.baseStore, history: self.history) }
             }
             let addresses = try await self.server.bind()
+            // A start that fails must free the port for the next one, and end the requests that wait for it.
+            group.addTask { try await self.serveUntilShutdown() }
+            defer { self.gate.abandon() }
             let bootstrap = self.bootstrap(port: addresses.lazy.compactMap(\.port).first ?? 0)
-            try await StoreError.retrying(clock: self.service.clock, logger: self.logger) { try await bootstrap.run() }
+            for step in bootstrap.firstSteps { try await self.runAtStart(step) }
             // The caches start after the bootstrap, so that all existing and bootstrapped objects are known before the
             // first request is decided on.
             group.addPart("access control") { await self.access.run() }
@@ -293,9 +296,7 @@ package final class APIServer: Sendable {
             try await self.definitions?.waitUntilFilled()
             try await self.policies?.waitUntilFilled()
             try await self.flow?.waitUntilFilled()
-            try await StoreError.retrying(clock: self.service.clock, logger: self.logger) {
-                try await self.aggregator?.announceBuiltIn()
-            }
+            try await self.runAtStart { try await self.aggregator?.announceBuiltIn() }
             // The APIServices of custom resources depend on the CRDs, which are known by now.
             if let aggregator = self.aggregator { group.addPart("aggregation") { await aggregator.run() } }
             try await self.aggregator?.waitUntilFilled()
@@ -320,7 +321,6 @@ package final class APIServer: Sendable {
                 let (interval, caches) = (bootstrap.interval, self.service.watchCaches)
                 await self.allocation.addresses.keepRepaired(every: interval, caches: caches, logger: self.logger)
             }
-            group.addTask { try await self.serveUntilShutdown() }
             try await group.next()
             group.cancelAll()
         }
@@ -328,6 +328,16 @@ package final class APIServer: Sendable {
         await self.audit?.log.flush()
         await self.kubelets.shutdown()
         await self.access.servers.shutdown()
+    }
+
+    /// Runs a step of the start that a loop repeats later. A full store must not stop the start, since only a server
+    /// that runs lets anybody delete objects.
+    private func runAtStart(_ step: () async throws -> Void) async throws {
+        do {
+            try await StoreError.retrying(clock: self.service.clock, logger: self.logger, step)
+        } catch let error as StoreError where error.code == .noSpace {
+            self.logger.warning("store is full, so bootstrap objects are written later")
+        }
     }
 
     private func serveUntilShutdown() async throws {

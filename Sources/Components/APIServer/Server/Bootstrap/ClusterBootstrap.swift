@@ -25,19 +25,29 @@ struct ClusterBootstrap: Sendable {
         var keep: @Sendable () async throws -> Void
     }
 
-    /// Creates the missing objects before the first request is served.
-    func run() async throws {
-        try await self.makeCommon()
-        try await DefaultRoles(service: self.service).keep()
-        try await FlowObjects(service: self.service).make()
+    /// The steps that create the missing objects before the first request is served, in their order.
+    var firstSteps: [@Sendable () async throws -> Void] {
+        [
+            { try await self.makeCommon() },
+            { try await DefaultRoles(service: self.service).keep() },
+            { try await FlowObjects(service: self.service).make() },
+            { try await self.makeServiceCIDR() },
+            // This is safe only now: later it would free the allocations of Services that are being created.
+            { try await self.allocation.repair(from: self.service.stored) },
+            { try await self.announcement?.keepEndpoints() },
+            { try await self.makeService() },
+        ]
+    }
+
+    private func makeServiceCIDR() async throws {
         do {
             try await self.serviceCIDR.keep()
         } catch is DefaultServiceCIDR.Mismatch {
             // Only a running server lets anybody correct that, and its loop reports it.
         }
-        // This is safe only now: later it would free the allocations of Services that are being created.
-        try await self.allocation.repair(from: self.service.stored)
-        try await self.announcement?.keepEndpoints()
+    }
+
+    private func makeService() async throws {
         do {
             try await self.announcement?.keepService()
         } catch let error as StatusError where error.status.details?.causes.first?.field == "spec.clusterIPs" {
