@@ -103,8 +103,10 @@ def fill_disk(_, machine):
     store_disk(machine).fill()
 
 
-def hang_disk(_, machine):
+def hang_disk(cluster, machine):
     store_disk(machine).hang()
+    # The supervisor rightly kills a process that has waited for two minutes.
+    cluster.crash_causes.add("no heartbeat")
 
 
 def unmount_disk(_, machine):

@@ -2,17 +2,24 @@ internal import Linux
 
 /// The relations between the processes of this machine, read from /proc (proc(5)).
 package enum ProcessTree {
-    /// Returns the children that a process has forked without exec, which therefore have its command line.
+    /// PF_FORKNOEXEC among the kernel's flags of a process.
+    private static let forkedWithoutExec: UInt32 = 0x40
+
+    /// Returns the children that a process has forked without exec.
+    ///
+    /// Their command lines would tell that, too. But reading one takes the lock of the process's memory, which is held
+    /// for as long as a mapped file waits for its disk.
     package static func forks(of pid: Int32) -> [Int32] {
-        let line = Files.line("/proc/\(pid)/cmdline")
-        return Self.all.filter { Self.parent(of: $0) == pid && Files.line("/proc/\($0)/cmdline") == line }
+        Self.all.filter { child in
+            Self.stat(of: child).map { $0.parent == pid && $0.flags & Self.forkedWithoutExec != 0 } ?? false
+        }
     }
 
     /// Returns the given processes together with all their descendants.
     package static func families(of pids: [Int32]) -> Set<Int32> {
         var children: [Int32: [Int32]] = [:]
         for pid in Self.all {
-            guard let parent = Self.parent(of: pid) else { continue }
+            guard let parent = Self.stat(of: pid)?.parent else { continue }
             children[parent, default: []].append(pid)
         }
         var (family, next) = (Set(pids), pids)
@@ -26,10 +33,11 @@ package enum ProcessTree {
     /// The PIDs of all processes.
     static var all: [Int32] { ((try? Files.names(in: "/proc")) ?? []).compactMap { Int32($0) } }
 
-    /// Returns the parent's PID. It is field 4 of /proc/PID/stat, after the process's name in parentheses.
-    private static func parent(of pid: Int32) -> Int32? {
+    /// Returns the fields 4 and 9 of /proc/PID/stat. Field 2 is the process's name in parentheses.
+    private static func stat(of pid: Int32) -> (parent: Int32, flags: UInt32)? {
         guard let text = Files.line("/proc/\(pid)/stat"), let end = text.lastIndex(of: ")") else { return nil }
         let fields = text[end...].split(separator: " ")
-        return fields.count > 2 ? Int32(fields[2]) : nil
+        guard fields.count > 7, let parent = Int32(fields[2]), let flags = UInt32(fields[7]) else { return nil }
+        return (parent, flags)
     }
 }
