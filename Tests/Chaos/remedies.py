@@ -1,6 +1,7 @@
 """An operator who does what the steps of a remedy say, and nothing else."""
 import collections
 import contextlib
+import functools
 import re
 
 import findings
@@ -87,6 +88,8 @@ class Operator:
     def _repairs(self, remedy, action):
         """The functions that undo this tool's faults at the place that a physical action names."""
         cluster, machine = self.cluster, self.cluster.by_name.get(action.node)
+        if action.action == "setClock" and not action.node:
+            return [functools.partial(each.set_clock, 0) for each in cluster.control_planes if each.clock_offset]
         if not machine or machine.is_lost:
             return []
         reporter, disk = cluster.by_name[remedy.reporter], machine.disk_of(action.path or "/")

@@ -181,7 +181,11 @@ class Workload:
 
     def _try_superseded(self, machine):
         successors = [api.machine for api in self.servers() if self.cluster.runs_martlet(api.machine)]
-        if not machine.is_awake or machine.is_partitioned or all(each.is_partitioned for each in successors):
+        # Machines whose clocks differ may take each other's certificates for invalid.
+        reachable = [
+            each for each in successors if not each.is_partitioned and each.clock_offset == machine.clock_offset
+        ]
+        if not machine.is_awake or machine.is_partitioned or not reachable:
             self.first_rivalry.pop(machine, None)
         if not machine.is_member or machine.is_lost:
             return
@@ -193,7 +197,7 @@ class Workload:
             return
         self.apis[machine].request("POST", objects.JUNK, {"metadata": {"generateName": "rival-"}})
         if time.monotonic() - self.first_rivalry.setdefault(machine, time.monotonic()) > STAND_DOWN_SECONDS:
-            raise Violation("two clusters", f"{machine} takes writes, although it can reach {successors[0]}")
+            raise Violation("two clusters", f"{machine} takes writes, although it can reach {reachable[0]}")
         raise Unavailable(f"{machine} serves the former cluster")
 
     def _try_volume(self):

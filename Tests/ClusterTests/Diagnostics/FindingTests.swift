@@ -76,6 +76,15 @@ struct FindingTests {
         #expect(self.findings { $0.nodes = [.init(name: "two", isReady: true, renewedAt: .min)] }.count == 1)
     }
 
+    @Test func eitherOfTwoClocksMayBeTheWrongOne() {
+        var status = NodeStatus(name: "one", role: "worker", address: "192.0.2.1", time: Self.now)
+        (status.process, status.clockSkewSeconds) = (7, -7200)
+        #expect(
+            status.findings.filter { $0.kind == .clockWrong }.map { RemedyStep.sentence($0.steps) }
+                == ["run `timedatectl set-ntp true` here, then do the same on the control planes"]
+        )
+    }
+
     @Test func onlyLateCertificatesAndBackupsNeedAttention() {
         func certificate(daysLeft: Int64) -> [String] {
             let end = Self.now + daysLeft * Self.day

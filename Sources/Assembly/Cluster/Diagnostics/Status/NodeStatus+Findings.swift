@@ -172,22 +172,26 @@ extension NodeStatus {
         let cause = "one of the two has no time synchronization; certificates and tokens then seem invalid"
         var findings = self.nodes.compactMap { node -> Finding? in
             guard let skew = self.leaseSkew(of: node), !self.isUnheardOf(node) else { return nil }
-            let text = "\(Self.setClock), on the one whose `date` is wrong"
-            let step = RemedyStep(action: .setClock, node: node.name, text: text)
             let what = "the clock of the node \(node.name) is \(offset(skew)) this machine's"
-            return Finding(.clockWrong, what, cause: cause, steps: [step])
+            return Finding(.clockWrong, what, cause: cause, steps: Self.setClocks(hereAndOn: node.name))
         }
         if let skew = self.clockSkewSeconds, skew.magnitude > ServerGreeting.clockSkewSecondsMax {
             let what = "this machine's clock is \(offset(skew)) the control plane's"
-            findings.append(
-                Finding(.clockWrong, what, cause: cause, steps: [RemedyStep(action: .setClock, text: Self.setClock)])
-            )
+            findings.append(Finding(.clockWrong, what, cause: cause, steps: Self.setClocks(hereAndOn: nil)))
         }
         guard let early = self.certificates.first(where: { $0.notBefore > self.time }) else { return findings }
         let what = "this machine's clock is \(offset(self.time &- early.notBefore)) the certificate \(early.name)"
         let reason = "the clock is wrong now, or was when the certificate was issued"
         let steps = [RemedyStep(action: .setClock, text: Self.setClock)] + self.renewal.map { $0.only(if: .clockRight) }
         return findings + [Finding(.clockWrong, what, cause: reason, steps: steps)]
+    }
+
+    /// Returns the steps for two clocks that differ, since neither machine can tell which one is wrong.
+    /// - Parameter node: the other machine; nil for the control planes.
+    static func setClocks(hereAndOn node: String?) -> [RemedyStep] {
+        var other = RemedyStep(action: .setClock, node: node, text: "do the same on \(node ?? "the control planes")")
+        other.isOnControlPlane = node == nil ? true : nil
+        return [RemedyStep(action: .setClock, text: "run `\(Self.setClock)` here"), other]
     }
 
     /// The steps that give this node new certificates.

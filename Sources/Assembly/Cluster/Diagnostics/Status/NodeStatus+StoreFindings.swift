@@ -50,7 +50,10 @@ extension NodeStatus {
         return self.store.compactMap { member in
             guard let failure = member.failure else { return nil }
             let own = [RemedyStep.wait("wait while Martlet restarts it; `martlet logs` says why it has ended")]
-            let steps = member.name == self.name ? own : Self.bringBack(member.name)
+            // These are the names of the TLS library for a certificate that seems invalid to one of the two.
+            let isRefused = ["CERTIFICATE_EXPIRED", "CERTIFICATE_VERIFY_FAILED"].contains { failure.contains($0) }
+            let clocks = isRefused ? Self.setClocks(hereAndOn: member.name) : []
+            let steps = member.name == self.name ? own : clocks + Self.bringBack(member.name)
             return Finding(
                 .memberSilent,
                 "the store's member \(member.name) does not answer",
