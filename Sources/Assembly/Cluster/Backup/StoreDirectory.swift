@@ -67,10 +67,7 @@ struct StoreDirectory {
     }
 
     /// Moves the store aside, so that one with any cluster ID can be made in its place.
-    func makeRoom(now: Instant) throws {
-        try self.record.expectAnotherStore()
-        try self.moveOut(to: self.aside(now: now))
-    }
+    func makeRoom(now: Instant) throws { try self.moveOut(to: self.aside(now: now)) }
 
     /// Returns an unused path to which the current store can be moved.
     private func aside(now: Instant) -> String {
@@ -80,6 +77,7 @@ struct StoreDirectory {
 
     /// Moves the store, or what is left of it, into `aside`, which is made if there is anything to move.
     private func moveOut(to aside: String) throws {
+        try self.record.expectAnotherStore()
         guard Files.exists(self.path) else { return }
         let names = try Files.names(in: self.path).filter { name in
             ![TreeRemoval.lostAndFound, Self.stagingName].contains(name) && !name.hasPrefix(Self.asidePrefix)

@@ -13,6 +13,8 @@ struct StoreRecord: Sendable {
     }
     /// The successor's name. This file lies in the store's directory, so that it is set aside with the store.
     private var succession: SavedLines { SavedLines(path: "\(self.layout.store)/superseded") }
+    /// The mark of a member that the others have removed, which lies there too.
+    private var removalPath: String { "\(self.layout.store)/removed" }
     private var faultPath: String { "\(self.layout.health).store.json" }
 
     init(_ layout: ClusterLayout) { self.layout = layout }
@@ -46,16 +48,20 @@ struct StoreRecord: Sendable {
         if !self.layout.hasStore, options.hasStore || self.exists {
             let hasData = ["log", "state"].contains { Files.exists("\(self.layout.store)/\($0)") }
             guard hasData else { return .missing }
-            return options.forcesNewCluster
-                ? nil : .damaged("\(self.layout.store)/identity is missing", isSalvageable: true)
+            guard !options.forcesNewCluster else { return nil }
+            // An interrupted restore or join leaves a part of a store, which is not worth salvaging.
+            if self.exists, self.clusterID == nil { return .missing }
+            return .damaged("\(self.layout.store)/identity is missing", isSalvageable: true)
         }
-        guard Files.exists(self.succession.path), !options.forcesNewCluster else { return nil }
-        return .superseded(by: self.succession.lines.first)
+        guard !options.forcesNewCluster else { return nil }
+        if Files.exists(self.succession.path) { return .superseded(by: self.succession.lines.first) }
+        return Files.exists(self.removalPath) ? .removed : nil
     }
 
     /// Records a store that has been opened. One that was forced to become a new cluster has no successor any more.
     func noteOpening(clusterID: UInt64) throws {
         try Files.remove(self.succession.path)
+        try Files.remove(self.removalPath)
         try self.write(clusterID: clusterID, rebuiltAt: self.rebuiltAt)
     }
 
@@ -72,9 +78,13 @@ struct StoreRecord: Sendable {
         try self.file.write("\(clusterID?.description ?? "-")\n\(rebuiltAt?.description ?? "-")\n")
     }
 
-    /// Keeps the store from serving again, also while its successor cannot be reached.
-    /// - Parameter name: the successor's control plane; nil if it was found at the cluster's endpoint.
-    func noteSuccessor(_ name: String?) throws {
-        try Files.replace(self.succession.path, with: Array((name ?? "").utf8))
+    /// Keeps a store that was superseded or removed from serving again. Otherwise two such members would form a quorum
+    /// whenever they cannot reach the cluster that has gone on without them.
+    func noteIfFinal(_ fault: StoreFault) throws {
+        switch fault {
+        case .superseded(let name): try Files.replace(self.succession.path, with: Array((name ?? "").utf8))
+        case .removed: try Files.replace(self.removalPath, with: [])
+        case .missing, .damaged, .exchanged: break
+        }
     }
 }

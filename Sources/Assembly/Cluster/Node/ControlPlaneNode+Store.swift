@@ -49,9 +49,7 @@ extension ControlPlaneNode {
             } catch {
                 guard let fault = StoreFault(error, wasForced: self.options.forcesNewCluster) else { throw error }
                 if case .damaged(let cause, _) = fault, try await self.rebuildStore(because: cause) { continue }
-                if case .superseded(let name) = fault {
-                    await Self.attempt(self.logger) { try record.noteSuccessor(name) }
-                }
+                await Self.attempt(self.logger) { try record.noteIfFinal(fault) }
                 record.lastFault = fault
                 throw BootstrapError(.file, await fault.finding(self.options, logger: self.logger))
             }

@@ -1,0 +1,37 @@
+import Core
+import Linux
+import Testing
+
+@testable import Cluster
+
+/// The faults of a store that can be told without opening it.
+struct StoreRecordTests {
+    private let fixture: BackupFixture
+    private let options: ClusterOptions
+    private let record: StoreRecord
+
+    init() async throws {
+        self.fixture = try BackupFixture()
+        self.options = try self.fixture.options(role: .controlPlane)
+        self.record = StoreRecord(ClusterLayout(self.options))
+        try await self.fixture.shell("mkdir -p data/store/log; touch data/store/identity")
+        try self.record.noteOpening(clusterID: 7)
+    }
+
+    @Test func aStoreThatWasBeingReplacedIsNotSalvaged() throws {
+        let identity = "\(ClusterLayout(self.options).store)/identity"
+        try Files.remove(identity)
+        #expect(self.record.fault(of: self.options) == .damaged("\(identity) is missing", isSalvageable: true))
+        try self.record.expectAnotherStore()
+        #expect(self.record.fault(of: self.options) == .missing)
+    }
+
+    @Test func aRemovedMemberStaysDownUntilItIsForced() throws {
+        #expect(self.record.fault(of: self.options) == nil)
+        try self.record.noteIfFinal(.removed)
+        #expect(self.record.fault(of: self.options) == .removed)
+        var forced = self.options
+        forced.forcesNewCluster = true
+        #expect(self.record.fault(of: forced) == nil)
+    }
+}
