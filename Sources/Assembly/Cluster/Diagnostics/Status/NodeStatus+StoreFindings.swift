@@ -30,6 +30,7 @@ extension NodeStatus {
     private var silenceFindings: [Finding] {
         let silent = self.store.filter { $0.failure != nil && $0.name != self.name }
         let returns = silent.map { RemedyStep(action: .restoreMachine, node: $0.name) }
+        let clocks = silent.lazy.map(Self.clockSteps).first { !$0.isEmpty } ?? []
         let names = silent.map(\.name)
         // This member serves no client until it has had a quorum, so its own silence does not count.
         let hasMajority = (self.store.count - silent.count) * 2 > self.store.count
@@ -43,17 +44,14 @@ extension NodeStatus {
                     .quorumLost,
                     "the store has no quorum without \(names.joined(separator: " and "))",
                     cause: silent.first?.failure,
-                    steps: returns + recovery.map { $0.only(if: .machineLost) }
+                    steps: clocks + returns + recovery.map { $0.only(if: .machineLost) }
                 )
             ]
         }
         return self.store.compactMap { member in
             guard let failure = member.failure else { return nil }
             let own = [RemedyStep.wait("wait while Martlet restarts it; `martlet logs` says why it has ended")]
-            // These are the names of the TLS library for a certificate that seems invalid to one of the two.
-            let isRefused = ["CERTIFICATE_EXPIRED", "CERTIFICATE_VERIFY_FAILED"].contains { failure.contains($0) }
-            let clocks = isRefused ? Self.setClocks(hereAndOn: member.name) : []
-            let steps = member.name == self.name ? own : clocks + Self.bringBack(member.name)
+            let steps = member.name == self.name ? own : Self.clockSteps(for: member) + Self.bringBack(member.name)
             return Finding(
                 .memberSilent,
                 "the store's member \(member.name) does not answer",
@@ -61,6 +59,12 @@ extension NodeStatus {
                 steps: steps
             )
         }
+    }
+
+    /// Returns the steps for both clocks if a member is silent because a certificate seems invalid to either side.
+    private static func clockSteps(for member: Member) -> [RemedyStep] {
+        let reasons = ["CERTIFICATE_EXPIRED", "CERTIFICATE_VERIFY_FAILED"]
+        return reasons.contains { member.failure?.contains($0) == true } ? Self.setClocks(hereAndOn: member.name) : []
     }
 
     /// Returns the steps for another machine that does not answer.
