@@ -17,9 +17,7 @@ enum MissingVolumes {
         let keys = waiting.flatMap { pod in
             pod.spec.volumes.compactMap(pod.claimName).map { ObjectKey(namespace: pod.metadata.namespace, name: $0) }
         }
-        guard !keys.isEmpty else { return [] }
-        let present = try await abandonable { try VolumeDirectory(root: ClusterLayout(options).volumes).items() }
-        var missing: [String] = []
+        var local: [(claim: String, handle: String)] = []
         for key in Set(keys).sorted().prefix(Self.claimsMax) {
             // A claim that is not there or not bound is the trouble of its pod, and not of the node.
             guard
@@ -32,8 +30,11 @@ enum MissingVolumes {
                 let volume = try? await client.get(CoreV1.PersistentVolume.self, name: claim.spec.volumeName),
                 volume.localNode == options.nodeName, let handle = volume.spec.persistentVolumeSource.csi?.volumeHandle
             else { continue }
-            if !present.contains(handle) { missing.append("\(key.namespace)/\(key.name)") }
+            local.append(("\(key.namespace)/\(key.name)", handle))
         }
-        return missing
+        guard !local.isEmpty else { return [] }
+        // An earlier listing would lack a volume that has been made meanwhile.
+        let present = try await abandonable { try VolumeDirectory(root: ClusterLayout(options).volumes).items() }
+        return local.filter { !present.contains($0.handle) }.map(\.claim)
     }
 }

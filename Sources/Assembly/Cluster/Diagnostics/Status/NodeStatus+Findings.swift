@@ -16,7 +16,7 @@ extension NodeStatus {
 
     /// All that needs attention, with causes before their effects.
     var findings: [Finding] {
-        self.host.findings + self.silenceFindings + self.clockFindings + self.certificateFindings + self.storeFindings
+        self.host.findings + self.unheardFindings + self.clockFindings + self.certificateFindings + self.storeFindings
             + self.componentFindings + self.nodeFindings + self.volumeFindings + self.podFindings + self.recordFindings
     }
 
@@ -154,7 +154,7 @@ extension NodeStatus {
         return skew < 0 && self.time &- start < Self.nodeGraceSeconds
     }
 
-    private var silenceFindings: [Finding] {
+    private var unheardFindings: [Finding] {
         self.nodes.filter(self.isUnheardOf).map { node in
             Finding(
                 .nodeNotReady,
