@@ -35,6 +35,20 @@ extension ClusterIdentity {
         try file.write(to: path)
     }
 
+    /// Does the same for the running node, and records a failure for `martlet status`.
+    func keepKubeconfig() throws {
+        let record = FindingRecord(ClusterLayout(self.options), .kubeconfig)
+        do {
+            try self.writeKubeconfig()
+            record.write([])
+        } catch {
+            let what = "\(self.options.kubeconfigPath) is out of date, and cannot be written"
+            let step = RemedyStep.wait("make it writable; Martlet keeps trying")
+            record.write([Finding(.credentialsInvalid, what, cause: "\(error)", steps: [step])])
+            throw error
+        }
+    }
+
     private var kubeconfig: Kubeconfig {
         let (certificate, key) = self.certificate(.administrator).current
         return Kubeconfig(

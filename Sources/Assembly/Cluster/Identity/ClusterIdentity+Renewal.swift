@@ -33,7 +33,7 @@ extension ClusterIdentity {
             }
         }
         attempt {
-            if self.keepsFiles { try self.writeKubeconfig() }
+            if self.keepsFiles { try self.keepKubeconfig() }
             return nil
         }
         return notices

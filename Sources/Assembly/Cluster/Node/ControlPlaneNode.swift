@@ -4,6 +4,7 @@ internal import Dashboard
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 internal import Logging
 internal import Store
 internal import Synchronization
@@ -43,7 +44,12 @@ final class ControlPlaneNode: Sendable {
             let now = self.clock.now()
             self.identity = try await console.step("certificates") {
                 let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
-                try identity.writeKubeconfig()
+                do {
+                    try identity.keepKubeconfig()
+                } catch let error where Files.exists(options.kubeconfigPath) {
+                    // The path has worked before. The cluster does not need the file, and the renewal tries again.
+                    logger.error("failed to save kubeconfig", metadata: [LogKey.error: "\(error)"])
+                }
                 return identity
             }
             process.board.keys.write(self.identity.keys)

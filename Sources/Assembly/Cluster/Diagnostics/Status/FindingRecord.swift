@@ -10,6 +10,8 @@ struct FindingRecord: Sendable {
         /// The older stores of the cluster that still serve.
         case predecessors
         case backup
+        /// The administrator's kubeconfig, while it cannot be brought up to date.
+        case kubeconfig
 
         /// The topics that are about a node at work, and not about what keeps it from starting.
         static var running: [Topic] { Self.allCases.filter { $0 != .start } }
