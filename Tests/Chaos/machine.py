@@ -103,6 +103,10 @@ class Machine:
             disk.attach()
         if not (self.system_disk.files / "etc").exists():
             self._write_etc(self.system_disk.files / "etc")
+        # An overlay that finds no room for its work directory is mounted read-only, which a real /etc would not be.
+        is_full = self.system_disk.is_full
+        if is_full:
+            self.system_disk.free()
         self.cgroup.make()
         self.process_cgroup.make()
         roots = [word for pair in self.cgroup.directories.items() for word in pair]
@@ -114,6 +118,8 @@ class Machine:
         with self.holder.stdout as output:
             if not output.readline():
                 raise HarnessError(f"{self} did not boot")
+        if is_full:
+            self.system_disk.fill()
         self.pid = max(self.pids() - {self.holder.pid})
         for directory in self.process_cgroup.directories.values():
             for pid in [self.holder.pid, self.pid]:

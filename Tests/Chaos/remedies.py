@@ -88,8 +88,10 @@ class Operator:
     def _repairs(self, remedy, action):
         """The functions that undo this tool's faults at the place that a physical action names."""
         cluster, machine = self.cluster, self.cluster.by_name.get(action.node)
-        if action.action == "setClock" and not action.node:
-            return [functools.partial(each.set_clock, 0) for each in cluster.control_planes if each.clock_offset]
+        if action.action == "setClock":
+            places = [machine] if action.node else cluster.control_planes
+            wrong = [each for each in places if each and each.clock_offset and not each.is_lost]
+            return [functools.partial(each.set_clock, 0) for each in wrong]
         if not machine or machine.is_lost:
             return []
         reporter, disk = cluster.by_name[remedy.reporter], machine.disk_of(action.path or "/")
@@ -106,7 +108,6 @@ class Operator:
                 # The machine is to be connected to the others, whichever end of the way is cut.
                 (reporter.is_partitioned, lambda: reporter.set_partitioned(False)),
             ],
-            "setClock": [(machine.clock_offset, lambda: machine.set_clock(0))],
             "deleteObjects": [(("fill-store", None) in cluster.marks, self._delete_junk)],
         }
         return [repair for is_needed, repair in repairs.get(action.action, []) if is_needed]
