@@ -28,9 +28,7 @@ final class MemoryStore: KeyValueStore {
     let boundsPages = Mutex(true)
     /// Keys whose values can not be read any more.
     let damaged = Mutex<Set<[UInt8]>>([])
-    /// True to refuse all writes but deletions.
-    let isFull = Mutex(false)
-    /// What the store says about why it takes no writes.
+    /// The reason why the store refuses all writes but deletions; nil while it takes them.
     let obstacle = Mutex<String?>(nil)
     var writeObstacle: String? { self.obstacle.withLock { $0 } }
     /// As etcd's by default.
@@ -89,7 +87,7 @@ final class MemoryStore: KeyValueStore {
         guard key.count + value.count <= Self.requestBytesMax else {
             throw StoreError(.requestTooLarge, "request is too large")
         }
-        if self.isFull.withLock({ $0 }) { throw StoreError(.noSpace, "database space exceeded") }
+        if let obstacle = self.writeObstacle { throw StoreError(.noSpace, obstacle) }
         try self.timingOut.withLock { name in
             guard key == Array((name ?? "").utf8) else { return }
             name = nil

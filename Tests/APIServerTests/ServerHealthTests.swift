@@ -2,6 +2,7 @@ import APIServer
 import Documents
 import Foundation
 import KubernetesAPI
+import NIOCore
 import Synchronization
 import TestSupport
 import Testing
@@ -94,14 +95,14 @@ struct ServerHealthTests {
         try await TestServer.run { first in
             _ = try await first.send("POST", path, #"{"metadata":{"name":"junk"}}"#)
             let store = first.store.copy()
-            store.isFull.withLock { $0 = true }
+            store.obstacle.withLock { $0 = "database space exceeded" }
             // This server has another address, which it cannot write to the Service `kubernetes`.
             try await TestServer.run(store: store) {
                 $0.advertiseAddress = "192.0.2.7"
                 $0.ownObjectsInterval = .milliseconds(50)
             } _: { server in
                 #expect(try await server.send("DELETE", "\(path)/junk").status == 200)
-                store.isFull.withLock { $0 = false }
+                store.obstacle.withLock { $0 = nil }
                 try await eventually {
                     let endpoints = try await server.send("GET", "/api/v1/namespaces/default/endpoints/kubernetes")
                     return endpoints.text.contains("192.0.2.7")
@@ -114,8 +115,16 @@ struct ServerHealthTests {
         let store = MemoryStore()
         store.damaged.withLock { $0 = [Array("/registry/namespaces/kube-system".utf8)] }
         try await TestServer.runUntilStopped(store: store) { server, _ in
-            try await eventually { (try? await server.send("GET", "/livez")) == nil }
+            try await eventually { Self.canBind(server.port) }
         }
+    }
+
+    private static func canBind(_ port: Int) -> Bool {
+        let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
+        defer { close(descriptor) }
+        return (try? SocketAddress(ipAddress: "127.0.0.1", port: port))?.withSockAddr {
+            bind(descriptor, $0, socklen_t($1))
+        } == 0
     }
 
     @Test func metricsHaveKubernetesNames() async throws {

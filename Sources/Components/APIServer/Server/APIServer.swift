@@ -280,7 +280,7 @@ package final class APIServer: Sendable {
             group.addTask { try await self.serveUntilShutdown() }
             defer { self.gate.abandon() }
             let bootstrap = self.bootstrap(port: addresses.lazy.compactMap(\.port).first ?? 0)
-            for step in bootstrap.firstSteps { try await self.runAtStart(step) }
+            try await bootstrap.start(logger: self.logger)
             // The caches start after the bootstrap, so that all existing and bootstrapped objects are known before the
             // first request is decided on.
             group.addPart("access control") { await self.access.run() }
@@ -296,7 +296,6 @@ package final class APIServer: Sendable {
             try await self.definitions?.waitUntilFilled()
             try await self.policies?.waitUntilFilled()
             try await self.flow?.waitUntilFilled()
-            try await self.runAtStart { try await self.aggregator?.announceBuiltIn() }
             // The APIServices of custom resources depend on the CRDs, which are known by now.
             if let aggregator = self.aggregator { group.addPart("aggregation") { await aggregator.run() } }
             try await self.aggregator?.waitUntilFilled()
@@ -309,7 +308,7 @@ package final class APIServer: Sendable {
                 } catch {
                     self.logger.warning("cannot delete a former default FlowSchema", metadata: ["error": "\(error)"])
                 }
-                await bootstrap.keep(self.keptSteps, logger: self.logger)
+                await bootstrap.keep(logger: self.logger)
             }
             if let announcement = bootstrap.announcement, announcement.leases != nil {
                 group.addPart("server leases") { await announcement.followDepartures(logger: self.logger) }
@@ -330,16 +329,6 @@ package final class APIServer: Sendable {
         await self.access.servers.shutdown()
     }
 
-    /// Runs a step of the start that a loop repeats later. A full store must not stop the start, since only a server
-    /// that runs lets anybody delete objects.
-    private func runAtStart(_ step: () async throws -> Void) async throws {
-        do {
-            try await StoreError.retrying(clock: self.service.clock, logger: self.logger, step)
-        } catch let error as StoreError where error.code == .noSpace {
-            self.logger.warning("store is full, so bootstrap objects are written later")
-        }
-    }
-
     private func serveUntilShutdown() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await self.server.run() }
@@ -354,37 +343,13 @@ package final class APIServer: Sendable {
         }
     }
 
-    /// The steps that reconcile the numerous bootstrap objects. Each runs only after a change to objects of its kind,
-    /// and only if the server uses them.
-    private var keptSteps: [ClusterBootstrap.Step] {
-        var steps: [ClusterBootstrap.Step] = []
-        if let roles = self.access.roles {
-            let defaults = DefaultRoles(service: self.service)
-            steps.append(ClusterBootstrap.Step(generation: { roles.generation }) { try await defaults.keep() })
-        }
-        if let flow {
-            let objects = FlowObjects(service: self.service)
-            steps.append(
-                ClusterBootstrap.Step(generation: { flow.generation }) {
-                    try await objects.make()
-                    try await objects.keep()
-                }
-            )
-        }
-        if let aggregator {
-            steps.append(
-                ClusterBootstrap.Step(generation: { UInt64(aggregator.services.generation) }) {
-                    try await aggregator.announceBuiltIn()
-                }
-            )
-        }
-        return steps
-    }
-
     private func bootstrap(port: Int) -> ClusterBootstrap {
         ClusterBootstrap(
             service: self.service,
             allocation: self.allocation,
+            roles: self.access.roles,
+            flow: self.flow,
+            aggregator: self.aggregator,
             announcement: self.announcedAddress.map { address in
                 ServerAnnouncement(
                     service: self.service,

@@ -2,14 +2,19 @@ internal import Core
 internal import KubernetesAPI
 internal import Logging
 internal import Logs
+internal import Store
 
-/// Creates and maintains the objects that every cluster has: namespaces, priority classes, roles, flow control objects
-/// and the ServiceCIDR and the Service `kubernetes`.
+/// Creates and maintains the objects that every cluster has: namespaces, priority classes, roles, flow control objects,
+/// the ServiceCIDR and the Service `kubernetes`, and the APIServices of the built-in groups.
 struct ClusterBootstrap: Sendable {
     private static let namespaces = ["kube-system", "kube-public", "kube-node-lease", "default"]
 
     let service: ResourceService
     let allocation: ServiceAllocation
+    /// The parts whose caches tell when their objects change; nil if the server does not use them.
+    let roles: RoleAuthorizer?
+    let flow: FlowController?
+    let aggregator: Aggregator?
     /// The publisher of the Service `kubernetes`; nil if the server is not advertised.
     let announcement: ServerAnnouncement?
     /// Returns the authentication settings for aggregated API servers, including reloaded files.
@@ -18,25 +23,27 @@ struct ClusterBootstrap: Sendable {
     let interval: Duration
 
     /// The reconciliation of one kind of objects. Steps are independent, so that one failure does not block the others.
-    struct Step: Sendable {
+    private struct Step: Sendable {
         /// Returns a number that changes with these objects; while it is nil, the step runs every time.
         var generation: @Sendable () -> UInt64?
         /// Brings back what was deleted or changed.
         var keep: @Sendable () async throws -> Void
+        /// Takes the place of `keep` before the first request is served.
+        var start: (@Sendable () async throws -> Void)?
     }
 
-    /// The steps that create the missing objects before the first request is served, in their order.
-    var firstSteps: [@Sendable () async throws -> Void] {
-        [
-            { try await self.makeCommon() },
-            { try await DefaultRoles(service: self.service).keep() },
-            { try await FlowObjects(service: self.service).make() },
-            { try await self.makeServiceCIDR() },
-            // This is safe only now: later it would free the allocations of Services that are being created.
-            { try await self.allocation.repair(from: self.service.stored) },
-            { try await self.announcement?.keepEndpoints() },
-            { try await self.makeService() },
-        ]
+    /// Creates the missing objects before the first request is served. A full store must not stop that, since only a
+    /// server that runs lets anybody delete objects.
+    func start(logger: Logger) async throws {
+        var isStoreFull = false
+        for step in self.steps {
+            do {
+                try await StoreError.retrying(clock: self.service.clock, logger: logger, step.start ?? step.keep)
+            } catch let error as StoreError where error.code == .noSpace {
+                isStoreFull = true
+            }
+        }
+        if isStoreFull { logger.warning("store is full, so bootstrap objects are written later") }
     }
 
     private func makeServiceCIDR() async throws {
@@ -56,9 +63,8 @@ struct ClusterBootstrap: Sendable {
     }
 
     /// Restores deleted or changed objects until the task is cancelled.
-    /// - Parameter steps: further steps to run beside those for the few common objects.
-    func keep(_ steps: [Step], logger: Logger) async {
-        let steps = self.ownSteps + steps
+    func keep(logger: Logger) async {
+        let steps = self.steps
         // This maps each step's index to the generation in which it had nothing left to do.
         var settled: [Int: UInt64] = [:]
         while (try? await self.service.clock.tick(every: self.interval)) != nil {
@@ -81,7 +87,7 @@ struct ClusterBootstrap: Sendable {
         DefaultServiceCIDR(service: self.service, cidrs: self.allocation.pools.map(\.range.cidr.description))
     }
 
-    private var ownSteps: [Step] {
+    private var steps: [Step] {
         let (stored, caches) = (self.service.stored, self.service.watchCaches)
         let common = [
             stored.of(CoreV1.Namespace.self), stored.of(CoreV1.ConfigMap.self),
@@ -90,14 +96,35 @@ struct ClusterBootstrap: Sendable {
         let ranges = [stored.of(NetworkingV1.ServiceCIDR.self)].compactMap(\.self)
         let services = [stored.of(CoreV1.Service.self)].compactMap(\.self)
         let endpoints = [stored.of(CoreV1.Endpoints.self), stored.of(DiscoveryV1.EndpointSlice.self)].compactMap(\.self)
+        let flowObjects = FlowObjects(service: self.service)
         let renewsLease = self.announcement?.leases != nil
         return [
             // Namespaces come first: nothing can be made in one that is missing.
             Step(generation: { caches.generation(of: common) }) { try await self.makeCommon() },
-            Step(generation: { caches.generation(of: ranges) }) { try await self.serviceCIDR.keep() },
-            Step(generation: { caches.generation(of: services) }) { try await self.announcement?.keepService() },
+            Step(generation: { self.roles?.generation ?? 0 }) { try await DefaultRoles(service: self.service).keep() },
+            Step(generation: { self.flow?.generation ?? 0 }) {
+                try await flowObjects.make()
+                try await flowObjects.keep()
+            } start: {
+                try await flowObjects.make()
+            },
+            Step(generation: { caches.generation(of: ranges) }) {
+                try await self.serviceCIDR.keep()
+            } start: {
+                try await self.makeServiceCIDR()
+            },
+            // This is safe only at the start: later it would free the allocations of Services that are being created.
+            Step(generation: { 0 }, keep: {}, start: { try await self.allocation.repair(from: stored) }),
             Step(generation: { renewsLease ? nil : caches.generation(of: endpoints) }) {
                 try await self.announcement?.keepEndpoints()
+            },
+            Step(generation: { caches.generation(of: services) }) {
+                try await self.announcement?.keepService()
+            } start: {
+                try await self.makeService()
+            },
+            Step(generation: { UInt64(self.aggregator?.services.generation ?? 0) }) {
+                try await self.aggregator?.announceBuiltIn()
             },
         ]
     }
