@@ -205,12 +205,11 @@ import Testing
             try self.shell("cd \(path)/in; echo text >f; tar -czf ../layer f; head -c 3000 /dev/zero >>../layer")
             let file = try Descriptor(path: path + "/layer", .readOnly)
             var received = 0
-            let reader = try ArchiveReader("layer", hashes: true) { buffer in
+            _ = try LayerExtractor.extract("layer", into: DiskRoom(directory: path + "/out")) { buffer in
                 let count = try file.read(into: UnsafeMutableRawBufferPointer(rebasing: buffer.prefix(7)))
                 received += count
                 return count
             }
-            _ = try LayerExtractor.extract(reader, into: DiskRoom(directory: path + "/out"))
             #expect(Files.line(path + "/out/f") == "text")
             let size = try file.size()
             #expect(Int64(received) == size, "all of it is there before it counts as durable")

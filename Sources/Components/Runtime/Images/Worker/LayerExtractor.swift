@@ -16,12 +16,20 @@ package enum LayerExtractor {
 
     /// Extracts a layer in this process, for the fuzzer. The directory must exist and be empty.
     package static func extract(archive: String, to directory: String) throws -> Content {
-        try self.extract(try ArchiveReader(path: archive, hashes: true), into: DiskRoom(directory: directory))
+        let file = try Descriptor(path: archive, .readOnly)
+        return try self.extract(archive, into: DiskRoom(directory: directory)) { try file.read(into: $0) }
     }
 
     /// Extracts a layer, and blocks until done. Afterwards, all earlier writes to the file system are durable.
-    /// - Parameter reader: one that hashes.
-    static func extract(_ reader: ArchiveReader, into room: DiskRoom) throws -> Content {
+    /// - Parameters:
+    ///   - name: the layer's name in error messages.
+    ///   - read: fills a buffer with the layer's next bytes and returns their number, or 0 at the end.
+    static func extract(
+        _ name: String,
+        into room: DiskRoom,
+        read: @escaping (UnsafeMutableRawBufferPointer) throws -> Int
+    ) throws -> Content {
+        let reader = try ArchiveReader(name, hashes: true, read: read)
         reader.acceptMissingPadding()
         var writer = try TreeWriter(root: room.directory)
         var bounds = LayerBounds(room)

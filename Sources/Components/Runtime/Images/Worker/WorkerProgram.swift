@@ -49,15 +49,15 @@ package enum WorkerProgram {
             let jail = try WorkerJail(directory: directory, time: job.timeMax)
             let root = jail.root ?? directory
             let room = DiskRoom(directory: root, name: unpacking.directory)
-            func open() throws -> ArchiveReader {
-                try ArchiveReader(unpacking.name, hashes: unpacking.kind == .layer) { try input.read(into: $0) }
-            }
+            let read = { (buffer: UnsafeMutableRawBufferPointer) in try input.read(into: buffer) }
             switch unpacking.kind {
             case .layer:
-                try Self.answer(to: output, gaps: jail.gaps) { try LayerExtractor.extract(try open(), into: room) }
+                try Self.answer(to: output, gaps: jail.gaps) {
+                    try LayerExtractor.extract(unpacking.name, into: room, read: read)
+                }
             case .imageArchive:
                 try Self.answer(to: output, gaps: jail.gaps) {
-                    try ImageArchiveExtractor.extract(try open(), into: room)
+                    try ImageArchiveExtractor.extract(try ArchiveReader(unpacking.name, read: read), into: room)
                 }
             }
         }
