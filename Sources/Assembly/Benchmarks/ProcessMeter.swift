@@ -12,7 +12,7 @@ struct ProcessMeter {
 
     /// The meter of a node's supervisor and the processes that it has forked by now, which have its command line.
     static func node(supervisor pid: Int32) -> ProcessMeter {
-        ProcessMeter(pid: pid, forks: ProcessTree.forks(of: pid))
+        ProcessMeter(pid: pid, forks: ProcessTree.forks(of: pid).map(\.pid))
     }
 
     private var meters: [ProcessMeter] { self.processes.map { ProcessMeter(pid: $0) } }

@@ -102,7 +102,7 @@ package struct NodeUpgrade {
             }
             // An older program cannot take over the socket, and would find its port in use.
             if try await Self.output(of: self.program, ["up", "--help-hidden"]).contains("--listener-descriptor") {
-                next.listener = try ([self.process] + ProcessTree.forks(of: self.process)).compactMap {
+                next.listener = try ([self.process] + ProcessTree.forks(of: self.process).map(\.pid)).compactMap {
                     try ProcessHandle.listener(ofPID: $0, port: self.options.securePort)
                 }.first
             }

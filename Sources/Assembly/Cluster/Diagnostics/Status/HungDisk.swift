@@ -24,7 +24,7 @@ enum HungDisk {
     /// - Parameter pidFile: the node's lock. A process that waits cannot be killed, and so outlives its supervisor.
     static func holdsUpStore(holding pidFile: String) async -> Bool {
         guard let lock = (try? Descriptor(path: pidFile, .readOnly))?.path else { return false }
-        let processes = ProcessTree.all.filter { Files.line("/proc/\($0)/comm") == ProcessRole.api.processName }
+        let processes = ProcessTree.all.filter { $0.name == ProcessRole.api.processName }.map(\.pid)
         let first = Self.waits(in: processes, holding: lock)
         return await Self.lasts(checkingEvery: .milliseconds(100)) {
             !first.isDisjoint(with: Self.waits(in: processes, holding: lock))

@@ -188,14 +188,13 @@ package struct StatusSurvey: Sendable {
     }
 
     private func components(of supervisor: Int32) -> [NodeStatus.Component] {
-        let stats = ProcessTree.forks(of: supervisor).compactMap { Files.line("/proc/\($0)/stat") }
+        let processes = ProcessTree.forks(of: supervisor)
         return ProcessRole.all(for: self.options).flatMap { role -> [NodeStatus.Component] in
             let name = role.processName
-            // The state follows the name in parentheses (proc(5)).
-            let stat = stats.first { $0.contains("(\(name)) ") }
-            guard let stat, !stat.contains(") T ") else {
-                return [.init(name: name, failure: stat == nil ? "its process has ended" : "its process is stopped")]
+            guard let process = processes.first(where: { $0.name == name }) else {
+                return [.init(name: name, failure: "its process has ended")]
             }
+            guard !process.isStopped else { return [.init(name: name, failure: "its process is stopped")] }
             // Components of these names only run others, and are worth naming only if they fail.
             let parts = ComponentRecord(self.node.layout, role: role).read(now: SystemWallClock().now())
             return [.init(name: name)]
