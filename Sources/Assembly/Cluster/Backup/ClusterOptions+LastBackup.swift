@@ -27,13 +27,12 @@ extension ClusterOptions {
             return NodeStatus.Record(time: seconds, path: "\(schedule.directory)/\(name)", keyFile: keyFile)
         }
         let series = BackupSeries(self, directory: schedule.directory)
-        let (entries, files) = (series.entries, series.files)
-        let scheduled = entries.last.map { record(seconds: $0.seconds, name: $0.name) }
+        let scheduled = series.entries.last.map { record(seconds: $0.seconds, name: $0.name) }
         let known = [noted, scheduled].compactMap(\.self).filter { $0.isGone != true }
         // A file's name proves nothing, but it is all there is if the store and the note are lost.
-        let named = files.last.map(record)
+        let named = series.files.last.map(record)
         var newest = known.max { $0.time < $1.time } ?? named ?? noted
-        newest?.summary = series.remark(on: files, besides: entries)
+        newest?.summary = series.remarkOnOthers
         return newest
     }
 }

@@ -88,7 +88,6 @@ struct StoreDirectory {
 
     /// Moves the store in `staging` into the emptied directory.
     func adoptStaged() throws {
-        try self.record.expectAnotherStore()
         let names = try Files.names(in: self.staging)
         try Self.move(names.filter { $0 != Self.identity }, from: self.staging, to: self.path)
         try Self.move([Self.identity], from: self.staging, to: self.path)

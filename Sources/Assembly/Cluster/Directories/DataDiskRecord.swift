@@ -9,12 +9,9 @@ internal import Linux
 struct DataDiskRecord: Sendable {
     /// The content of the record.
     private struct Entry {
-        var dataDirectory: String
         var mountPoint: String
         /// True if the node was set up anew while its disk was away.
         var isWithoutDisk = false
-
-        var lines: [String] { [self.dataDirectory, self.mountPoint] + (self.isWithoutDisk ? [withoutDisk] : []) }
     }
 
     private static let file = SavedLines(path: "/etc/martlet/data-disk")
@@ -29,7 +26,11 @@ struct DataDiskRecord: Sendable {
     private var entry: Entry? {
         let lines = Self.file.lines
         guard lines.count >= 2, lines[0] == self.dataDirectory else { return nil }
-        return Entry(dataDirectory: lines[0], mountPoint: lines[1], isWithoutDisk: lines.count > 2)
+        return Entry(mountPoint: lines[1], isWithoutDisk: lines.count > 2)
+    }
+
+    private func write(_ entry: Entry) throws {
+        try Self.file.write([self.dataDirectory, entry.mountPoint] + (entry.isWithoutDisk ? [Self.withoutDisk] : []))
     }
 
     /// The finding for a data directory that is not on the disk on which the node has last run.
@@ -83,7 +84,7 @@ struct DataDiskRecord: Sendable {
         let target = record.mountPoint
         if let entry = record.entry, entry.isWithoutDisk, entry.mountPoint == target { return }
         if let target, target != "/" {
-            try Self.file.write(Entry(dataDirectory: options.dataDirectory, mountPoint: target).lines)
+            try record.write(Entry(mountPoint: target))
         } else {
             try Self.remove(options)
         }
@@ -97,7 +98,7 @@ struct DataDiskRecord: Sendable {
             entry.isWithoutDisk || entry.mountPoint != target
         else { return try Self.remove(options) }
         try SavedLines(path: record.mark).write(["See \(Self.file.path)."])
-        try Self.file.write(Entry(dataDirectory: options.dataDirectory, mountPoint: target, isWithoutDisk: true).lines)
+        try record.write(Entry(mountPoint: target, isWithoutDisk: true))
     }
 
     /// Removes the record.

@@ -11,10 +11,8 @@ struct StoreRecord: Sendable {
         let lines = (self.file.text ?? "").split(separator: "\n")
         return (lines.first.flatMap { UInt64($0) }, lines.dropFirst().first.flatMap { Int64($0) })
     }
-    /// The successor's name. This file lies in the store's directory, so that it is set aside with the store.
-    private var succession: SavedLines { SavedLines(path: "\(self.layout.store)/superseded") }
-    /// The mark of a member that the others have removed, which lies there too.
-    private var removalPath: String { "\(self.layout.store)/removed" }
+    /// The fault that has ended the store for good. It lies in the store's directory, and so is set aside with it.
+    private var finalFaultPath: String { "\(self.layout.store)/final-fault.json" }
     private var faultPath: String { "\(self.layout.health).store.json" }
 
     init(_ layout: ClusterLayout) { self.layout = layout }
@@ -45,23 +43,25 @@ struct StoreRecord: Sendable {
     /// The fault that keeps the store from being opened, as far as it can be told without trying.
     func fault(of options: ClusterOptions) -> StoreFault? {
         guard !options.isWorker, options.externalStore == nil, options.localNodes == nil else { return nil }
-        if !self.layout.hasStore, options.hasStore || self.exists {
-            let hasData = ["log", "state"].contains { Files.exists("\(self.layout.store)/\($0)") }
-            guard hasData else { return .missing }
-            guard !options.forcesNewCluster else { return nil }
-            // An interrupted restore or join leaves a part of a store, which is not worth salvaging.
-            if self.exists, self.clusterID == nil { return .missing }
-            return .damaged("\(self.layout.store)/identity is missing", isSalvageable: true)
-        }
+        let isIncomplete = !self.layout.hasStore && (options.hasStore || self.exists)
+        let hasData = ["log", "state"].contains { Files.exists("\(self.layout.store)/\($0)") }
+        if isIncomplete, !hasData { return .missing }
         guard !options.forcesNewCluster else { return nil }
-        if Files.exists(self.succession.path) { return .superseded(by: self.succession.lines.first) }
-        return Files.exists(self.removalPath) ? .removed : nil
+        guard isIncomplete else { return self.finalFault }
+        // An interrupted restore or join leaves a part of a store, which is not worth salvaging.
+        if self.exists, self.clusterID == nil { return .missing }
+        return .damaged("\(self.layout.store)/identity is missing", isSalvageable: true)
+    }
+
+    /// A record that cannot be read still keeps the store down.
+    private var finalFault: StoreFault? {
+        guard Files.exists(self.finalFaultPath) else { return nil }
+        return (try? JSONFile.read(StoreFault.self, at: self.finalFaultPath)) ?? .superseded(by: nil)
     }
 
     /// Records a store that has been opened. One that was forced to become a new cluster has no successor any more.
     func noteOpening(clusterID: UInt64) throws {
-        try Files.remove(self.succession.path)
-        try Files.remove(self.removalPath)
+        try Files.remove(self.finalFaultPath)
         try self.write(clusterID: clusterID, rebuiltAt: self.rebuiltAt)
     }
 
@@ -82,8 +82,7 @@ struct StoreRecord: Sendable {
     /// whenever they cannot reach the cluster that has gone on without them.
     func noteIfFinal(_ fault: StoreFault) throws {
         switch fault {
-        case .superseded(let name): try Files.replace(self.succession.path, with: Array((name ?? "").utf8))
-        case .removed: try Files.replace(self.removalPath, with: [])
+        case .superseded, .removed: try JSONFile.write(fault, to: self.finalFaultPath)
         case .missing, .damaged, .exchanged: break
         }
     }

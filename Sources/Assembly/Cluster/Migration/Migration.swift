@@ -231,6 +231,7 @@ package struct Migration {
             // With these flags `martlet up` refuses to start until the store is there.
             try configuration.save()
             try keys.write(to: layout.pki)
+            try StoreRecord(layout).expectAnotherStore()
             try store.adoptStaged()
         }
     }
