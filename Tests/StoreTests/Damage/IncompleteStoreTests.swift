@@ -38,6 +38,17 @@ import Testing
         }
     }
 
+    @Test func aMemberThatIsOnlyReadEndsWhenItsStateIsGone() async throws {
+        let store = try await WrittenStore(9)
+        let member = try await WrittenStore.open(store.path)
+        _ = try await member.currentRevision()
+        #expect(truncate(store.path + "/state/state.mdb", 0) == 0)
+        await #expect(throws: StoreError.self) { try await member.get(Array("/k/1".utf8), revision: 0) }
+        let end = await #expect(throws: StoreError.self) { try await member.waitForEnd() }
+        #expect(end?.isOfDamagedStore == true)
+        await member.shutdown()
+    }
+
     /// A store whose state is as a power cut leaves it: at the checkpoint of its first start, far behind the log.
     private static func storeWithStateBehind() async throws -> WrittenStore {
         let store = try await WrittenStore(20)

@@ -24,13 +24,15 @@ final class ApplyThread {
         case checkpointed(StoreError?)
         /// Takes a checkpoint, so that the log can release the segments before it.
         case makeRoom
+        /// Ends the member, because a reader has found the whole state unreadable.
+        case fail(StoreError)
         case stop
 
         /// True if the item must wait for all earlier ones. An installed snapshot already includes them.
         fileprivate var hasPlace: Bool {
             switch self {
             case .apply, .inspectLeases, .awaitSweep, .answer: true
-            case .install, .checkpointed, .makeRoom, .stop: false
+            case .install, .checkpointed, .makeRoom, .fail, .stop: false
             }
         }
     }
@@ -208,7 +210,7 @@ final class ApplyThread {
             case .answer(let reads): for read in reads { read.respond(.failure(error)) }
             case .install(_, _, let done): done.put(.failure(error))
             case .awaitSweep(_, let answer): answer.respond(.failure(error))
-            case .inspectLeases, .checkpointed, .makeRoom, .stop: break
+            case .inspectLeases, .checkpointed, .makeRoom, .fail, .stop: break
             }
         }
         self.context.hub.end(error)
@@ -242,6 +244,8 @@ final class ApplyThread {
             self.checkpoints.didFail()
         case .makeRoom:
             try self.checkpoints.makeRoom(through: self.applied.index)
+        case .fail(let failure):
+            throw failure
         case .stop:
             return true
         }

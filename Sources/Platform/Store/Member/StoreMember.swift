@@ -237,7 +237,10 @@ package final class StoreMember: Sendable {
         do {
             return try self.state.view()
         } catch {
-            throw StoreError(storage: error)
+            let failure = StoreError(storage: error)
+            // Clients read before they write, so the apply thread might never meet the damage itself.
+            if failure.code == .corrupt { self.applyInbox.put(.fail(failure)) }
+            throw failure
         }
     }
 
