@@ -11,6 +11,9 @@ final class LMDBEnvironment: Sendable {
         let rawValue: UInt32
     }
 
+    /// The suffix with which LMDB makes the path of the lock file from that of the data file.
+    private static let lockSuffix = "-lock"
+
     // SAFETY: LMDB allows an environment to be used by any thread; transactions are confined by their own types.
     nonisolated(unsafe) private let environment: OpaquePointer
 
@@ -46,13 +49,13 @@ final class LMDBEnvironment: Sendable {
         mdb_env_get_fd(created, &descriptor)
         self.mapping = martlet_guard_mapping(descriptor)
         guard !isReadOnly else { return }
-        var dead: Int32 = 0
-        mdb_reader_check(created, &dead)
+        // Only this process uses the locks. Without a name nothing can damage them, which would hang every transaction.
+        unlink(path + Self.lockSuffix)
     }
 
     /// Preallocates LMDB's lock file. It is memory-mapped, so a full disk would kill the process with a signal.
     private static func reserveLockFile(_ path: String, _ readersMax: Int) throws(StorageError) {
-        let lock = path + "-lock"
+        let lock = path + Self.lockSuffix
         let descriptor = Glibc.open(lock, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else { throw StorageError(.inputOutput, "open \(lock)", errno: errno) }
         // A slot for each reader, and the mutexes before them.
