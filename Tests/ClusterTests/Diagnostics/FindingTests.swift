@@ -67,7 +67,12 @@ struct FindingTests {
 
     @Test func aWrongClockIsNamed() {
         #expect(
-            self.findings { $0.clockSkewSeconds = -7200 } == ["this machine's clock is 2h behind the control plane's"]
+            self.findings { ($0.role, $0.clockSkewSeconds) = ("worker", -7200) }
+                == ["this machine's clock is 2h behind the control plane's"]
+        )
+        #expect(
+            self.findings { $0.clockSkewSeconds = 7200 }
+                == ["this machine's clock is 2h ahead of the other control planes'"]
         )
         #expect(
             self.findings { $0.certificates = [.init(name: "ca", notBefore: Self.now + Self.day, notAfter: .max)] }

@@ -176,7 +176,8 @@ extension NodeStatus {
             return Finding(.clockWrong, what, cause: cause, steps: Self.setClocks(hereAndOn: node.name))
         }
         if let skew = self.clockSkewSeconds, skew.magnitude > ServerGreeting.clockSkewSecondsMax {
-            let what = "this machine's clock is \(offset(skew)) the control plane's"
+            let other = self.role == NodeRole.worker.rawValue ? "control plane's" : "other control planes'"
+            let what = "this machine's clock is \(offset(skew)) the \(other)"
             findings.append(Finding(.clockWrong, what, cause: cause, steps: Self.setClocks(hereAndOn: nil)))
         }
         guard let early = self.certificates.first(where: { $0.notBefore > self.time }) else { return findings }

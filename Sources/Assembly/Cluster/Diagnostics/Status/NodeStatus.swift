@@ -112,7 +112,7 @@ struct NodeStatus: Codable, Sendable {
     var components: [Component] = []
     /// The reason why the API does not serve; nil if it does.
     var apiFailure: String?
-    /// The seconds by which this machine's clock is ahead of the API server's. Only a worker has it.
+    /// The seconds by which this machine's clock is ahead of the API server's; on a control plane, of the others'.
     var clockSkewSeconds: Int64?
     /// True if a worker's API servers have a certificate from a CA that it does not know.
     var distrustsServer = false

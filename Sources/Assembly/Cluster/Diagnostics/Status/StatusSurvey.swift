@@ -213,12 +213,15 @@ package struct StatusSurvey: Sendable {
         }
     }
 
+    /// Compares the clock with that of the API on a worker, and else with the nearest of the other control planes.
     private func clockSkew() async -> Int64? {
-        guard self.options.isWorker else { return nil }
-        let (balancer, logger) = (
-            ControlPlaneEndpoint(host: "127.0.0.1", port: self.options.securePort), self.node.logger
-        )
-        return try? await withTimeLimit { try await ServerGreeting(from: balancer, logger: logger).skewSeconds }
+        let others = StoreMembership.peers(in: self.node.layout.otherMembers.lines)
+        let hosts = self.options.isWorker ? ["127.0.0.1"] : others.compactMap { HTTPURL(origin: $0.url)?.host }
+        let skews = await hosts.mapAtOnce { [port = self.options.securePort, logger = self.node.logger] host in
+            let server = ControlPlaneEndpoint(host: host, port: port)
+            return try? await withTimeLimit { try await ServerGreeting(from: server, logger: logger).skewSeconds }
+        }
+        return skews.compactMap(\.self).min { $0.magnitude < $1.magnitude }
     }
 
     private func nodes() async -> Result<[NodeStatus.Node], any Error> {
