@@ -45,8 +45,7 @@ struct SuccessorWatch {
         let record = FindingRecord(ClusterLayout(self.options), .predecessors)
         do {
             while true {
-                let others = self.member.members.filter { $0.id != self.member.memberID }.compactMap(Self.peer)
-                let rivals = await self.survey(others + formerMembers()).filter {
+                let rivals = await self.survey(self.others + formerMembers()).filter {
                     $0.failure == nil && $0.clusterID != self.member.clusterID
                 }
                 let revision = self.member.appliedRevision
@@ -81,6 +80,14 @@ struct SuccessorWatch {
         guard let revision = version.flatMap({ Int64($0) }), revision > self.member.appliedRevision + Self.revisionGap
         else { return }
         throw StoreFault.superseded(by: nil)
+    }
+
+    /// The other members. A learner that still waits for its copy of the store has only the list that its join saved.
+    private var others: [StoreMembership.Peer] {
+        guard self.member.appliedRevision > 1 else {
+            return StoreMembership.peers(in: ClusterLayout(self.options).otherMembers.lines)
+        }
+        return self.member.members.filter { $0.id != self.member.memberID }.compactMap(Self.peer)
     }
 
     private static func peer(_ member: Etcd.Member) -> StoreMembership.Peer? {

@@ -88,6 +88,13 @@ extension ControlPlaneNode {
             group.addPart("store") { try await Self.waitForEnd(of: member) }
             group.addPart("store's peers") { for try await _ in peerFailure {} }
             group.addPart("quota watch") { try await member.reclaimSpace(clock: self.clock) }
+            group.addPart("directory watch") {
+                // Open files outlive their directory, and would take writes that no start can find again.
+                while record.fault(of: self.options) != .missing {
+                    try await self.clock.tick(every: NodeComponents.reconcileInterval)
+                }
+                throw StoreFault.missing
+            }
             if self.options.isMultiNode {
                 let watch = FullDiskWatch(options: self.options, member: member)
                 group.addPart("disk watch") { try await watch.run(clock: self.clock, logger: self.logger.of("store")) }

@@ -1,4 +1,5 @@
 internal import Logging
+internal import Logs
 internal import Raft
 internal import Storage
 
@@ -10,8 +11,10 @@ extension LogThread {
         try self.context.threads.start("store-snapshot") {
             do {
                 inbox.put(.snapshotMade(for: peer, try snapshots.make()))
+                logger.succeeded(to: "make a snapshot for a peer")
             } catch {
-                logger.error("snapshot failed", metadata: ["error": "\(error)"])
+                // The peer asks again with every heartbeat.
+                logger.failed(to: "make a snapshot for a peer", cause: error, level: .error, patience: .zero)
                 inbox.put(.snapshotMade(for: peer, nil))
             }
         }

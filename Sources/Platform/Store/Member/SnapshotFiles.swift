@@ -4,19 +4,23 @@ internal import Synchronization
 
 /// Copies of the state on their way from one member to another, in a directory of their own. None outlives the process.
 final class SnapshotFiles: Sendable {
-    private let disk: PosixDisk
+    private let directory: String
     private let state: StateFile
     private let next = Atomic<UInt64>(1)
 
     init(directory: String, state: StateFile) throws(StorageError) {
-        self.disk = try PosixDisk(path: directory)
+        self.directory = directory
         self.state = state
-        for name in try self.disk.names() { try self.disk.remove(name) }
+        let disk = try self.openDirectory()
+        for name in try disk.names() { try disk.remove(name) }
     }
+
+    /// Makes the directory anew if it is gone. It is empty most of the time, and so looks as if nothing needed it.
+    private func openDirectory() throws(StorageError) -> PosixDisk { try PosixDisk(path: self.directory) }
 
     /// Copies the state as it is now. Blocks for as long as the disk takes.
     func make() throws(StorageError) -> StateCopy {
-        let path = self.makePath("out")
+        let path = "\(try self.openDirectory().path)/\(self.makeName("out"))"
         do throws(StorageError) {
             return try self.state.copy(to: path)
         } catch {
@@ -28,7 +32,7 @@ final class SnapshotFiles: Sendable {
     /// Makes a file for a copy that comes in.
     func makeIncoming() throws(StorageError) -> (path: String, file: any DiskFile) {
         let name = self.makeName("in")
-        return ("\(self.disk.path)/\(name)", try self.disk.open(name))
+        return ("\(self.directory)/\(name)", try self.openDirectory().open(name))
     }
 
     /// Opens a copy to be sent.
@@ -37,7 +41,7 @@ final class SnapshotFiles: Sendable {
         guard let name = path.split(separator: "/").last else {
             throw StorageError(.inputOutput, "a snapshot without a file")
         }
-        return try self.disk.open(String(name))
+        return try self.openDirectory().open(String(name))
     }
 
     /// Removes the file of a snapshot, if it is still there.
@@ -49,10 +53,8 @@ final class SnapshotFiles: Sendable {
     func remove(path: String) {
         guard let name = path.split(separator: "/").last else { return }
         // It may be gone already; what is left is removed at the next start.
-        try? self.disk.remove(String(name))
+        try? self.openDirectory().remove(String(name))
     }
-
-    private func makePath(_ prefix: String) -> String { "\(self.disk.path)/\(self.makeName(prefix))" }
 
     private func makeName(_ prefix: String) -> String {
         "\(prefix)-\(self.next.wrappingAdd(1, ordering: .relaxed).oldValue).mdb"
