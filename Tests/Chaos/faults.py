@@ -149,6 +149,9 @@ def damage(cluster, machine, how="remove", files="store", pick=0):
     if how in ("empty", "truncate"):
         # No program survives the truncation of a file that it has mapped.
         cluster.crash_causes.add("signal 7 ")
+    if how != "remove" and (root / "store/state/state.mdb").is_relative_to(path):
+        # LMDB trusts the pages of a file that it has open. The next start checks them.
+        cluster.crash_causes |= {"signal 6 ", "signal 11 "}
     cluster.marks.add(("damage", machine))
     if path.is_relative_to(root / "store"):
         cluster.workload.writes.held_by.pop(machine.name, None)

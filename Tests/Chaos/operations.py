@@ -18,6 +18,8 @@ SETTINGS = {
 IMPATIENT_SECONDS = 60
 # A rotation waits for each node that is down, and takes a few seconds otherwise.
 IMPATIENT_ROTATION_SECONDS = 15
+# The operator follows this advice of a join that finds the node running, as after an interrupted leave.
+STOP_ADVICE = "to join anew, run `martlet stop` first"
 
 
 def attempt(cluster, machine, command, interrupted=None, may_fail=False):
@@ -27,10 +29,12 @@ def attempt(cluster, machine, command, interrupted=None, may_fail=False):
     if not (interrupted or may_fail or is_troubled):
         return bool(cluster.require(machine, command))
     seconds = interrupted or (IMPATIENT_SECONDS if is_troubled else COMMAND_SECONDS)
-    has_succeeded = cluster.run(machine, command, seconds).has_succeeded
-    if not has_succeeded and (interrupted or is_troubled):
+    answer = cluster.run(machine, command, seconds)
+    if STOP_ADVICE in answer.output and not interrupted and cluster.run(machine, "martlet stop").has_succeeded:
+        answer = cluster.run(machine, command, seconds)
+    if not answer.has_succeeded and (interrupted or is_troubled):
         cluster.marks.add(("unfinished", machine))
-    return has_succeeded
+    return answer.has_succeeded
 
 
 def attempt_refused(cluster, machine, command, interrupted=None):
