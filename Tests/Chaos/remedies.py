@@ -22,9 +22,11 @@ class Operator:
         self.cluster = cluster
         self.tries = collections.Counter()
         self.offered_before = []
+        self.without_store = set()
 
     def act(self, reported):
         """Follows one remedy of the findings. Returns false if there is none to follow."""
+        self.without_store = {each.reporter for each in reported if each.kind in ("storeMissing", "storeDamaged")}
         offered = findings.choices(reported, self._holds, self._is_useful)
         # A command is run only if its finding has lasted, since a node that is starting passes through several.
         ripe = [each for each in offered if each in self.offered_before or each.actions[0].action != "run"]
@@ -62,8 +64,9 @@ class Operator:
     def _holds(self, remedy):
         machines = [self.cluster.by_name[name] for name in remedy.subjects if name in self.cluster.by_name]
         if remedy.condition == "machineLost":
-            # A machine that has left the cluster will not come back either.
-            return all(machine.is_lost or not (machine.is_member or machine.has_node) for machine in machines)
+            # A machine that has left the cluster will not come back either, and one without a store gives no quorum.
+            gone = [machine.is_lost or not (machine.is_member or machine.has_node) for machine in machines]
+            return all(gone) or remedy.kind == "quorumLost" and all(map(self._has_lost_store, machines))
         if remedy.condition == "noTrial":
             return True
         if remedy.condition == "clockRight":
@@ -72,6 +75,10 @@ class Operator:
             {("damage", machine), ("unfinished", machine)} & self.cluster.marks and not machine.lacks_own_disk
             for machine in machines
         )
+
+    def _has_lost_store(self, machine):
+        is_damaged = ("damage", machine) in self.cluster.marks and not machine.lacks_own_disk
+        return is_damaged and machine.name in self.without_store
 
     def _is_useful(self, remedy, action):
         if action.action == "run":
