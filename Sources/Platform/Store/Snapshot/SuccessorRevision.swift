@@ -24,6 +24,11 @@ package enum SuccessorRevision {
         return max(microseconds, known.plus(isClockGood ? Self.leadMin : Self.leadWithoutClock))
     }
 
+    /// True if a revision can only be one of a successor of the store that is at `current`.
+    package static func isOfSuccessor(_ revision: Int64, current: Int64) -> Bool {
+        revision > Self.clockMin && revision > current.plus(Self.leadMin / 2)
+    }
+
     /// The revision of the store in a data directory, which may be running or damaged; nil if it cannot be read.
     package static func known(in dataDirectory: String) -> Int64? {
         StateFile.peekRevision(in: "\(dataDirectory)/state")

@@ -117,6 +117,13 @@ struct WatchSession: Sendable {
     /// A session that starts before the cache's window reads the store itself until it meets the window.
     private mutating func catchUp(from start: Int64, _ stream: any ResponseStream) async throws -> Int64 {
         let target = try await self.watchCache.currentRevision()
+        // A former store serves again if its successor was lost, and would never reach the awaited revision. The cache
+        // of a quiet resource may be far behind the store, so it only spares the question.
+        if SuccessorRevision.isOfSuccessor(start, current: target),
+            SuccessorRevision.isOfSuccessor(start, current: try await self.objects.store.currentRevision())
+        {
+            throw WatchCache.Expired(oldest: target)
+        }
         do {
             try self.watchCache.peek(after: start)
             return start
