@@ -9,15 +9,15 @@ struct StartObstacles: Sendable {
     let logger: Logger
 
     /// Returns the first obstacle, since the later ones are mostly its effects.
-    /// - Parameter isRunning: true for a node that has been started, whose store may still be refused.
+    /// - Parameter isRunning: true for a node that has been started, whose store or credentials may still be refused.
     func findings(isRunning: Bool) async -> [Finding] {
         let layout = ClusterLayout(self.options)
-        if !isRunning {
-            do {
-                try self.check()
-            } catch {
-                return [Finding(refusal: error, start: Remedies(self.options).start)]
-            }
+        do {
+            if !isRunning { try self.checkDirectories() }
+            // A worker that runs needs these files too, as soon as one of its components restarts.
+            if self.options.isWorker { try self.checkCredentials() }
+        } catch {
+            return [Finding(refusal: error, start: Remedies(self.options).start)]
         }
         let store = StoreRecord(layout)
         guard let fault = (isRunning ? nil : store.fault(of: self.options)) ?? store.lastFault else {
@@ -26,10 +26,12 @@ struct StartObstacles: Sendable {
         return [await fault.finding(self.options, logger: self.logger)]
     }
 
-    private func check() throws {
+    private func checkDirectories() throws {
         try self.options.checkIsSameNode()
         for directory in OwnedDirectory.all(self.options) { try directory.checkCanClaim() }
-        guard self.options.isWorker else { return }
+    }
+
+    private func checkCredentials() throws {
         _ = try WorkerIdentity(options: self.options, logger: self.logger).checkedAuthority(
             now: SystemWallClock().now()
         )
