@@ -59,6 +59,8 @@ class Cluster:
         # For each machine that is halfway into or out of the cluster, the function that repeats its command.
         self.unfinished = {}
         self.damaged_files = set()
+        # This stays true, since a deletion may end half way, and a restore may bring the junk back.
+        self.was_filled = False
         # The words by which a status names the crashes that this tool has caused.
         self.crash_causes = set()
 

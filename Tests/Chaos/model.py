@@ -84,6 +84,11 @@ class Writes:
         """Goes on from one control plane's store, which may lack what it had not shown to have."""
         self._branch(History(self.held_by[node]), is_certain)
 
+    def fall_back(self, node):
+        """Goes on from a former store, which never learned of its successor's revisions."""
+        self.recover(node, is_certain=True)
+        self.revision = 0
+
     def _branch(self, history, is_certain):
         self.histories = [history] if is_certain else [*self.histories, history]
 

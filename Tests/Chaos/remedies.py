@@ -27,6 +27,9 @@ class Operator:
     def act(self, reported):
         """Follows one remedy of the findings. Returns false if there is none to follow."""
         self.without_store = {each.reporter for each in reported if each.kind in ("storeMissing", "storeDamaged")}
+        workload = self.cluster.workload
+        if (current := workload.servers()) and all(self._has_lost_store(api.machine) for api in current):
+            workload.fall_back()
         offered = findings.choices(reported, self._holds, self._is_useful)
         # A command is run only if its finding has lasted, since a node that is starting passes through several.
         ripe = [each for each in offered if each in self.offered_before or each.actions[0].action != "run"]
@@ -115,7 +118,7 @@ class Operator:
                 # The machine is to be connected to the others, whichever end of the way is cut.
                 (reporter.is_partitioned, lambda: reporter.set_partitioned(False)),
             ],
-            "deleteObjects": [(("fill-store", None) in cluster.marks, self._delete_junk)],
+            "deleteObjects": [(cluster.was_filled, self._delete_junk)],
         }
         return [repair for is_needed, repair in repairs.get(action.action, []) if is_needed]
 

@@ -179,6 +179,17 @@ class Workload:
         self.superseded = {each: self.writes.count for each in self.apis if each is not successor and each.is_member}
         self.first_rivalry = {}
 
+    def fall_back(self):
+        """Takes a former store that still serves for the cluster's. Call it if the newer one is lost for good."""
+        with self.lock:
+            for machine in [each for each in self.superseded if each.is_awake]:
+                with contextlib.suppress(Unavailable):
+                    self._list(self.apis[machine])
+                    self.superseded = {}
+                    self.writes.fall_back(machine.name)
+                    return self.begin_round()
+        return None
+
     def _try_superseded(self, machine):
         successors = [api.machine for api in self.servers() if self.cluster.runs_martlet(api.machine)]
         # Machines whose clocks differ may take each other's certificates for invalid.
