@@ -27,6 +27,13 @@ quietly() {
     return $1
 }
 
+# at_terminal COMMAND: runs a shell command at a terminal on which nothing is typed. At the end of its own input,
+# `script` would type an EOF, which a program that makes the terminal raw may read as a NUL.
+at_terminal() {
+    [ -p $D.harness/no-input ] || mkfifo $D.harness/no-input
+    script -qec "$1" /dev/null <> $D.harness/no-input
+}
+
 # until_true COMMAND: repeats a command until it succeeds. It is for functions; a transcript has the prompt `~`.
 until_true() {
     local deadline=$((SECONDS + PATIENCE)) tries=0
