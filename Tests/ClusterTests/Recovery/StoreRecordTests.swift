@@ -34,4 +34,12 @@ struct StoreRecordTests {
         forced.forcesNewCluster = true
         #expect(self.record.fault(of: forced) == nil)
     }
+
+    @Test(arguments: [("printf two >data/store/superseded", "two"), ("touch data/store/removed", nil)])
+    func aStoreThatAnEarlierVersionHasEndedStaysDown(command: String, successor: String?) async throws {
+        try await self.fixture.shell(command)
+        #expect(self.record.fault(of: self.options) == successor.map { .superseded(by: $0) } ?? .removed)
+        try self.record.noteOpening(clusterID: 8)
+        #expect(self.record.fault(of: self.options) == nil)
+    }
 }

@@ -13,6 +13,9 @@ struct StoreRecord: Sendable {
     }
     /// The fault that has ended the store for good. It lies in the store's directory, and so is set aside with it.
     private var finalFaultPath: String { "\(self.layout.store)/final-fault.json" }
+    /// The files in which earlier versions kept that fault: the successor's name, and an empty mark.
+    private var formerSuccession: SavedLines { SavedLines(path: "\(self.layout.store)/superseded") }
+    private var formerRemovalPath: String { "\(self.layout.store)/removed" }
     private var faultPath: String { "\(self.layout.health).store.json" }
 
     init(_ layout: ClusterLayout) { self.layout = layout }
@@ -55,13 +58,15 @@ struct StoreRecord: Sendable {
 
     /// A record that cannot be read still keeps the store down.
     private var finalFault: StoreFault? {
+        if Files.exists(self.formerSuccession.path) { return .superseded(by: self.formerSuccession.lines.first) }
+        if Files.exists(self.formerRemovalPath) { return .removed }
         guard Files.exists(self.finalFaultPath) else { return nil }
         return (try? JSONFile.read(StoreFault.self, at: self.finalFaultPath)) ?? .superseded(by: nil)
     }
 
     /// Records a store that has been opened. One that was forced to become a new cluster has no successor any more.
     func noteOpening(clusterID: UInt64) throws {
-        try Files.remove(self.finalFaultPath)
+        for path in [self.finalFaultPath, self.formerSuccession.path, self.formerRemovalPath] { try Files.remove(path) }
         try self.write(clusterID: clusterID, rebuiltAt: self.rebuiltAt)
     }
 
