@@ -57,9 +57,12 @@ struct BackupSeries: Sendable {
     }
 
     /// A sentence about the `files` that are not of the series; nil for none.
-    var remarkOnOthers: String? {
-        let own = Set(self.entries.map(\.name))
-        let sizes = self.files.filter { !own.contains($0.name) }.compactMap { self.sizeBytes(of: $0.name) }
+    var remarkOnOthers: String? { self.remark(on: self.files, besides: self.entries) }
+
+    /// Returns the `remarkOnOthers` for a caller that has read both lists.
+    func remark(on files: [(seconds: Int64, name: String)], besides entries: [Entry]) -> String? {
+        let own = Set(entries.map(\.name))
+        let sizes = files.filter { !own.contains($0.name) }.compactMap { self.sizeBytes(of: $0.name) }
         guard !sizes.isEmpty else { return nil }
         let mebibytes = sizes.reduce(0, &+) >> 20
         return "\(self.directory) has \(sizes.count) other backup\(sizes.count == 1 ? "" : "s") "

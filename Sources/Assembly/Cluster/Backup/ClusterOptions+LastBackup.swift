@@ -27,12 +27,13 @@ extension ClusterOptions {
             return NodeStatus.Record(time: seconds, path: "\(schedule.directory)/\(name)", keyFile: keyFile)
         }
         let series = BackupSeries(self, directory: schedule.directory)
-        let scheduled = series.entries.last.map { record(seconds: $0.seconds, name: $0.name) }
+        let (entries, files) = (series.entries, series.files)
+        let scheduled = entries.last.map { record(seconds: $0.seconds, name: $0.name) }
         let known = [noted, scheduled].compactMap(\.self).filter { $0.isGone != true }
         // A file's name proves nothing, but it is all there is if the store and the note are lost.
-        let named = series.files.last.map(record)
+        let named = files.last.map(record)
         var newest = known.max { $0.time < $1.time } ?? named ?? noted
-        newest?.summary = series.remarkOnOthers
+        newest?.summary = series.remark(on: files, besides: entries)
         return newest
     }
 }

@@ -26,6 +26,10 @@ struct NodeQuestions: Sendable {
         if self.options.role == .controlPlane, self.options.localNodes == nil {
             configuration.endpoint = self.options.ownEndpoint.client(trust: .anyone).endpoint
         }
+        // A worker's kubeconfig names its balancer, which ends with the node's process.
+        if self.options.isWorker, self.process == nil, let endpoint = self.options.endpoint {
+            configuration.endpoint = .tcp(host: endpoint.host, port: endpoint.port)
+        }
         return configuration
     }
 

@@ -33,7 +33,7 @@ struct StoreMembership: Sendable {
     }
 
     /// The other members as this control plane knew them last.
-    var others: [Peer] { Self.peers(in: self.layout.otherMembers.lines) }
+    var others: [Peer] { self.layout.peers }
 
     /// Reads the lines that `save` writes.
     static func peers(in lines: [String]) -> [Peer] {
@@ -91,7 +91,7 @@ struct StoreMembership: Sendable {
     /// Asks the other members for their states, all at the same time. If this control plane's certificate is unusable,
     /// they count as silent: it must not take itself for the only one.
     static func surveyOthers(of options: ClusterOptions, logger: Logger) async -> [NodeStatus.Member] {
-        let others = Self.peers(in: ClusterLayout(options).otherMembers.lines)
+        let others = ClusterLayout(options).peers
         do {
             let membership = try StoreMembership(options, logger: logger)
             return await others.mapAtOnce { await membership.survey($0.name, at: [$0.url]) }

@@ -23,6 +23,9 @@ struct StoreRecord: Sendable {
     /// True once a store has been opened here. An empty directory is then an error, and never a new cluster.
     var exists: Bool { Files.exists(self.file.path) }
 
+    /// True if the store's directory has neither a log nor a state.
+    var isEmpty: Bool { !["log", "state"].contains { Files.exists("\(self.layout.store)/\($0)") } }
+
     /// The cluster ID of the store that was last opened; nil if another store is expected.
     var clusterID: UInt64? { self.numbers.clusterID }
 
@@ -47,8 +50,7 @@ struct StoreRecord: Sendable {
     func fault(of options: ClusterOptions) -> StoreFault? {
         guard !options.isWorker, options.externalStore == nil, options.localNodes == nil else { return nil }
         let isIncomplete = !self.layout.hasStore && (options.hasStore || self.exists)
-        let hasData = ["log", "state"].contains { Files.exists("\(self.layout.store)/\($0)") }
-        if isIncomplete, !hasData { return .missing }
+        if isIncomplete, self.isEmpty { return .missing }
         guard !options.forcesNewCluster else { return nil }
         guard isIncomplete else { return self.finalFault }
         // An interrupted restore or join leaves a part of a store, which is not worth salvaging.

@@ -15,8 +15,6 @@ internal import Transport
 ///
 /// State: belongs to one task.
 struct SuccessorWatch {
-    /// Half of the least by which a restore raises the revision.
-    private static let revisionGap = SuccessorRevision.leadMin / 2
     /// The time for an answer. It delays the start of a control plane while another one is off.
     private static let timeLimit = Duration.seconds(1)
 
@@ -33,6 +31,8 @@ struct SuccessorWatch {
     }
 
     private var options: ClusterOptions { self.identity.options }
+    /// False in a new cluster, and for a learner that still waits for its copy of the store.
+    private var hasData: Bool { self.member.appliedRevision > 1 }
 
     /// Looks again and again until the task is cancelled, and reports the older stores that it finds.
     /// - Parameters:
@@ -66,9 +66,7 @@ struct SuccessorWatch {
     /// Throws `StoreFault` if a successor serves at the cluster's virtual IP or load balancer. The member must have a
     /// quorum, so that it is not merely behind, and must not serve yet, since it may then answer there itself.
     func checkEndpoint() async throws {
-        guard let endpoint = self.options.endpoint, endpoint != self.options.ownEndpoint,
-            self.member.appliedRevision > 1
-        else { return }
+        guard let endpoint = self.options.endpoint, endpoint != self.options.ownEndpoint, self.hasData else { return }
         var configuration = self.identity.clientConfiguration(.reconciler)
         configuration.endpoint = .tcp(host: endpoint.host, port: endpoint.port)
         let client = try KubernetesClient(configuration, logger: self.logger)
@@ -77,16 +75,13 @@ struct SuccessorWatch {
                 try await client.list(CoreV1.Namespace.self, ListOptions(limit: 1)).resourceVersion
             }
         }
-        guard let revision = version.flatMap({ Int64($0) }), revision > self.member.appliedRevision + Self.revisionGap
-        else { return }
-        throw StoreFault.superseded(by: nil)
+        guard let revision = version.flatMap({ Int64($0) }) else { return }
+        if revision > self.member.appliedRevision + SuccessorRevision.gap { throw StoreFault.superseded(by: nil) }
     }
 
-    /// The other members. A learner that still waits for its copy of the store has only the list that its join saved.
+    /// The other members. A member without data has only the list that its join saved.
     private var others: [StoreMembership.Peer] {
-        guard self.member.appliedRevision > 1 else {
-            return StoreMembership.peers(in: ClusterLayout(self.options).otherMembers.lines)
-        }
+        guard self.hasData else { return ClusterLayout(self.options).peers }
         return self.member.members.filter { $0.id != self.member.memberID }.compactMap(Self.peer)
     }
 

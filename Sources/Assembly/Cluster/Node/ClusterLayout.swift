@@ -47,6 +47,8 @@ package struct ClusterLayout: Hashable, Sendable {
     var podRanges: SavedLines { SavedLines(path: "\(self.dataDirectory)/pod-cidrs") }
     /// The other members that a control plane's store knew last, each as its name and its client URL.
     var otherMembers: SavedLines { SavedLines(path: "\(self.dataDirectory)/store-members") }
+    /// The members that `otherMembers` lists. It reads that file.
+    var peers: [StoreMembership.Peer] { StoreMembership.peers(in: self.otherMembers.lines) }
     /// The proxy variables that a start in the background has seen.
     var proxyVariables: SavedLines { SavedLines(path: "\(self.dataDirectory)/proxy") }
     /// The users' kubeconfigs that have this cluster's context, each as user ID, group ID and path.

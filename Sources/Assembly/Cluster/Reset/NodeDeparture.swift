@@ -87,12 +87,7 @@ package struct NodeDeparture {
     }
 
     private static func askForDeletion(_ options: ClusterOptions, logger: Logger) async throws {
-        let node = NodeQuestions(options: options, logger: logger)
-        var configuration = try node.clientConfiguration()
-        // The balancer has ended with the node's process, as it has if an earlier attempt was interrupted.
-        if node.process == nil, let endpoint = options.endpoint {
-            configuration.endpoint = .tcp(host: endpoint.host, port: endpoint.port)
-        }
+        let configuration = try NodeQuestions(options: options, logger: logger).clientConfiguration()
         try await KubernetesClient.with(configuration, logger: logger) { client in
             do {
                 guard try await client.get(CoreV1.Node.self, name: options.nodeName).mayLeave else {

@@ -1,3 +1,4 @@
+internal import Linux
 internal import Raft
 internal import Storage
 internal import Synchronization
@@ -53,7 +54,7 @@ final class SnapshotFiles: Sendable {
     func remove(path: String) {
         guard let name = path.split(separator: "/").last else { return }
         // It may be gone already; what is left is removed at the next start.
-        try? self.openDirectory().remove(String(name))
+        try? Files.remove("\(self.directory)/\(name)")
     }
 
     private func makeName(_ prefix: String) -> String {

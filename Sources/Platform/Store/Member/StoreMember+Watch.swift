@@ -17,22 +17,13 @@ extension StoreMember {
     /// Creates a watch without checking for compaction, which it detects when it reads. It reads changes that the hub
     /// no longer has from the disk.
     func makeUncheckedWatch(_ range: KeyRange, from revision: Int64) -> HubWatch {
-        HubWatch(range: range, from: revision, hub: self.hub, metrics: self.status.metrics) { [state = self.state] in
-            try Self.changes(from: $1, in: $0, state)
+        HubWatch(range: range, from: revision, hub: self.hub, metrics: self.status.metrics) {
+            try self.changes(from: $1, in: $0)
         }
     }
 
-    private static func changes(
-        from cursor: Int64,
-        in range: KeyRange,
-        _ state: StateFile
-    ) throws -> (events: [ChangeEvent], next: Int64) {
-        let view: KeyspaceView
-        do {
-            view = try state.view()
-        } catch {
-            throw StoreError(storage: error)
-        }
+    private func changes(from cursor: Int64, in range: KeyRange) throws -> (events: [ChangeEvent], next: Int64) {
+        let view = try self.view()
         do {
             return try view.changes(from: cursor, in: range, recordsMax: Self.recordsMax)
         } catch {

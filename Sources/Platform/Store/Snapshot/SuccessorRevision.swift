@@ -9,7 +9,9 @@ internal import Storage
 /// 2255.
 package enum SuccessorRevision {
     /// The least lead over the predecessor: a second of the clock.
-    package static let leadMin: Int64 = 1_000_000
+    private static let leadMin: Int64 = 1_000_000
+    /// A lead beyond this is not that of a member or a client of the same store.
+    package static let gap = Self.leadMin / 2
     /// The lead if the clock is wrong. It exceeds what any cluster writes between two backups. With a good clock it
     /// would put the store 17 minutes ahead, and a restore elsewhere within that time would begin below it.
     private static let leadWithoutClock: Int64 = 1_000_000_000
@@ -26,7 +28,7 @@ package enum SuccessorRevision {
 
     /// True if a revision can only be one of a successor of the store that is at `current`.
     package static func isOfSuccessor(_ revision: Int64, current: Int64) -> Bool {
-        revision > Self.clockMin && revision > current.plus(Self.leadMin / 2)
+        revision > Self.clockMin && revision > current.plus(Self.gap)
     }
 
     /// The revision of the store in a data directory, which may be running or damaged; nil if it cannot be read.

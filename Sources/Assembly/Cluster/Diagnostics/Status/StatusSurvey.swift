@@ -215,7 +215,7 @@ package struct StatusSurvey: Sendable {
 
     /// Compares the clock with that of the API on a worker, and else with the nearest of the other control planes.
     private func clockSkew() async -> Int64? {
-        let others = StoreMembership.peers(in: self.node.layout.otherMembers.lines)
+        let others = self.node.layout.peers
         let hosts = self.options.isWorker ? ["127.0.0.1"] : others.compactMap { HTTPURL(origin: $0.url)?.host }
         let skews = await hosts.mapAtOnce { [port = self.options.securePort, logger = self.node.logger] host in
             let server = ControlPlaneEndpoint(host: host, port: port)

@@ -113,14 +113,14 @@ struct ClusterBootstrap: Sendable {
             } start: {
                 try await self.makeServiceCIDR()
             },
-            // This is safe only at the start: later it would free the allocations of Services that are being created.
-            Step(generation: { 0 }, keep: {}, start: { try await self.allocation.repair(from: stored) }),
             Step(generation: { renewsLease ? nil : caches.generation(of: endpoints) }) {
                 try await self.announcement?.keepEndpoints()
             },
             Step(generation: { caches.generation(of: services) }) {
                 try await self.announcement?.keepService()
             } start: {
+                // This is safe only now: later it would free the allocations of Services that are being created.
+                try await self.allocation.repair(from: stored)
                 try await self.makeService()
             },
             Step(generation: { UInt64(self.aggregator?.services.generation ?? 0) }) {
