@@ -41,6 +41,8 @@ class Cluster:
         self.shape = shape = script.shape
         # Only a cluster of `martlet init` can do so.
         self.rotates_keys = script.has("rotate")
+        # A deletion may end half way, and a restore may bring the junk back, so it can be there at any time.
+        self.has_junk = script.has("fill-store")
         self.machines = [
             Machine(
                 name, is_control_plane=index < shape.control_planes,
@@ -59,10 +61,17 @@ class Cluster:
         # For each machine that is halfway into or out of the cluster, the function that repeats its command.
         self.unfinished = {}
         self.damaged_files = set()
-        # This stays true, since a deletion may end half way, and a restore may bring the junk back.
-        self.was_filled = False
         # The words by which a status names the crashes that this tool has caused.
         self.crash_causes = set()
+
+    def is_damaged(self, machine):
+        """True if files of a machine were damaged, and not merely hidden by a disk that is not mounted."""
+        return ("damage", machine) in self.marks and not machine.lacks_own_disk
+
+    def without_store(self, reported):
+        """The machines that have lost their stores for good, as their findings show."""
+        reporters = {self.by_name[each.reporter] for each in reported if each.kind in ("storeMissing", "storeDamaged")}
+        return set(filter(self.is_damaged, reporters))
 
     @property
     def expected_machines(self):

@@ -130,7 +130,6 @@ def fill_store(cluster, _):
 
     junk = {"metadata": {"generateName": "junk-"}, "data": {"padding": "x" * 900_000}}
     cluster.marks.add(("fill-store", None))
-    cluster.was_filled = True
     need(wait_for(is_full, 10), "the API takes no writes")
 
 

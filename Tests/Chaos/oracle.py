@@ -88,6 +88,9 @@ class Oracle:
             open_findings = [finding for finding in self.findings if finding.kind != "crashed"]
             if works and not open_findings and not cluster.has_unfinished_work:
                 break
+            current = {api.machine for api in cluster.workload.servers()}
+            if current and current <= cluster.without_store(open_findings):
+                cluster.workload.fall_back()
             has_acted = operator.act_unprompted() or operator.act(open_findings)
             if not has_acted and not operator.offered_before:
                 has_acted = operator.repeat_unfinished()

@@ -26,10 +26,7 @@ class Operator:
 
     def act(self, reported):
         """Follows one remedy of the findings. Returns false if there is none to follow."""
-        self.without_store = {each.reporter for each in reported if each.kind in ("storeMissing", "storeDamaged")}
-        workload = self.cluster.workload
-        if (current := workload.servers()) and all(self._has_lost_store(api.machine) for api in current):
-            workload.fall_back()
+        self.without_store = self.cluster.without_store(reported)
         offered = findings.choices(reported, self._holds, self._is_useful)
         # A command is run only if its finding has lasted, since a node that is starting passes through several.
         ripe = [each for each in offered if each in self.offered_before or each.actions[0].action != "run"]
@@ -69,19 +66,15 @@ class Operator:
         if remedy.condition == "machineLost":
             # A machine that has left the cluster will not come back either, and one without a store gives no quorum.
             gone = [machine.is_lost or not (machine.is_member or machine.has_node) for machine in machines]
-            return all(gone) or remedy.kind == "quorumLost" and all(map(self._has_lost_store, machines))
+            return all(gone) or remedy.kind == "quorumLost" and self.without_store.issuperset(machines)
         if remedy.condition == "noTrial":
             return True
         if remedy.condition == "clockRight":
             return not any(machine.clock_offset for machine in machines)
         return remedy.condition == "dataLost" and any(
-            {("damage", machine), ("unfinished", machine)} & self.cluster.marks and not machine.lacks_own_disk
-            for machine in machines
+            self.cluster.is_damaged(each) or ("unfinished", each) in self.cluster.marks and not each.lacks_own_disk
+            for each in machines
         )
-
-    def _has_lost_store(self, machine):
-        is_damaged = ("damage", machine) in self.cluster.marks and not machine.lacks_own_disk
-        return is_damaged and machine.name in self.without_store
 
     def _is_useful(self, remedy, action):
         if action.action == "run":
@@ -118,7 +111,7 @@ class Operator:
                 # The machine is to be connected to the others, whichever end of the way is cut.
                 (reporter.is_partitioned, lambda: reporter.set_partitioned(False)),
             ],
-            "deleteObjects": [(cluster.was_filled, self._delete_junk)],
+            "deleteObjects": [(cluster.has_junk, self._delete_junk)],
         }
         return [repair for is_needed, repair in repairs.get(action.action, []) if is_needed]
 
