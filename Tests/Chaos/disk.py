@@ -64,16 +64,12 @@ class Disk:
         self.resume()
 
     def detach(self):
-        def is_released():
-            try:
-                return str(self.image) not in pathlib.Path(f"/sys/block/{name}/loop/backing_file").read_text()
-            except OSError:
-                return True
-
-        name = os.path.basename(self.device)
+        # This number changes with the device's file. The file's name would not do, since other sequences use it too.
+        sequence = pathlib.Path(f"/sys/block/{os.path.basename(self.device)}/diskseq")
+        attached = sequence.read_text()
         run("umount", "--lazy", self.root)
         # Another mount of the same device would find the old page cache, with all that was not synced.
-        require(is_released, f"{self.device} to be released")
+        require(lambda: sequence.read_text() != attached, f"{self.device} to be released")
         self.device = None
 
     def hang(self):
