@@ -44,8 +44,11 @@ struct CertificateRotationTests {
             #expect(try Files.names(in: scratch) == names + ["kubelet-client-current.pem"])
             #expect(Files.linkTarget(store.currentPath) == "\(scratch)/\(names[1])")
             // What cannot be read counts for nothing.
-            try Files.write(Array("nonsense".utf8), to: "\(scratch)/\(names[1])")
-            #expect(store.current() == nil)
+            let withoutEndOfKey = try Files.read("\(scratch)/\(names[1])").dropLast(60)
+            for damaged in [Array("nonsense".utf8), Array(withoutEndOfKey)] {
+                try Files.write(damaged, to: "\(scratch)/\(names[1])")
+                #expect(store.current() == nil)
+            }
         }
     }
 

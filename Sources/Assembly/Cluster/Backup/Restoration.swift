@@ -64,7 +64,7 @@ struct Restoration {
         try DataDiskRecord.beginAnew(options)
         try OwnedDirectory.data(options).claim(flags: options.flags)
         try layout.otherMembers.write([])
-        try Files.remove(layout.kubeletKubeconfig)
+        try WorkerIdentity(options: options, logger: self.logger).forget()
         try self.archive.keys.write(to: layout.pki)
         try store.adoptStaged()
     }

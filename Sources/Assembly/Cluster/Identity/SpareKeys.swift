@@ -75,7 +75,8 @@ struct SpareKeys: Sendable {
         }
     }
 
-    private static func isDamaged(_ bytes: [UInt8], copyOf original: [UInt8]) -> Bool {
+    /// True if the bytes of a file differ from its copy in a way that looks like no edit.
+    static func isDamaged(_ bytes: [UInt8], copyOf original: [UInt8]) -> Bool {
         guard bytes != original else { return false }
         if original.starts(with: bytes) { return !Self.isShortened(bytes, from: original) }
         if bytes.contains(0) || String(validating: bytes, as: UTF8.self) == nil { return true }

@@ -11,6 +11,8 @@ struct WorkerIdentity: Sendable {
     let logger: Logger
 
     private var layout: ClusterLayout { ClusterLayout(self.options) }
+    /// The copy from which a lost or damaged kubeconfig is put back.
+    private var spare: CheckedFile { CheckedFile(path: self.layout.kubeletKubeconfig + ".spare") }
     var clientCertificatePath: String { "\(self.layout.pki)/kubelet-client-current.pem" }
     var serverCertificatePath: String { "\(self.layout.pki)/kubelet-server-current.pem" }
 
@@ -35,19 +37,53 @@ struct WorkerIdentity: Sendable {
 
     /// True if the node has a client certificate for its name that is valid now and signed by a CA of the bundle.
     private func hasValidCertificate(from authorityPEM: String) -> Bool {
-        guard let pem = Files.line(self.clientCertificatePath), let certificate = try? PeerCertificate(pem: pem),
+        guard let pem = Files.line(self.clientCertificatePath),
+            let certificate = KeyPair(certificatePEM: pem, privateKeyPEM: pem).loadedCertificate,
             let authorities = try? PublicKeyPin.all(in: authorityPEM)
         else { return false }
         return certificate.commonName == "system:node:\(self.options.nodeName)"
             && certificate.isValid(at: SystemWallClock().now()) && authorities.contains { $0.hasSigned(pem) }
     }
 
+    /// The text of the spare kubeconfig, if the kubeconfig is lost or damaged. An edit on purpose is no damage.
+    private var replacement: String? {
+        guard let text = self.spare.text else { return nil }
+        let found = (try? Files.read(self.layout.kubeletKubeconfig)) ?? []
+        return SpareKeys.isDamaged(found, copyOf: Array(text.utf8)) ? text : nil
+    }
+
+    /// The kubeconfig as `repair` would leave it; nil if it cannot be read.
+    private var kubeconfig: Kubeconfig? {
+        try? self.replacement.map { try Kubeconfig(yaml: $0) } ?? Kubeconfig(path: self.layout.kubeletKubeconfig)
+    }
+
+    /// The CA bundle of the cluster that this machine has joined as a worker, even if its certificate is gone.
+    var knownAuthorityPEM: String? { self.kubeconfig?.clusters.values.first?.certificateAuthorityPEM }
+
+    /// Puts back a kubeconfig that is lost or damaged.
+    func repair() throws {
+        guard let text = self.replacement else { return }
+        let path = self.layout.kubeletKubeconfig
+        try KeyFile.update(path, with: text)
+        self.logger.warning("a damaged kubeconfig was restored from its copy", metadata: [LogKey.path: "\(path)"])
+    }
+
+    /// Copies the kubeconfig, which must be known to work.
+    func saveSpare() throws { try KeyFile.read(self.layout.kubeletKubeconfig).map(self.spare.write) }
+
+    /// Removes the kubeconfig and its copy from a machine that is no worker any more.
+    func forget() throws {
+        for path in [self.spare.path, self.layout.kubeletKubeconfig] { try Files.remove(path) }
+    }
+
     /// The CA bundle of the kubeconfig; throws, with the remedy, unless the client certificate is valid.
     func checkedAuthority(now: Instant) throws -> String {
-        guard let connection = try? ClientFlags.connection(self.layout.kubeletKubeconfig),
-            let pair = connection.clientKeyPair, let authorityPEM = connection.certificateAuthorityPEM,
-            let certificate = try? PeerCertificate(pem: pair.certificatePEM),
-            (try? PublicKeyPin.all(in: authorityPEM))?.isEmpty == false
+        guard let connection = try? self.kubeconfig?.connection(directory: self.layout.pki),
+            let pair = connection.clientKeyPair, let certificate = pair.loadedCertificate,
+            let authorityPEM = connection.certificateAuthorityPEM,
+            let authorities = try? PublicKeyPin.all(in: authorityPEM),
+            // A cluster of kubeadm may have another CA for clients.
+            authorities.contains(where: { self.options.isInKubeadmCluster || $0.hasSigned(pair.certificatePEM) })
         else {
             let cause = "\(self.layout.kubeletKubeconfig) or \(self.clientCertificatePath) is missing or damaged"
             let steps = Remedies(self.options).rejoinAsWorker()
@@ -120,6 +156,8 @@ struct WorkerIdentity: Sendable {
         cluster.tlsServerName = "kubernetes"
         var kubeconfig = kubeconfig
         kubeconfig.clusters = kubeconfig.clusters.mapValues { _ in cluster }
+        // The copy goes first, so that it never brings back a CA that is no longer trusted.
+        try self.spare.write(kubeconfig.yaml())
         try kubeconfig.write(to: self.layout.kubeletKubeconfig)
     }
 }

@@ -183,9 +183,8 @@ package struct NodeJoin {
     /// True if this machine has been in this cluster under its name. Throws if it is in another one.
     private func hasJoinedBefore(_ own: ClusterOptions, _ info: ClusterInfo) throws -> Bool {
         let layout = ClusterLayout(own)
-        let former =
-            try KeyFile.read("\(layout.pki)/ca.crt")
-            ?? (try? ClientFlags.connection(layout.kubeletKubeconfig))?.certificateAuthorityPEM
+        let worker = WorkerIdentity(options: own, logger: self.logger)
+        let former = try KeyFile.read("\(layout.pki)/ca.crt") ?? worker.knownAuthorityPEM
         let known = Set(try PublicKeyPin.all(in: former ?? info.authorityPEM).map(\.hash))
         guard
             try self.trustNewCa || PublicKeyPin.all(in: info.authorityPEM).contains(where: { known.contains($0.hash) })

@@ -55,7 +55,9 @@ struct WorkerNode: Sendable {
         through balancer: APIServerBalancer,
         didBecomeReady: @escaping @Sendable () -> Void
     ) async throws {
+        try self.identity.repair()
         let authorityPEM = try self.identity.checkedAuthority(now: self.clock.now())
+        await ControlPlaneNode.attempt(self.logger) { try self.identity.saveSpare() }
         try await self.identity.renewCertificates(notSignedBy: authorityPEM)
         let credentials = try await self.identity.credentials()
         let node = self.components(credentials, authorityPEM: authorityPEM)
@@ -111,6 +113,7 @@ struct WorkerNode: Sendable {
         let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, named: servers)
         let configMaps = try informers.informer(CoreV1.ConfigMap.self, named: SharedConfiguration.key)
         try await informers.run(passingEvery: NodeComponents.followInterval) {
+            await ControlPlaneNode.attempt(self.logger) { try self.identity.repair() }
             await ControlPlaneNode.attempt(self.logger) { try slices.get(servers).map(balancer.learn) }
             let published = configMaps.get(SharedConfiguration.key).map { SharedConfiguration(data: $0.data) }
             if let bundle = published?.authorityPEM, bundle != authorityPEM,

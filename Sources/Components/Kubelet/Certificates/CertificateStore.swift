@@ -1,7 +1,9 @@
 internal import Core
-internal import Identity
+package import Identity
 internal import KubernetesAPI
+internal import KubernetesClient
 internal import Linux
+internal import Transport
 
 /// The on-disk store of a kubelet certificate: certificate and key share one file, and each rotation writes a new one.
 ///
@@ -14,12 +16,12 @@ struct CertificateStore: Sendable {
     /// The path of the link to the newest certificate.
     var currentPath: String { "\(self.directory)/\(self.name)-current.pem" }
 
-    /// The newest certificate; nil when there is none that can be read.
+    /// The newest certificate; nil when there is none that can be used.
     func current() -> KeyPair? {
         guard let text = try? KeyFile.read(self.currentPath) else { return nil }
         // The certificate parser and the key parser each skip the other's PEM blocks.
         let pair = KeyPair(certificatePEM: text, privateKeyPEM: text)
-        return (try? PeerCertificate(pem: text)) == nil ? nil : pair
+        return pair.loadedCertificate == nil ? nil : pair
     }
 
     /// Stores a new certificate beside the older ones, and makes it the current one.
@@ -28,5 +30,13 @@ struct CertificateStore: Sendable {
         let path = "\(self.directory)/\(self.name)-\(String(time)).pem"
         try KeyFile.write(pair.certificatePEM + pair.privateKeyPEM, to: path, mode: 0o600)
         try Files.replaceLink(self.currentPath, with: path)
+    }
+}
+
+extension KeyPair {
+    /// The certificate; nil if it or the key is damaged, so that TLS cannot load them.
+    package var loadedCertificate: PeerCertificate? {
+        guard (try? RenewableCertificate(nil).renew(self)) != nil else { return nil }
+        return try? PeerCertificate(pem: self.certificatePEM)
     }
 }
