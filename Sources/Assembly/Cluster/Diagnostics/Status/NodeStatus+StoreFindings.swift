@@ -1,7 +1,7 @@
 // The judgement of the store's members. It does no I/O.
 extension NodeStatus {
     var storeFindings: [Finding] {
-        guard self.process != nil else { return [] }
+        guard self.process != nil else { return self.diskFindings }
         // The servers of an external etcd go by their URLs.
         guard !self.store.contains(where: { $0.name.contains("://") }) else {
             return self.diskFindings

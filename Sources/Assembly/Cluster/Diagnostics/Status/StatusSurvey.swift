@@ -50,6 +50,7 @@ package struct StatusSurvey: Sendable {
         async let obstacles = StartObstacles(options: self.options, logger: self.node.logger).findings(
             isRunning: isRunning
         )
+        async let hungDirectory = self.hungDirectory()
         status.host = await HostFacts.settled(self.options, isRunning: isRunning)
         status.certificates = NodeCertificates(self.options).validities
         status.awaitsServingCertificate =
@@ -64,6 +65,7 @@ package struct StatusSurvey: Sendable {
         } else {
             status.pods = self.pods(try? await self.node.inventory())
         }
+        status.hungDirectory = await hungDirectory
         let files =
             self.addManifests(to: &status) + ManifestDirectory(self.options).staticPodFindings
             + ImageArchives(directory: self.node.layout.images).findings
@@ -134,7 +136,6 @@ package struct StatusSurvey: Sendable {
             try await MissingVolumes.claims(of: options, client: $0)
         }
         async let failure = self.apiFailure()
-        async let hungDirectory = self.hungDirectory()
         async let history = try? self.node.askAPI {
             do {
                 return try await NodeStatus.History($0.json(APIRequest(path: "/martlet/history")))
@@ -145,7 +146,6 @@ package struct StatusSurvey: Sendable {
         (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, (try? nodes.get()) ?? [])
         (status.apiFailure, status.sleeping) = await (failure, sleeping)
         status.claimsWithoutData = await missing
-        status.hungDirectory = await hungDirectory
         if self.options.isWorker, case .failure(let error) = await nodes {
             status.isNodeDeleted = (error as? StatusError)?.isNotFound == true
             // A wrong clock makes a good certificate look bad, too.
@@ -178,7 +178,7 @@ package struct StatusSurvey: Sendable {
     /// Returns the first of the node's directories whose disk does not answer.
     private func hungDirectory() async -> String? {
         let layout = self.node.layout
-        async let probed = [self.options.dataDirectory, layout.volumes].mapAtOnce {
+        async let probed = [self.options.dataDirectory, layout.store, layout.volumes].mapAtOnce {
             await HungDisk.holdsUpWrite(to: $0) ? $0 : nil
         }
         if self.options.externalStore == nil, await HungDisk.holdsUpStore(holding: layout.pidFile) {
