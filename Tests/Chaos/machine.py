@@ -38,6 +38,8 @@ class Machine:
         # The last `martlet up`, which may wait for other machines.
         self.start = None
         self.is_paused = self.is_partitioned = self.is_lost = self.lacks_own_disk = False
+        # True once a restore or a join has set the node up while its second disk was away.
+        self.does_without_own_disk = False
         # True while the machine's service would be enabled: from `up`, `init` or `join` until `leave`.
         self.is_member = False
         self.clock_offset = 0
@@ -72,6 +74,11 @@ class Machine:
     @property
     def is_starting(self):
         return bool(self.start and self.start.is_running)
+
+    @property
+    def awaits_own_disk(self):
+        """True if the node's data are not lost, but lie on a disk that is not mounted."""
+        return self.lacks_own_disk and not self.does_without_own_disk
 
     @property
     def has_node(self):
@@ -147,7 +154,7 @@ class Machine:
         script = 'mkdir /run/disk && mount "$0" /run/disk && mount --bind /run/disk/files "$1" && umount /run/disk'
         run("nsenter", "--target", self.pid, "--mount", "--pid", "sh", "-c", script,
             self.own_disk.device, self.own_disk_path)
-        self.lacks_own_disk = False
+        self.lacks_own_disk = self.does_without_own_disk = False
 
     def start_martlet(self, command="martlet up --detach"):
         self.start = self.terminal(command)

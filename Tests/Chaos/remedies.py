@@ -72,7 +72,7 @@ class Operator:
         if remedy.condition == "clockRight":
             return not any(machine.clock_offset for machine in machines)
         return remedy.condition == "dataLost" and any(
-            self.cluster.is_damaged(each) or ("unfinished", each) in self.cluster.marks and not each.lacks_own_disk
+            self.cluster.is_damaged(each) or ("unfinished", each) in self.cluster.marks and not each.awaits_own_disk
             for each in machines
         )
 
