@@ -137,9 +137,16 @@ struct BackupScheduleTests {
     }
 
     @Test func noBackupGoesToTheDiskBelowOneThatIsNotMounted() async throws {
-        try await self.fixture.shell("printf '%s\\n' \(self.directory) \(self.fixture.root) > data/last-backup.disk")
+        let record = CheckedFile(path: "\(self.fixture.root)/data/last-backup.disk")
+        try record.write("\(self.directory)\n\(self.fixture.root)\n")
         #expect(try await self.pass().first?.cause?.contains("is not mounted") == true)
         try await self.fixture.shell("rm data/last-backup.disk")
+        #expect(try await self.pass() == [])
+    }
+
+    @Test func aDamagedRecordOfTheDiskStopsNoBackup() async throws {
+        #expect(try await self.pass() == [])
+        try await self.fixture.shell("sed -i '$s/^./o/' data/last-backup.disk")
         #expect(try await self.pass() == [])
     }
 

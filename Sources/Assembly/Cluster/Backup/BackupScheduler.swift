@@ -109,15 +109,15 @@ struct BackupScheduler: Sendable {
     /// disk below, which is often the one that they are to insure against.
     private func checkDiskIsMounted() throws {
         let (directory, table) = (self.schedule.directory, try LinuxSystemCalls().mountTable())
-        let record = SavedLines(path: "\(ClusterLayout(self.options).lastBackup.path).disk")
-        let lines = record.lines
+        let record = CheckedFile(path: "\(ClusterLayout(self.options).lastBackup.path).disk")
+        let lines = (record.text ?? "").split(separator: "\n").map(String.init)
         let former = lines.first == directory ? lines.dropFirst().first : nil
         if let former, former != "/", !table.entries.contains(where: { $0.target == former }) {
             let remedy = "mount it, or remove \(record.path) to go on without it"
             throw BootstrapError(.file, "\(former), which has held \(directory), is not mounted: \(remedy)")
         }
         // A full data disk must not prevent a backup.
-        try? record.write([directory, table.holder(of: directory)?.target ?? "/"])
+        try? record.write("\(directory)\n\(table.holder(of: directory)?.target ?? "/")\n")
     }
 
     /// Logs the warnings of a backup. A volume without data is the node's trouble, so it is a finding too.
