@@ -4,7 +4,7 @@ import re
 
 import network
 from backups import SCHEDULED, Backups, writes_in
-from machine import Machine
+from machine import Machine, Mount
 from model import Violation
 from system import note, processes, wait_for
 from workload import Workload
@@ -66,7 +66,7 @@ class Cluster:
 
     def is_damaged(self, machine):
         """True if files of a machine were damaged, and not merely hidden by a disk that is not mounted."""
-        return ("damage", machine) in self.marks and not machine.awaits_own_disk
+        return ("damage", machine) in self.marks and machine.mount != Mount.AWAITED
 
     def without_store(self, reported):
         """The machines that have lost their stores for good, as their findings show."""
@@ -142,8 +142,8 @@ class Cluster:
         status = "" if terminal.has_succeeded else f"[status {terminal.process.returncode}]"
         if text := (terminal.output + status).strip():
             note(f"    {text}")
-        if terminal.has_succeeded and command.startswith(("martlet restore", "martlet join")):
-            machine.does_without_own_disk = machine.lacks_own_disk
+        if terminal.has_succeeded and command.startswith(("martlet restore", "martlet join")) and machine.lacks_own_disk:
+            machine.mount = Mount.GIVEN_UP
         return terminal
 
     def _rewrite_history(self, machine, command, seconds, backup):

@@ -7,7 +7,7 @@ import signal
 
 import objects
 from api import Unavailable
-from machine import DATA
+from machine import DATA, Mount
 from system import note, processes, send, wait_for
 
 # Below these are the workload's own data, and files that an image has brought: Martlet cannot know what is right there.
@@ -115,7 +115,8 @@ def unmount_disk(_, machine):
     need(not machine.is_lost, f"{machine} is lost")
     if machine.is_on:
         machine.power_off(syncs=True)
-    machine.lacks_own_disk = True
+    if not machine.lacks_own_disk:
+        machine.mount = Mount.AWAITED
     machine.power_on()
 
 

@@ -1,4 +1,5 @@
 """A machine of namespaces, on which Martlet has its default paths, so that its advice can be followed verbatim."""
+import enum
 import os
 import pathlib
 import signal
@@ -19,6 +20,15 @@ NAMESPACES = ["--mount", "--net", "--pid", "--uts", "--ipc", "--cgroup"]
 PATH = "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 
+class Mount(enum.Enum):
+    """The state of a machine's second disk."""
+    MOUNTED = enum.auto()
+    # The node's data are not lost, but lie on the disk, which is not mounted.
+    AWAITED = enum.auto()
+    # A restore or a join has set the node up while the disk was away.
+    GIVEN_UP = enum.auto()
+
+
 class Machine:
     def __init__(self, name, *, is_control_plane, own_disk, cgroup, configuration, has_own_clock):
         self.name = name
@@ -37,9 +47,8 @@ class Machine:
         self.holder = self.pid = None
         # The last `martlet up`, which may wait for other machines.
         self.start = None
-        self.is_paused = self.is_partitioned = self.is_lost = self.lacks_own_disk = False
-        # True once a restore or a join has set the node up while its second disk was away.
-        self.does_without_own_disk = False
+        self.is_paused = self.is_partitioned = self.is_lost = False
+        self.mount = Mount.MOUNTED
         # True while the machine's service would be enabled: from `up`, `init` or `join` until `leave`.
         self.is_member = False
         self.clock_offset = 0
@@ -76,9 +85,8 @@ class Machine:
         return bool(self.start and self.start.is_running)
 
     @property
-    def awaits_own_disk(self):
-        """True if the node's data are not lost, but lie on a disk that is not mounted."""
-        return self.lacks_own_disk and not self.does_without_own_disk
+    def lacks_own_disk(self):
+        return self.mount != Mount.MOUNTED
 
     @property
     def has_node(self):
@@ -154,7 +162,7 @@ class Machine:
         script = 'mkdir /run/disk && mount "$0" /run/disk && mount --bind /run/disk/files "$1" && umount /run/disk'
         run("nsenter", "--target", self.pid, "--mount", "--pid", "sh", "-c", script,
             self.own_disk.device, self.own_disk_path)
-        self.lacks_own_disk = self.does_without_own_disk = False
+        self.mount = Mount.MOUNTED
 
     def start_martlet(self, command="martlet up --detach"):
         self.start = self.terminal(command)

@@ -3,6 +3,7 @@ import functools
 
 from cluster import COMMAND_SECONDS, printed_command
 from faults import need, need_awake
+from machine import Mount
 from model import Violation
 from system import wait_for
 
@@ -121,7 +122,7 @@ def replace_disks(cluster, machine):
         cluster.backups.forget_disk_of(machine)
         if machine is cluster.volume_machine:
             cluster.workload.records.required = frozenset()
-        machine.is_member = machine.lacks_own_disk = False
+        machine.is_member, machine.mount = False, Mount.MOUNTED
         machine.power_on()
 
 

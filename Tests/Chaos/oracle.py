@@ -89,9 +89,10 @@ class Oracle:
             if works and not open_findings and not cluster.has_unfinished_work:
                 break
             current = {api.machine for api in cluster.workload.servers()}
-            if current and current <= cluster.without_store(open_findings):
+            without_store = cluster.without_store(open_findings)
+            if current and current <= without_store:
                 cluster.workload.fall_back()
-            has_acted = operator.act_unprompted() or operator.act(open_findings)
+            has_acted = operator.act_unprompted() or operator.act(open_findings, without_store)
             if not has_acted and not operator.offered_before:
                 has_acted = operator.repeat_unfinished()
             if has_acted:

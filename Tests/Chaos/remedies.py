@@ -9,6 +9,7 @@ import objects
 from api import Unavailable
 from cluster import printed_command
 from faults import Skipped
+from machine import Mount
 from system import note
 
 # A remedy that has not helped after so many tries is wrong.
@@ -24,9 +25,9 @@ class Operator:
         self.offered_before = []
         self.without_store = set()
 
-    def act(self, reported):
+    def act(self, reported, without_store):
         """Follows one remedy of the findings. Returns false if there is none to follow."""
-        self.without_store = self.cluster.without_store(reported)
+        self.without_store = without_store
         offered = findings.choices(reported, self._holds, self._is_useful)
         # A command is run only if its finding has lasted, since a node that is starting passes through several.
         ripe = [each for each in offered if each in self.offered_before or each.actions[0].action != "run"]
@@ -72,7 +73,7 @@ class Operator:
         if remedy.condition == "clockRight":
             return not any(machine.clock_offset for machine in machines)
         return remedy.condition == "dataLost" and any(
-            self.cluster.is_damaged(each) or ("unfinished", each) in self.cluster.marks and not each.awaits_own_disk
+            self.cluster.is_damaged(each) or ("unfinished", each) in self.cluster.marks and each.mount != Mount.AWAITED
             for each in machines
         )
 
