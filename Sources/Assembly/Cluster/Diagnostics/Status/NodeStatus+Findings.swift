@@ -16,8 +16,16 @@ extension NodeStatus {
 
     /// All that needs attention, with causes before their effects.
     var findings: [Finding] {
-        self.host.findings + self.unheardFindings + self.clockFindings + self.certificateFindings + self.storeFindings
-            + self.componentFindings + self.nodeFindings + self.volumeFindings + self.podFindings + self.recordFindings
+        self.host.findings + self.unheardFindings + self.clockFindings + self.certificateFindings + self.diskFindings
+            + self.storeFindings + self.componentFindings + self.nodeFindings + self.volumeFindings + self.podFindings
+            + self.recordFindings
+    }
+
+    private var diskFindings: [Finding] {
+        guard let path = self.hungDirectory else { return [] }
+        let cause = "its disk has not answered for \(HungDisk.patience.components.seconds) s; `dmesg` may say why"
+        let step = RemedyStep(action: .restoreDisk, path: path)
+        return [Finding(.diskHung, "nothing can be written in \(path)", cause: cause, steps: [step])]
     }
 
     private var componentFindings: [Finding] {

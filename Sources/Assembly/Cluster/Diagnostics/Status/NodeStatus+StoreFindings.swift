@@ -1,30 +1,22 @@
 // The judgement of the store's members. It does no I/O.
 extension NodeStatus {
     var storeFindings: [Finding] {
-        guard self.process != nil else { return self.diskFindings }
+        guard self.process != nil else { return [] }
         // The servers of an external etcd go by their URLs.
         guard !self.store.contains(where: { $0.name.contains("://") }) else {
-            return self.diskFindings
-                + self.store.compactMap { member in
-                    (member.failure ?? member.alarms.first).map {
-                        let what = "the etcd at \(member.name) is not healthy"
-                        return Finding(.etcdUnhealthy, what, cause: $0, remedy: "see that etcd's log")
-                    }
+            return self.store.compactMap { member in
+                (member.failure ?? member.alarms.first).map {
+                    let what = "the etcd at \(member.name) is not healthy"
+                    return Finding(.etcdUnhealthy, what, cause: $0, remedy: "see that etcd's log")
                 }
+            }
         }
         let silence = self.silenceFindings
         // Members that lack a leader add nothing to the finding that names the silent ones.
         let errors = self.store.compactMap(self.finding(ofAnswering:)).filter {
             $0.kind != .quorumLost || silence.isEmpty
         }
-        return self.diskFindings + silence + errors
-    }
-
-    private var diskFindings: [Finding] {
-        guard let path = self.hungDirectory else { return [] }
-        let cause = "its disk has not answered for \(HungDisk.patience.components.seconds) s; `dmesg` may say why"
-        let step = RemedyStep(action: .restoreDisk, path: path)
-        return [Finding(.diskHung, "nothing can be written in \(path)", cause: cause, steps: [step])]
+        return silence + errors
     }
 
     private var silenceFindings: [Finding] {

@@ -178,12 +178,10 @@ package struct StatusSurvey: Sendable {
     /// Returns the first of the node's directories whose disk does not answer.
     private func hungDirectory() async -> String? {
         let layout = self.node.layout
-        async let probed = [self.options.dataDirectory, layout.store, layout.volumes].mapAtOnce {
-            await HungDisk.holdsUpWrite(to: $0) ? $0 : nil
-        }
-        if self.options.externalStore == nil, await HungDisk.holdsUpStore(holding: layout.pidFile) {
-            return layout.store
-        }
+        let hasStore = !self.options.isWorker && self.options.externalStore == nil
+        let directories = [self.options.dataDirectory] + (hasStore ? [layout.store] : []) + [layout.volumes]
+        async let probed = directories.mapAtOnce { await HungDisk.holdsUpWrite(to: $0) ? $0 : nil }
+        if hasStore, await HungDisk.holdsUpStore(holding: layout.pidFile) { return layout.store }
         return await probed.compactMap(\.self).first
     }
 
