@@ -1,19 +1,13 @@
-internal import Core
 internal import Identity
 internal import Linux
 internal import Logging
 
 /// A copy of the `SharedKeys` with which a control plane has last served, from which lost and damaged files are put
 /// back. It lies beside `pki/`, so that it outlasts the loss of that directory.
-///
-/// An operator may change keys on purpose, so a file is put back only if it looks like no edit. Its former content then
-/// stays beside it, with `.damaged` after its name.
 struct SpareKeys: Sendable {
     /// The pairs of files that an operator removes in order to get a new key.
     private static let pairs =
         ClusterAuthority.allCases.map { ["\($0.rawValue).crt", "\($0.rawValue).key"] } + [["sa.key", "sa.pub"]]
-    /// Any new key or certificate differs from the old one in more bytes than this.
-    private static let flippedBytesMax = 8
 
     /// The path of `pki/`.
     let directory: String
@@ -40,27 +34,15 @@ struct SpareKeys: Sendable {
     func repair(logger: Logger) throws {
         guard let keys = self.keys, !SharedKeys.isBeingWritten(in: self.directory) else { return }
         var found: [String: [UInt8]] = [:]
-        for name in keys.files.keys { found[name] = try Self.read("\(self.directory)/\(name)") }
+        for name in keys.files.keys { found[name] = try self.original(name).read() }
         let names = Self.needRepair(found, keys: keys.files)
         if !names.isEmpty { try Files.makeRestricted(self.directory) }
         for name in names {
-            let path = "\(self.directory)/\(name)"
-            if let bytes = found[name] { try Files.write(bytes, to: path + ".damaged", mode: 0o600) }
-            try keys.write(file: name, to: self.directory)
-            logger.warning("a lost or damaged key file was restored from its copy", metadata: [LogKey.path: "\(path)"])
+            try self.original(name).restore(logger: logger) { try keys.write(file: name, to: self.directory) }
         }
     }
 
-    /// Returns nil for a file that is missing, and no bytes for one that the disk has lost.
-    private static func read(_ path: String) throws -> [UInt8]? {
-        do throws(SyscallError) {
-            return try Files.read(path)
-        } catch {
-            if error.isNotFound { return nil }
-            guard error.errno == ErrorNumber.inputOutput else { throw error }
-            return []
-        }
-    }
+    private func original(_ name: String) -> RestorableFile { RestorableFile(path: "\(self.directory)/\(name)") }
 
     /// Returns the names of the files to put back. It does no I/O.
     /// - Parameter found: the content of the files that exist, by name.
@@ -71,24 +53,7 @@ struct SpareKeys: Sendable {
             // Removing a former key is how an operator ends the trust in it at once.
             let mayBeRemoved = removed.joined().contains(name) || name.contains("-previous.")
             guard let bytes = found[name] else { return !isOnPurpose || !mayBeRemoved }
-            return Self.isDamaged(bytes, copyOf: Array((keys[name] ?? "").utf8))
+            return RestorableFile.isDamaged(bytes, copyOf: Array((keys[name] ?? "").utf8))
         }
-    }
-
-    /// True if the bytes of a file differ from its copy in a way that looks like no edit.
-    static func isDamaged(_ bytes: [UInt8], copyOf original: [UInt8]) -> Bool {
-        guard bytes != original else { return false }
-        if original.starts(with: bytes) { return !Self.isShortened(bytes, from: original) }
-        if bytes.contains(0) || String(validating: bytes, as: UTF8.self) == nil { return true }
-        // The file of the generation is a number, whose next value differs in one byte.
-        guard bytes.count == original.count, original.count > Self.flippedBytesMax else { return false }
-        return zip(bytes, original).count { $0 != $1 } <= Self.flippedBytesMax
-    }
-
-    /// True if an operator may have cut off the rest: whole PEM blocks, or the last providers of a YAML file.
-    private static func isShortened(_ bytes: [UInt8], from original: [UInt8]) -> Bool {
-        let rest = String(decoding: original[bytes.count...], as: UTF8.self)
-        guard bytes.last == UInt8(ascii: "\n") else { return false }
-        return rest.hasPrefix("-----BEGIN ") || rest.drop { $0 == " " }.hasPrefix("- identity:")
     }
 }

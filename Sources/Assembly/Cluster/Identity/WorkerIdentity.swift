@@ -11,6 +11,7 @@ struct WorkerIdentity: Sendable {
     let logger: Logger
 
     private var layout: ClusterLayout { ClusterLayout(self.options) }
+    private var original: RestorableFile { RestorableFile(path: self.layout.kubeletKubeconfig) }
     /// The copy from which a lost or damaged kubeconfig is put back.
     private var spare: CheckedFile { CheckedFile(path: self.layout.kubeletKubeconfig + ".spare") }
     var clientCertificatePath: String { "\(self.layout.pki)/kubelet-client-current.pem" }
@@ -37,24 +38,25 @@ struct WorkerIdentity: Sendable {
 
     /// True if the node has a client certificate for its name that is valid now and signed by a CA of the bundle.
     private func hasValidCertificate(from authorityPEM: String) -> Bool {
-        guard let pem = Files.line(self.clientCertificatePath),
-            let certificate = KeyPair(certificatePEM: pem, privateKeyPEM: pem).loadedCertificate,
-            let authorities = try? PublicKeyPin.all(in: authorityPEM)
+        guard let pair = KeyPair(combinedFile: self.clientCertificatePath), let certificate = pair.loadedCertificate
         else { return false }
         return certificate.commonName == "system:node:\(self.options.nodeName)"
-            && certificate.isValid(at: SystemWallClock().now()) && authorities.contains { $0.hasSigned(pem) }
+            && certificate.isValid(at: SystemWallClock().now()) && Self.isSigned(pair, by: authorityPEM)
     }
 
-    /// The text of the spare kubeconfig, if the kubeconfig is lost or damaged. An edit on purpose is no damage.
-    private var replacement: String? {
+    private static func isSigned(_ pair: KeyPair, by authorityPEM: String) -> Bool {
+        (try? PublicKeyPin.all(in: authorityPEM))?.contains { $0.hasSigned(pair.certificatePEM) } ?? false
+    }
+
+    /// Returns the text of the spare kubeconfig, if the kubeconfig is lost or damaged.
+    private func replacement() throws -> String? {
         guard let text = self.spare.text else { return nil }
-        let found = (try? Files.read(self.layout.kubeletKubeconfig)) ?? []
-        return SpareKeys.isDamaged(found, copyOf: Array(text.utf8)) ? text : nil
+        return RestorableFile.isDamaged(try self.original.read() ?? [], copyOf: Array(text.utf8)) ? text : nil
     }
 
     /// The kubeconfig as `repair` would leave it; nil if it cannot be read.
     private var kubeconfig: Kubeconfig? {
-        try? self.replacement.map { try Kubeconfig(yaml: $0) } ?? Kubeconfig(path: self.layout.kubeletKubeconfig)
+        try? self.replacement().map { try Kubeconfig(yaml: $0) } ?? Kubeconfig(path: self.layout.kubeletKubeconfig)
     }
 
     /// The CA bundle of the cluster that this machine has joined as a worker, even if its certificate is gone.
@@ -62,10 +64,8 @@ struct WorkerIdentity: Sendable {
 
     /// Puts back a kubeconfig that is lost or damaged.
     func repair() throws {
-        guard let text = self.replacement else { return }
-        let path = self.layout.kubeletKubeconfig
-        try KeyFile.update(path, with: text)
-        self.logger.warning("a damaged kubeconfig was restored from its copy", metadata: [LogKey.path: "\(path)"])
+        guard let text = try self.replacement() else { return }
+        try self.original.restore(logger: self.logger) { try KeyFile.update(self.original.path, with: text) }
     }
 
     /// Copies the kubeconfig, which must be known to work.
@@ -81,9 +81,9 @@ struct WorkerIdentity: Sendable {
         guard let connection = try? self.kubeconfig?.connection(directory: self.layout.pki),
             let pair = connection.clientKeyPair, let certificate = pair.loadedCertificate,
             let authorityPEM = connection.certificateAuthorityPEM,
-            let authorities = try? PublicKeyPin.all(in: authorityPEM),
+            (try? PublicKeyPin.all(in: authorityPEM))?.isEmpty == false,
             // A cluster of kubeadm may have another CA for clients.
-            authorities.contains(where: { self.options.isInKubeadmCluster || $0.hasSigned(pair.certificatePEM) })
+            self.options.isInKubeadmCluster || Self.isSigned(pair, by: authorityPEM)
         else {
             let cause = "\(self.layout.kubeletKubeconfig) or \(self.clientCertificatePath) is missing or damaged"
             let steps = Remedies(self.options).rejoinAsWorker()

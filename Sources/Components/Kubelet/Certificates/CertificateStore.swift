@@ -18,10 +18,7 @@ struct CertificateStore: Sendable {
 
     /// The newest certificate; nil when there is none that can be used.
     func current() -> KeyPair? {
-        guard let text = try? KeyFile.read(self.currentPath) else { return nil }
-        // The certificate parser and the key parser each skip the other's PEM blocks.
-        let pair = KeyPair(certificatePEM: text, privateKeyPEM: text)
-        return pair.loadedCertificate == nil ? nil : pair
+        KeyPair(combinedFile: self.currentPath).flatMap { $0.loadedCertificate == nil ? nil : $0 }
     }
 
     /// Stores a new certificate beside the older ones, and makes it the current one.
@@ -34,6 +31,13 @@ struct CertificateStore: Sendable {
 }
 
 extension KeyPair {
+    /// Reads a file that holds both a certificate and its key; nil if it cannot be read.
+    package init?(combinedFile path: String) {
+        guard let text = try? KeyFile.read(path) else { return nil }
+        // The certificate parser and the key parser each skip the other's PEM blocks.
+        self.init(certificatePEM: text, privateKeyPEM: text)
+    }
+
     /// The certificate; nil if it or the key is damaged, so that TLS cannot load them.
     package var loadedCertificate: PeerCertificate? {
         guard (try? RenewableCertificate(nil).renew(self)) != nil else { return nil }
