@@ -63,6 +63,8 @@ class Cluster:
         self.damaged_files = set()
         # The words by which a status names the crashes that this tool has caused.
         self.crash_causes = set()
+        # The machines whose Nodes the operator has deleted, and that have not been set up again.
+        self.deleted = set()
 
     def is_damaged(self, machine):
         """True if files of a machine were damaged, and not merely hidden by a disk that is not mounted."""
@@ -142,9 +144,17 @@ class Cluster:
         status = "" if terminal.has_succeeded else f"[status {terminal.process.returncode}]"
         if text := (terminal.output + status).strip():
             note(f"    {text}")
-        if terminal.has_succeeded and command.startswith(("martlet restore", "martlet join")) and machine.lacks_own_disk:
-            machine.mount = Mount.GIVEN_UP
+        if terminal.has_succeeded:
+            self._note_success(machine, command)
         return terminal
+
+    def _note_success(self, machine, command):
+        if command.startswith("kubectl delete node "):
+            self.deleted |= {each for each in self.machines if each.name in command.split()}
+        if command.startswith(("martlet restore", "martlet join")):
+            self.deleted.discard(machine)
+            if machine.lacks_own_disk:
+                machine.mount = Mount.GIVEN_UP
 
     def _rewrite_history(self, machine, command, seconds, backup):
         """Runs a restore of the file `backup`, or a recovery if that is None."""

@@ -49,6 +49,11 @@ class Operator:
             note(f"  no control plane can be asked, so {control_planes[0]} is brought back")
             cluster.bring_back(control_planes[0])
             return True
+        for machine in cluster.expected_machines:
+            if machine in cluster.deleted and not machine.is_awake:
+                note(f"  no other machine knows of {machine} since its Node was deleted, so it is brought back")
+                cluster.bring_back(machine)
+                return True
         return False
 
     def repeat_unfinished(self):
