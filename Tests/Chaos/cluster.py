@@ -131,7 +131,7 @@ class Cluster:
         return terminal
 
     def run(self, machine, command, seconds=COMMAND_SECONDS):
-        """Runs a command, kills it if it takes longer, and tells the model what it has announced."""
+        """Runs a command, kills it at the `script.moment`, and tells the model what it has announced."""
         note(f"  {machine}$ {command}")
         if match := re.search(r"\bmartlet (?:restore (?:-\S+ )*(\S+)|recover\b|up .*--force-new-cluster)", command):
             return self._rewrite_history(machine, command, seconds, backup=match[1])
@@ -139,6 +139,8 @@ class Cluster:
 
     def _run(self, machine, command, seconds):
         terminal = machine.terminal(command)
+        if isinstance(seconds, str):
+            terminal.last_words, seconds = seconds.replace("-", " "), COMMAND_SECONDS
         if not terminal.wait(seconds):
             terminal.kill()
         status = "" if terminal.has_succeeded else f"[status {terminal.process.returncode}]"

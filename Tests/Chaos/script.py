@@ -1,9 +1,15 @@
 """A sequence as text: a line that describes the cluster, and a line for each step. It does no I/O."""
 import dataclasses
 
+
+def moment(text):
+    """The time at which a command is killed: a number of seconds, or a phrase of its output, with dashes for spaces."""
+    return float(text) if text[:1].isdigit() else text
+
+
 # For each verb, whether it names a machine, and its options with their choices. `int` and `float` stand for any number,
 # and `str` for any word. README.md says what the steps do.
-INTERRUPTED = {"interrupted": float}
+INTERRUPTED = {"interrupted": moment}
 VERBS = {
     "kill": (True, {"process": ["martlet", "martlet-api", "martlet-ctrl", "martlet-node", "containerd-shim"]}),
     "pause": (True, {}),

@@ -10,6 +10,8 @@ import threading
 class Terminal:
     def __init__(self, words, environment):
         self.output = ""
+        # The command is killed as soon as it has printed this text.
+        self.last_words = None
         own, theirs = pty.openpty()
         self.process = subprocess.Popen(
             words, stdin=theirs, stdout=theirs, stderr=theirs, env=environment, start_new_session=True,
@@ -23,6 +25,8 @@ class Terminal:
         with open(descriptor, "r+b", buffering=0) as terminal, contextlib.suppress(OSError):
             while text := terminal.read(4096):
                 self.output += text.decode(errors="replace").replace("\r", "")
+                if self.last_words and self.last_words in self.output:
+                    os.killpg(self.process.pid, signal.SIGKILL)
                 if self.output.endswith("[y/N]: "):
                     terminal.write(b"y\n")
 

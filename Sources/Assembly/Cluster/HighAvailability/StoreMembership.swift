@@ -164,7 +164,7 @@ struct StoreMembership: Sendable {
         try Self.save(members.filter { $0.peerURLs != cluster.peerURLs }, in: self.layout)
     }
 
-    /// Removes this machine's member, through the others.
+    /// Removes this machine's member, through the others. It does nothing if they have no such member.
     func leave() async throws {
         try await self.withClient(of: self.others.map(\.url)) { client in
             do {
@@ -174,7 +174,6 @@ struct StoreMembership: Sendable {
                 try await self.removeOwn(client)
             }
         }
-        try self.layout.otherMembers.write([])
     }
 
     private func removeOwn(_ client: EtcdStore) async throws {

@@ -125,6 +125,8 @@ package struct ClusterTeardown {
         else { return }
         do {
             try await membership.leave()
+            // A reset that is repeated then does not depend on the others any more.
+            try ClusterLayout(options).otherMembers.write([])
             self.console.line("This control plane was removed from the store's members.")
         } catch {
             let problem = "this control plane cannot be removed from the store's members (\(error))"
