@@ -154,6 +154,25 @@ import Wire
         }
     }
 
+    @Test func aCertificateWhoseFileIsLostIsReplaced() async throws {
+        try await SigningServer.run { server in
+            let credentials = try await self.credentials(try self.options(server), server)
+            let store = CertificateStore(directory: "\(server.scratch)/pki", name: "kubelet-client")
+            let manager = CertificateManager(
+                .init(profile: KubeletCredentials.profile(nodeName: "n1"), signer: .client, store: store),
+                requester: CertificateRequester(client: credentials.client, clock: SystemWallClock()),
+                logger: SigningServer.logger
+            ) { _ in }
+            let former = try #require(store.current())
+            try Files.remove(store.currentPath)
+            let running = Task { await manager.run() }
+            try await eventually("the certificate must come") { store.current() != nil }
+            running.cancel()
+            await running.value
+            #expect(store.current() != former)
+        }
+    }
+
     @Test func theServingCertificateIsAskedForAndApproved() async throws {
         try await SigningServer.run { server in
             let credentials = try await self.credentials(try self.options(server), server)

@@ -5,7 +5,8 @@ internal import Logging
 internal import Logs
 internal import Synchronization
 
-/// Manages one of the kubelet's certificates: requests it if there is none, and rotates it before it expires.
+/// Manages one of the kubelet's certificates: requests it if there is none, and rotates it before it expires or once
+/// its file is lost.
 ///
 /// State: `Mutex`.
 final class CertificateManager: Sendable {
@@ -25,6 +26,8 @@ final class CertificateManager: Sendable {
     /// Called with every new certificate.
     private let didChange: @Sendable (KeyPair) throws -> Void
     private let pair: Mutex<KeyPair?>
+    /// True if the store had a certificate at first.
+    private let beganWithStored: Bool
 
     /// The backoff after a failure.
     private static let pause = (first: Duration.seconds(2), max: Duration.seconds(128))
@@ -46,7 +49,9 @@ final class CertificateManager: Sendable {
         self.clock = requester.clock
         self.logger = logger
         self.didChange = didChange
-        self.pair = Mutex(plan.store.current() ?? initial)
+        let stored = plan.store.current()
+        self.pair = Mutex(stored ?? initial)
+        self.beganWithStored = stored != nil
     }
 
     /// The certificate as it is now.
@@ -64,15 +69,19 @@ final class CertificateManager: Sendable {
         )
         var deadline = self.deadline()
         var pause = Self.pause.first
+        var wasStored = self.beganWithStored
         while !Task.isCancelled {
             let now = self.clock.now()
             let rest = (deadline ?? now) - now
-            guard rest <= .zero || !self.isKnown(at: now) else {
+            // The pair in memory is not written again, since an operator may have removed the file to get a new key.
+            let isLost = wasStored && self.plan.store.current() == nil
+            guard rest <= .zero || isLost || !self.isKnown(at: now) else {
                 try? await self.clock.sleep(for: min(rest, Self.lookInterval))
                 continue
             }
             do {
                 try await self.rotate()
+                wasStored = true
                 deadline = self.deadline()
                 guard self.isKnown(at: self.clock.now()) else {
                     throw OperationError("the certificate is not valid now: clock skew between node and control plane")

@@ -92,7 +92,9 @@ extension NodeStatus {
             Finding(
                 .servingCertificateMissing,
                 "the kubelet has no serving certificate, so that logs, exec and metrics fail for this node",
-                cause: "its request was denied or is pending, as it is for a name or address that another node has",
+                cause:
+                    "its request was denied or is pending, as it is for a name or address that another node has, "
+                    + "or its file was lost in the last minute",
                 remedy: "`martlet logs kubelet` or `kubectl describe csr` says which; --node-ip chooses other addresses"
             )
         ]
