@@ -1,5 +1,6 @@
 import Foundation
 import Linux
+import Logging
 import Testing
 
 @testable import Cluster
@@ -37,6 +38,20 @@ struct SpareFilesTests {
         #expect(self.repaired { $0["encryption.yaml"] = "providers:\n- aesgcm: {}\n" } == [])
         #expect(self.repaired { $0["generation"] = "2" } == [])
         #expect(self.repaired { ($0["ca.crt"], $0["ca.key"]) = (nil, nil) } == [])
+    }
+
+    @Test func aLostCopyIsWrittenAgain() throws {
+        let fixture = try BackupFixture()
+        defer { withExtendedLifetime(fixture) {} }
+        let options = try fixture.options()
+        let saved = SavedFlags(dataDirectory: options.dataDirectory)
+        try saved.write(["--node-name": "one"])
+        var keeper = SpareFileKeeper(options, logger: Logger(label: ""))
+        try saved.write(["--node-name": "two"])
+        try keeper.pass()
+        try Files.write([], to: saved.spare.path)
+        try keeper.pass()
+        #expect(saved.spare.text == "--node-name=two\n")
     }
 
     @Test func damagedSettingsAreNeverUsed() throws {

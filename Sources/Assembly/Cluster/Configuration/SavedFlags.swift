@@ -9,7 +9,7 @@ struct SavedFlags: Sendable {
 
     private var file: CheckedFile { CheckedFile(path: "\(self.dataDirectory)/node-flags") }
     /// Without its settings, a node would start as a new cluster by itself.
-    private var spare: CheckedFile { CheckedFile(path: self.file.path + ".spare") }
+    var spare: CheckedFile { CheckedFile(path: self.file.path + ".spare") }
     private var applied: SavedLines { SavedLines(path: "\(self.dataDirectory)/node-flags.applied") }
 
     /// The saved flags by name; none on a machine that has not been a node.

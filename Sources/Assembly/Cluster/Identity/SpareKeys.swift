@@ -12,7 +12,7 @@ struct SpareKeys: Sendable {
     /// The path of `pki/`.
     let directory: String
 
-    private var file: CheckedFile { CheckedFile(path: self.directory + ".spare") }
+    var file: CheckedFile { CheckedFile(path: self.directory + ".spare") }
     private var keys: SharedKeys? { self.file.text.flatMap(SharedKeys.init(json:)) }
 
     /// Copies the files, which must be known to work.

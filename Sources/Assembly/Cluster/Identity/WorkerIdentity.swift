@@ -13,7 +13,7 @@ struct WorkerIdentity: Sendable {
     private var layout: ClusterLayout { ClusterLayout(self.options) }
     private var original: RestorableFile { RestorableFile(path: self.layout.kubeletKubeconfig) }
     /// The copy from which a lost or damaged kubeconfig is put back.
-    private var spare: CheckedFile { CheckedFile(path: self.layout.kubeletKubeconfig + ".spare") }
+    var spare: CheckedFile { CheckedFile(path: self.layout.kubeletKubeconfig + ".spare") }
     var clientCertificatePath: String { "\(self.layout.pki)/kubelet-client-current.pem" }
     var serverCertificatePath: String { "\(self.layout.pki)/kubelet-server-current.pem" }
 
