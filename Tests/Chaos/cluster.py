@@ -146,14 +146,15 @@ class Cluster:
         status = "" if terminal.has_succeeded else f"[status {terminal.process.returncode}]"
         if text := (terminal.output + status).strip():
             note(f"    {text}")
-        if terminal.has_succeeded:
-            self._note_success(machine, command)
+        self._note_effect(machine, command, terminal)
         return terminal
 
-    def _note_success(self, machine, command):
-        if command.startswith("kubectl delete node "):
+    def _note_effect(self, machine, command, terminal):
+        if terminal.has_succeeded and command.startswith("kubectl delete node "):
             self.deleted |= {each for each in self.machines if each.name in command.split()}
-        if command.startswith(("martlet restore", "martlet join")):
+        # A command that is interrupted while it starts the node has already set it up.
+        is_set_up = terminal.has_succeeded or "Starting a " in terminal.output
+        if is_set_up and command.startswith(("martlet restore", "martlet join")):
             self.deleted.discard(machine)
             if machine.lacks_own_disk:
                 machine.mount = Mount.GIVEN_UP
