@@ -130,18 +130,18 @@ class Cluster:
             raise Violation("failed command", f"`{command}` failed on {machine} without a fault:\n{terminal.output}")
         return terminal
 
-    def run(self, machine, command, seconds=COMMAND_SECONDS):
+    def run(self, machine, command, moment=COMMAND_SECONDS):
         """Runs a command, kills it at the `script.moment`, and tells the model what it has announced."""
         note(f"  {machine}$ {command}")
         if match := re.search(r"\bmartlet (?:restore (?:-\S+ )*(\S+)|recover\b|up .*--force-new-cluster)", command):
-            return self._rewrite_history(machine, command, seconds, backup=match[1])
-        return self._run(machine, command, seconds)
+            return self._rewrite_history(machine, command, moment, backup=match[1])
+        return self._run(machine, command, moment)
 
-    def _run(self, machine, command, seconds):
+    def _run(self, machine, command, moment):
         terminal = machine.terminal(command)
-        if isinstance(seconds, str):
-            terminal.last_words, seconds = seconds.replace("-", " "), COMMAND_SECONDS
-        if not terminal.wait(seconds):
+        if isinstance(moment, str):
+            terminal.last_words = moment.replace("-", " ")
+        if not terminal.wait(COMMAND_SECONDS if terminal.last_words else moment):
             terminal.kill()
         status = "" if terminal.has_succeeded else f"[status {terminal.process.returncode}]"
         if text := (terminal.output + status).strip():
@@ -159,14 +159,14 @@ class Cluster:
             if machine.lacks_own_disk:
                 machine.mount = Mount.GIVEN_UP
 
-    def _rewrite_history(self, machine, command, seconds, backup):
+    def _rewrite_history(self, machine, command, moment, backup):
         """Runs a restore of the file `backup`, or a recovery if that is None."""
         workload = self.workload
         file = backup and machine.file(backup.strip("'"))
         content = file.read_bytes() if file and file.is_file() else b""
         # No client writes meanwhile, since it could not know to which history its write belongs.
         with workload.lock:
-            terminal = self._run(machine, command, seconds)
+            terminal = self._run(machine, command, moment)
             is_certain = terminal.has_succeeded
             if "nothing was changed" in terminal.output.lower() and not is_certain:
                 return terminal

@@ -29,10 +29,10 @@ def attempt(cluster, machine, command, interrupted=None, may_fail=False):
     is_troubled = bool(cluster.causes())
     if not (interrupted or may_fail or is_troubled):
         return bool(cluster.require(machine, command))
-    seconds = interrupted or (IMPATIENT_SECONDS if is_troubled else COMMAND_SECONDS)
-    answer = cluster.run(machine, command, seconds)
+    moment = interrupted or (IMPATIENT_SECONDS if is_troubled else COMMAND_SECONDS)
+    answer = cluster.run(machine, command, moment)
     if STOP_ADVICE in answer.output and not interrupted and cluster.run(machine, "martlet stop").has_succeeded:
-        answer = cluster.run(machine, command, seconds)
+        answer = cluster.run(machine, command, moment)
     if not answer.has_succeeded and (interrupted or is_troubled):
         cluster.marks.add(("unfinished", machine))
     return answer.has_succeeded

@@ -26,7 +26,7 @@ class Terminal:
             while text := terminal.read(4096):
                 self.output += text.decode(errors="replace").replace("\r", "")
                 if self.last_words and self.last_words in self.output:
-                    os.killpg(self.process.pid, signal.SIGKILL)
+                    self._signal()
                 if self.output.endswith("[y/N]: "):
                     terminal.write(b"y\n")
 
@@ -49,6 +49,9 @@ class Terminal:
 
     def kill(self):
         """Ends the command, but no node that it has started, since that has a session of its own."""
+        self._signal()
+        self.wait(5)
+
+    def _signal(self):
         with contextlib.suppress(ProcessLookupError):
             os.killpg(self.process.pid, signal.SIGKILL)
-        self.wait(5)

@@ -110,7 +110,7 @@ struct BackupScheduler: Sendable {
     private func checkDiskIsMounted() throws {
         let (directory, table) = (self.schedule.directory, try LinuxSystemCalls().mountTable())
         let record = CheckedFile(path: "\(ClusterLayout(self.options).lastBackup.path).disk")
-        let lines = (record.text ?? "").split(separator: "\n").map(String.init)
+        let lines = record.lines
         let former = lines.first == directory ? lines.dropFirst().first : nil
         if let former, former != "/", !table.entries.contains(where: { $0.target == former }) {
             let remedy = "mount it, or remove \(record.path) to go on without it"

@@ -34,8 +34,7 @@ struct BackupSeries: Sendable {
 
     private static func markPath(_ options: ClusterOptions) -> String {
         let layout = ClusterLayout(options)
-        let hasOwnStore = !options.isWorker && options.externalStore == nil
-        return hasOwnStore ? "\(layout.store)/backup-series" : "\(layout.lastBackup.path).series"
+        return options.runsStore ? "\(layout.store)/backup-series" : "\(layout.lastBackup.path).series"
     }
 
     /// The list; nil until the series has begun.

@@ -12,6 +12,9 @@ struct CheckedFile: Sendable {
         return whole == Self.framed(text) ? text : nil
     }
 
+    /// The lines of the `text`; none if there is no text.
+    var lines: [String] { (self.text ?? "").split(separator: "\n").map(String.init) }
+
     /// Writes the file for root alone, unless it has this text already.
     func write(_ text: String) throws {
         guard text != self.text else { return }

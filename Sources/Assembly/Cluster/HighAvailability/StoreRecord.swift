@@ -8,7 +8,7 @@ struct StoreRecord: Sendable {
     /// A line for each of the `numbers`.
     private var file: CheckedFile { CheckedFile(path: "\(self.layout.store).id") }
     private var numbers: (clusterID: UInt64?, rebuiltAt: Int64?) {
-        let lines = (self.file.text ?? "").split(separator: "\n")
+        let lines = self.file.lines
         return (lines.first.flatMap { UInt64($0) }, lines.dropFirst().first.flatMap { Int64($0) })
     }
     /// The fault that has ended the store for good. It lies in the store's directory, and so is set aside with it.
@@ -48,7 +48,7 @@ struct StoreRecord: Sendable {
 
     /// The fault that keeps the store from being opened, as far as it can be told without trying.
     func fault(of options: ClusterOptions) -> StoreFault? {
-        guard !options.isWorker, options.externalStore == nil, options.localNodes == nil else { return nil }
+        guard options.runsStore, options.localNodes == nil else { return nil }
         let isIncomplete = !self.layout.hasStore && (options.hasStore || self.exists)
         if isIncomplete, self.isEmpty { return .missing }
         guard !options.forcesNewCluster else { return nil }

@@ -40,12 +40,10 @@ struct WorkerIdentity: Sendable {
     private func hasValidCertificate(from authorityPEM: String) -> Bool {
         guard let pair = KeyPair(combinedFile: self.clientCertificatePath), let certificate = pair.loadedCertificate
         else { return false }
+        let authorities = (try? PublicKeyPin.all(in: authorityPEM)) ?? []
         return certificate.commonName == "system:node:\(self.options.nodeName)"
-            && certificate.isValid(at: SystemWallClock().now()) && Self.isSigned(pair, by: authorityPEM)
-    }
-
-    private static func isSigned(_ pair: KeyPair, by authorityPEM: String) -> Bool {
-        (try? PublicKeyPin.all(in: authorityPEM))?.contains { $0.hasSigned(pair.certificatePEM) } ?? false
+            && certificate.isValid(at: SystemWallClock().now())
+            && authorities.contains { $0.hasSigned(pair.certificatePEM) }
     }
 
     /// Returns the text of the spare kubeconfig, if the kubeconfig is lost or damaged.
@@ -81,9 +79,9 @@ struct WorkerIdentity: Sendable {
         guard let connection = try? self.kubeconfig?.connection(directory: self.layout.pki),
             let pair = connection.clientKeyPair, let certificate = pair.loadedCertificate,
             let authorityPEM = connection.certificateAuthorityPEM,
-            (try? PublicKeyPin.all(in: authorityPEM))?.isEmpty == false,
+            let authorities = try? PublicKeyPin.all(in: authorityPEM), !authorities.isEmpty,
             // A cluster of kubeadm may have another CA for clients.
-            self.options.isInKubeadmCluster || Self.isSigned(pair, by: authorityPEM)
+            self.options.isInKubeadmCluster || authorities.contains(where: { $0.hasSigned(pair.certificatePEM) })
         else {
             let cause = "\(self.layout.kubeletKubeconfig) or \(self.clientCertificatePath) is missing or damaged"
             let steps = Remedies(self.options).rejoinAsWorker()

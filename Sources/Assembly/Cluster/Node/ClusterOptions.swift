@@ -137,6 +137,9 @@ package struct ClusterOptions: Hashable, Sendable {
     /// True on a node that has joined, and runs no control plane.
     var isWorker: Bool { self.role == .worker }
 
+    /// True on a control plane that uses the built-in store, and no external etcd.
+    var runsStore: Bool { !self.isWorker && self.externalStore == nil }
+
     /// True in a cluster that other machines can join.
     var isMultiNode: Bool { self.role != .single }
 

@@ -90,16 +90,11 @@ struct NodeComponents: Sendable {
             if let board = self.supervisor.board {
                 group.addPart("crash events") { try await self.announceCrashes(on: board) }
             }
-            group.addPart("spare copies") {
-                var keeper = SpareFileKeeper(self.options, logger: self.logger)
+            group.addPart("upkeep") {
+                var spareFiles = SpareFileKeeper(self.options, logger: self.logger)
                 while true {
                     try await self.clock.tick(every: Self.reconcileInterval)
-                    await ControlPlaneNode.attempt(self.logger) { try keeper.pass() }
-                }
-            }
-            group.addPart("network configuration") {
-                while true {
-                    try await self.clock.tick(every: Self.reconcileInterval)
+                    await ControlPlaneNode.attempt(self.logger) { try spareFiles.pass() }
                     await ControlPlaneNode.attempt(self.logger) { try await self.keepNetworkConfiguration() }
                     guard !self.options.marks.isEmpty else { continue }
                     await ControlPlaneNode.attempt(self.logger) {

@@ -23,7 +23,7 @@ struct PortPlan {
         if !options.inheritsListener {
             ports.append(Port(flag: "--secure-port", host: options.anyAddress, port: options.securePort))
         }
-        if !options.isWorker, options.externalStore == nil {
+        if options.runsStore {
             let host = options.role == .single ? "127.0.0.1" : options.anyAddress
             ports.append(Port(flag: "--store-port", host: host, port: options.storePort))
         }

@@ -135,7 +135,7 @@ struct Preflight {
         // Local nodes have ports of their own.
         case .ports: return self.options.localNodes == nil ? try await self.portProblems() : []
         case .diskSpace:
-            guard !self.options.isWorker, self.options.externalStore == nil else { return [] }
+            guard self.options.runsStore else { return [] }
             return [try StoreRoom(path: layout.store).problem()].compactMap(\.self)
         // A restored cluster has the ranges of its backup.
         case .ranges:

@@ -59,7 +59,7 @@ package struct NodeStart {
                 throw ValidationError("--sample needs a control plane with the built-in runtime")
             }
         }
-        guard !self.forceNewCluster || !options.isWorker && options.externalStore == nil else {
+        guard !self.forceNewCluster || options.runsStore else {
             throw ValidationError("--force-new-cluster needs a control plane with the built-in store")
         }
         try options.checkIsSameNode()

@@ -25,9 +25,8 @@ final class CertificateManager: Sendable {
     private let logger: Logger
     /// Called with every new certificate.
     private let didChange: @Sendable (KeyPair) throws -> Void
-    private let pair: Mutex<KeyPair?>
-    /// True if the store had a certificate at first.
-    private let beganWithStored: Bool
+    /// The certificate in use, and whether it has been in the store.
+    private let state: Mutex<(pair: KeyPair?, wasStored: Bool)>
 
     /// The backoff after a failure.
     private static let pause = (first: Duration.seconds(2), max: Duration.seconds(128))
@@ -50,12 +49,11 @@ final class CertificateManager: Sendable {
         self.logger = logger
         self.didChange = didChange
         let stored = plan.store.current()
-        self.pair = Mutex(stored ?? initial)
-        self.beganWithStored = stored != nil
+        self.state = Mutex((stored ?? initial, stored != nil))
     }
 
     /// The certificate as it is now.
-    var current: KeyPair? { self.pair.withLock { $0 } }
+    var current: KeyPair? { self.state.withLock { $0.pair } }
 
     /// Rotates until cancelled.
     func run() async {
@@ -69,19 +67,17 @@ final class CertificateManager: Sendable {
         )
         var deadline = self.deadline()
         var pause = Self.pause.first
-        var wasStored = self.beganWithStored
         while !Task.isCancelled {
             let now = self.clock.now()
             let rest = (deadline ?? now) - now
             // The pair in memory is not written again, since an operator may have removed the file to get a new key.
-            let isLost = wasStored && self.plan.store.current() == nil
+            let isLost = self.state.withLock { $0.wasStored } && self.plan.store.current() == nil
             guard rest <= .zero || isLost || !self.isKnown(at: now) else {
                 try? await self.clock.sleep(for: min(rest, Self.lookInterval))
                 continue
             }
             do {
                 try await self.rotate()
-                wasStored = true
                 deadline = self.deadline()
                 guard self.isKnown(at: self.clock.now()) else {
                     throw OperationError("the certificate is not valid now: clock skew between node and control plane")
@@ -109,7 +105,7 @@ final class CertificateManager: Sendable {
         )
         let pair = KeyPair(certificatePEM: certificate, privateKeyPEM: key)
         try self.plan.store.put(pair, now: self.clock.now())
-        self.pair.withLock { $0 = pair }
+        self.state.withLock { $0 = (pair, true) }
         try self.didChange(pair)
         self.logger.info("certificate issued", metadata: ["signer": "\(self.plan.signer.rawValue)"])
     }

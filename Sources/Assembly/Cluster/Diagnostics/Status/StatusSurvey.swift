@@ -178,10 +178,10 @@ package struct StatusSurvey: Sendable {
     /// Returns the first of the node's directories whose disk does not answer.
     private func hungDirectory() async -> String? {
         let layout = self.node.layout
-        let hasStore = !self.options.isWorker && self.options.externalStore == nil
-        let directories = [self.options.dataDirectory] + (hasStore ? [layout.store] : []) + [layout.volumes]
+        let store = self.options.runsStore ? [layout.store] : []
+        let directories = [self.options.dataDirectory] + store + [layout.volumes]
         async let probed = directories.mapAtOnce { await HungDisk.holdsUpWrite(to: $0) ? $0 : nil }
-        if hasStore, await HungDisk.holdsUpStore(holding: layout.pidFile) { return layout.store }
+        if self.options.runsStore, await HungDisk.holdsUpStore(holding: layout.pidFile) { return layout.store }
         return await probed.compactMap(\.self).first
     }
 
