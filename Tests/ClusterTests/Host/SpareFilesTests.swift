@@ -54,6 +54,24 @@ struct SpareFilesTests {
         #expect(saved.spare.text == "--node-name=two\n")
     }
 
+    @Test(arguments: [false, true]) func aLostCopyOfTheKeysIsWrittenAgainUnlessItIsOutdated(rotates: Bool) throws {
+        let fixture = try BackupFixture()
+        defer { withExtendedLifetime(fixture) {} }
+        let options = try fixture.options()
+        let spare = SpareKeys(directory: ClusterLayout(options).pki)
+        var keys = try #require(SharedKeys { "the first \($0)" })
+        try keys.write(to: spare.directory)
+        try spare.save()
+        var keeper = SpareFileKeeper(options, logger: Logger(label: ""))
+        try Files.remove(spare.file.path)
+        if rotates {
+            keys.files["sa.key"] = "another key for tokens"
+            try keys.write(to: spare.directory)
+        }
+        try keeper.pass()
+        #expect(Files.exists(spare.file.path) == !rotates)
+    }
+
     @Test func damagedSettingsAreNeverUsed() throws {
         let directory = FileManager.default.temporaryDirectory.path + "/spare-\(UUID().uuidString)"
         defer { try? Files.removeTree(directory) }

@@ -30,6 +30,17 @@ struct SpareKeys: Sendable {
         try self.file.write(keys.json)
     }
 
+    /// True if a file has been added or edited since the copy had this text, as by a rotation.
+    func isOutdated(_ text: String) -> Bool {
+        guard let former = SharedKeys(json: text), let keys = try? SharedKeys(directory: self.directory) else {
+            return false
+        }
+        return keys.files.contains { name, content in
+            guard let copy = former.files[name] else { return true }
+            return content != copy && !RestorableFile.isDamaged(Array(content.utf8), copyOf: Array(copy.utf8))
+        }
+    }
+
     /// Puts back the files that are lost or damaged, and logs each.
     func repair(logger: Logger) throws {
         guard let keys = self.keys, !SharedKeys.isBeingWritten(in: self.directory) else { return }
