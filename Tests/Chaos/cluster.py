@@ -13,6 +13,8 @@ from workload import Workload
 COMMAND_SECONDS = 150
 # While this file exists on a machine, the command that copies its scheduled backups away fails.
 REMOTE_IS_DOWN = "/run/remote-is-down"
+# With these words, a restore announces that it gives up a data disk that is not mounted.
+WITHOUT_DISK = "will go on without the data and volumes"
 
 
 def configuration(script, name):
@@ -171,7 +173,7 @@ class Cluster:
             if "nothing was changed" in terminal.output.lower() and not is_certain:
                 return terminal
             if not machine.is_control_plane:
-                self._restore_volume(machine, content, "--volumes" in command, is_certain)
+                self._restore_volume(machine, content, command, terminal)
                 return terminal
             if not backup:
                 if "--force-new-cluster" in command:
@@ -179,7 +181,7 @@ class Cluster:
                 workload.writes.recover(machine.name, is_certain)
             elif (saved := writes_in(content)) is not None:
                 workload.writes.restore(saved, is_certain)
-                self._restore_volume(machine, content, "--volumes" in command, is_certain)
+                self._restore_volume(machine, content, command, terminal)
             elif is_certain:
                 raise Violation("bad backup", f"{backup} was restored, although it is not whole")
             self.marks |= {("left-behind", each) for each in self.machines if each is not machine}
@@ -191,10 +193,11 @@ class Cluster:
             workload.begin_round()
         return terminal
 
-    def _restore_volume(self, machine, content, replaces, is_certain):
+    def _restore_volume(self, machine, content, command, terminal):
         records = next((each.records for each in self.backups.kept if each.content == content), None)
-        if replaces and records is not None and machine is self.volume_machine:
-            self.workload.records.restore(records, is_certain)
+        gives_up_disk = WITHOUT_DISK in terminal.output
+        if machine is self.volume_machine and (gives_up_disk or "--volumes" in command and records is not None):
+            self.workload.records.restore(records or frozenset(), terminal.has_succeeded)
 
     def await_starts(self, seconds):
         wait_for(lambda: not any(machine.is_starting for machine in self.machines if machine.is_awake), seconds)

@@ -81,7 +81,9 @@ def restore(cluster, machine, age=0, volumes="no", disks="same", interrupted=Non
     need_awake(machine)
     if disks == "new" and len(cluster.machines) > 1:
         return restore_beside_quorum(cluster, machine)
-    with_volumes = volumes == "yes" or disks == "new"
+    # An operator who goes on without the disk that has the volume takes a backup that has it.
+    lacks_volume = machine is cluster.volume_machine and machine.lacks_own_disk and cluster.shape.own_disk == "data"
+    with_volumes = volumes == "yes" or disks == "new" or lacks_volume
     # A backup's volumes are bound to the name of their node.
     kept = [each for each in cluster.backups.kept if each.has_volume_of(machine)]
     kept = kept if with_volumes else cluster.backups.of_the_store

@@ -85,8 +85,11 @@ package struct NodeRestore {
         }
         if let installed {
             for line in Self.differences(of: archive, options, from: installed) { console.line(line) }
-            try await self.confirmReplacing(installed, console: console, logger: logger)
+            try await self.announceReplacing(installed, console: console, logger: logger)
         }
+        let diskWarning = DataDiskRecord(dataDirectory: options.dataDirectory).warning
+        if let diskWarning { console.line(diskWarning) }
+        if installed != nil || diskWarning != nil { try self.confirmation.ask(console, refusal: "nothing was changed") }
         try await Restoration(
             archive: archive,
             snapshot: snapshot,
@@ -196,9 +199,9 @@ package struct NodeRestore {
         return lines
     }
 
-    /// Asks for confirmation. Throws if other control planes still have a quorum, as the cluster would then exist
-    /// twice.
-    private func confirmReplacing(_ installed: ClusterOptions, console: Console, logger: Logger) async throws {
+    /// Says what becomes of the node on this machine. Throws if other control planes still have a quorum, as the
+    /// cluster would then exist twice.
+    private func announceReplacing(_ installed: ClusterOptions, console: Console, logger: Logger) async throws {
         if let membership = try? StoreMembership(installed, logger: logger), !membership.others.isEmpty {
             let names = membership.others.map(\.name).sorted().joined(separator: ", ")
             guard await membership.healthyCount(of: membership.others.map(\.url)) == 0 else {
@@ -218,7 +221,6 @@ package struct NodeRestore {
             )
         }
         console.line("This stops \(installed.nodeName) with its pods, and takes all objects back to the backup.")
-        try self.confirmation.ask(console, refusal: "nothing was changed")
     }
 
     /// Says what the operator has to know about the restored cluster's volumes, backups and other nodes.

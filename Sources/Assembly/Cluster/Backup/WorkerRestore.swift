@@ -47,6 +47,7 @@ struct WorkerRestore {
         let root = ClusterLayout.volumes(in: directory)
         let volumes = try VolumeRestoration(from: file, of: name, into: root, replaces: self.replaces)
         let nodeToStop = self.replaces && !volumes.present.isEmpty ? installed : nil
+        if let warning = DataDiskRecord(dataDirectory: directory).warning { try self.confirm(warning) }
         if nodeToStop != nil { try self.confirmReplacing(on: name) }
         defer { volumes.discardStaged() }
         try await volumes.stage(console: self.console)
@@ -77,7 +78,11 @@ struct WorkerRestore {
     }
 
     private func confirmReplacing(on node: String) throws {
-        self.console.line("This stops \(node) with its pods, and takes its volumes back to the backup.")
+        try self.confirm("This stops \(node) with its pods, and takes its volumes back to the backup.")
+    }
+
+    private func confirm(_ announcement: String) throws {
+        self.console.line(announcement)
         try self.confirmation.ask(self.console, refusal: "nothing was changed")
     }
 

@@ -55,6 +55,14 @@ struct DataDiskRecord: Sendable {
         )
     }
 
+    /// The warning of a command that is about to set the node up without the disk on which it has last run; nil if the
+    /// data directory is on that disk's mount point.
+    var warning: String? {
+        guard let entry = self.entry, !entry.isWithoutDisk, entry.mountPoint != self.mountPoint else { return nil }
+        return "Warning: the disk that belongs at \(entry.mountPoint) is not mounted. The node will go on without the "
+            + "data and volumes on it, which may be newer. To keep using them, mount that disk first."
+    }
+
     /// The mount point of the file system that has the data directory now.
     private var mountPoint: String? { (try? LinuxSystemCalls().mountTable())?.holder(of: self.dataDirectory)?.target }
 

@@ -42,6 +42,7 @@ package struct InstalledNode: ParsableArguments {
             return try ClusterOptions(flags: saved.merging(["--data-dir": directory]) { $1 })
         }
         guard !flags.isEmpty else {
+            try DataDiskRecord(dataDirectory: directory).check()
             if directory == SettingsFile.dataDirectory { try SettingsFile.checkDefault() }
             throw BootstrapError(.badOption, "there is no cluster in \(directory): name its directory with --data-dir")
         }

@@ -76,6 +76,7 @@ package struct NodeJoin {
         let preflight = Preflight(options: options, found: problems, isJoining: true)
         guard try await self.kubeadm.begin(preflight, configuration, console: console) else { return }
         if let advice = try? HostFirewall.examine(options).advice { console.line(advice) }
+        if let warning = DataDiskRecord(dataDirectory: options.dataDirectory).warning { console.line(warning) }
         let layout = ClusterLayout(options)
         try await ProcessLock(path: layout.pidFile).holding {
             // From here on `martlet up` makes no new cluster on this machine.
