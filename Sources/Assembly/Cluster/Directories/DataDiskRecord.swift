@@ -39,7 +39,8 @@ struct DataDiskRecord: Sendable {
         if entry.isWithoutDisk {
             return self.mountPoint == entry.mountPoint || Files.exists(self.mark) ? nil : self.returnedDisk
         }
-        let hasNode = ["pki", DirectoryMarker.fileName].contains { Files.exists("\(self.dataDirectory)/\($0)") }
+        // The directory's marker is no sign of a node, since a restore or a join that fails leaves one behind.
+        let hasNode = ["pki", "pki.spare", "node-flags"].contains { Files.exists("\(self.dataDirectory)/\($0)") }
         // An outdated copy may lie below the mount point, from before the data were moved to their disk.
         guard !hasNode || self.mountPoint == "/" else { return nil }
         let anew = "run `martlet restore` or `martlet join`; to start with what is there, remove \(Self.file.path)"
