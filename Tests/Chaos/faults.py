@@ -2,6 +2,7 @@
 import contextlib
 import os
 import random
+import re
 import shutil
 import signal
 
@@ -174,9 +175,25 @@ def damage_file(path, how, chance):
         if how != "flip":
             file.truncate(0 if how == "empty" else int(used * chance.random()))
         elif used:
-            offset = int(used * chance.random())
-            byte = os.pread(file.fileno(), 1, offset) or b"\0"
-            os.pwrite(file.fileno(), bytes([byte[0] ^ 1 << chance.randrange(8)]), offset)
+            flip(file, int(used * chance.random()), chance.randrange(8))
+
+
+def damage_value(cluster, machine, key="namespaces/default"):
+    """Flips a bit in each value that the store's file has of a key that begins with /registry/ and `key`."""
+    need(machine.is_on and not cluster.runs_martlet(machine), f"{machine} is off, or has not been stopped")
+    path = machine.file(f"{DATA}/store/state/state.mdb")
+    pattern = re.escape(f"/registry/{key}".encode()) + rb'[ -~]*[^/]{1,30}?(k8s\0|\{")'
+    offsets = [match.end() + 8 for match in re.finditer(pattern, path.read_bytes())]
+    need(offsets, "there is no such value")
+    cluster.marks.add(("damage", machine))
+    with path.open("r+b") as file:
+        for offset in offsets:
+            flip(file, offset, bit=0)
+
+
+def flip(file, offset, bit):
+    byte = os.pread(file.fileno(), 1, offset) or b"\0"
+    os.pwrite(file.fileno(), bytes([byte[0] ^ 1 << bit]), offset)
 
 
 def jump_clock(_, machine, seconds=600):

@@ -18,6 +18,7 @@ STEPS = {
     "blackout": faults.blackout, "lose": faults.lose, "come-back": faults.come_back, "reboot": faults.reboot,
     "fill-disk": faults.fill_disk, "hang-disk": faults.hang_disk, "unmount-disk": faults.unmount_disk,
     "fill-store": faults.fill_store, "damage": faults.damage, "jump-clock": faults.jump_clock, "write": faults.write,
+    "damage-value": faults.damage_value,
     "stop": operations.stop, "start": operations.start, "backup": operations.backup, "restore": operations.restore,
     "recover": operations.recover, "leave": operations.leave, "join": operations.join, "rotate": operations.rotate,
     "upgrade": operations.upgrade, "set": operations.change_setting,

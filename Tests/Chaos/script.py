@@ -22,6 +22,7 @@ VERBS = {
     "unmount-disk": (True, {}),
     "fill-store": (False, {}),
     "damage": (True, {"how": ["empty", "truncate", "flip", "remove"], "files": str, "pick": int}),
+    "damage-value": (True, {"key": str}),
     "jump-clock": (True, {"seconds": int}),
     "fail-backup-command": (False, {}),
     "come-back": (True, {}),

@@ -58,6 +58,7 @@ extension ControlPlaneNode {
 
     /// Returns false if the store has not been rebuilt. A failure is only logged, so that it does not hide the damage.
     private func rebuildStore(because cause: String) async throws -> Bool {
+        guard !Task.isCancelled else { return false }
         do {
             return try await self.rebuild.run(because: cause)
         } catch {
@@ -123,8 +124,16 @@ extension ControlPlaneNode {
         peers.cancel()
         await peers.value
         self.store.set(nil)
+        let damagedKey = member.damagedKeys.first
         await member.shutdown()
-        try result?.get()
+        do {
+            try result?.get()
+        } catch {
+            // Nobody can replace a damaged value through a node that it keeps from starting.
+            let isOrdinaryStop = Task.isCancelled && self.process.board.supervisor.hasStarted
+            guard let damagedKey, !isOrdinaryStop, StoreFault(error, wasForced: false) == nil else { throw error }
+            throw StoreFault.damaged("the value of \(damagedKey.debugDescription) is damaged, and a start needs it")
+        }
     }
 
     /// If the task is cancelled while there is no quorum, the member is shut down at once. The API server's last

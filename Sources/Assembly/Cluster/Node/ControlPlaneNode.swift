@@ -139,7 +139,8 @@ final class ControlPlaneNode: Sendable {
             try await self.console.step("API server") {
                 try await server.bind()
                 group.addPart("API server") { try await self.withVirtualIP { try await server.run() } }
-                group.addTask { _ = try await self.readiness.report() }
+                // If the Node is damaged, the store must still be served, so that `martlet status` can name it.
+                group.addTask { _ = try await self.readiness.report { member?.hasDamagedValues == true } }
                 // This returns once the API server has answered, because the other task ends only by throwing.
                 try await group.next()
             }

@@ -169,7 +169,7 @@ package final class StoreMember: Sendable {
     }
 
     /// The keys whose present value this member has found damaged, sorted. Writing or deleting a key repairs it.
-    var damagedKeys: [String] { self.state.damagedKeys().map { String(decoding: $0, as: UTF8.self) } }
+    package var damagedKeys: [String] { self.state.damagedKeys().map { String(decoding: $0, as: UTF8.self) } }
 
     /// Waits until the member stops, as after a disk failure or its removal from the cluster, and throws the reason.
     package func waitForEnd() async throws {
