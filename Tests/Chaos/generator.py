@@ -10,6 +10,8 @@ from script import VERBS, Script, Shape, Step
 WORKER_FILES = ["pki/**/*", "*", "images/**/*", "**/*"]
 # The store and the files that a start depends on are drawn more often than their number would have it.
 FILES = ["store", "store/log", "store/state", "store/log/*", "store/state/*", "store/*", *WORKER_FILES]
+# A start needs some of these values, and goes on without the others.
+VALUE_KEYS = ["namespaces/default", "flowschemas/", "services/", "minions/", "leases/", "pods/", "storageclasses/"]
 CLOCK_JUMPS = [-86_400, -600, 600, 2 * 86_400, 400 * 86_400]
 
 
@@ -79,9 +81,13 @@ class Incidents:
     def damaged_file(self):
         node = self._node()
         files = self._chance.choice(FILES if node in self._control_planes else WORKER_FILES)
-        damage = self._step("damage", node, files=files, pick=self._chance.randrange(1000))
+        pick = self._chance.randrange(1000)
+        damage = while_stopped = self._step("damage", node, files=files, pick=pick)
+        # A bit that flips anywhere in the store seldom hits a present value.
+        if files.startswith("store") and pick % 2:
+            while_stopped = Step("damage-value", node, {"key": VALUE_KEYS[pick % len(VALUE_KEYS)]})
         return self._chance.choice([
-            [damage], [damage, Step("reboot", node)], [Step("stop", node), damage, Step("start", node)],
+            [damage], [damage, Step("reboot", node)], [Step("stop", node), while_stopped, Step("start", node)],
         ])
 
     def wrong_clock(self):
