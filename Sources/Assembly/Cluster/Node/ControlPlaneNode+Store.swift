@@ -232,7 +232,7 @@ extension ControlPlaneNode {
         configuration.name = self.options.nodeName
         configuration.advertisedURLs = hosts.suffix(1).map { "https://\($0.asURLHost):\(self.options.storePort)" }
         let server = try StoreServer(configuration, member: member, logger: self.logger.of("store"))
-        try await server.bind()
+        // The port is bound only after this, since nothing would close it if the store ended meanwhile.
         try await member.publish(name: configuration.name, clientURLs: configuration.advertisedURLs)
         try await server.run()
     }
