@@ -25,6 +25,7 @@ let nioTLS = Target.Dependency.product(name: "NIOTLS", package: "swift-nio")
 let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
 let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let cryptoExtras = Target.Dependency.product(name: "CryptoExtras", package: "swift-crypto")
+let asn1 = Target.Dependency.product(name: "SwiftASN1", package: "swift-asn1")
 let x509 = Target.Dependency.product(name: "X509", package: "swift-certificates")
 let jwt = Target.Dependency.product(name: "JWTKit", package: "jwt-kit")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
@@ -131,6 +132,7 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-nio.git", from: "2.101.0"),
         .package(url: "https://github.com/apple/swift-nio-ssl.git", from: "2.37.0"),
         .package(url: "https://github.com/apple/swift-crypto.git", from: "4.5.0"),
+        .package(url: "https://github.com/apple/swift-asn1.git", from: "1.3.0"),
         .package(url: "https://github.com/apple/swift-certificates.git", from: "1.21.0"),
         .package(url: "https://github.com/vapor/jwt-kit.git", from: "5.7.0"),
         .package(url: "https://github.com/apple/swift-argument-parser.git", from: "1.8.0"),
@@ -189,6 +191,7 @@ let package = Package(
         library(.engines, "Raft", ["Core", deque]),
         library(.engines, "MVCC", ["Core", "RPCMessages", deque, heap]),
         library(.engines, "DNSMessages", ["Core"]),
+        library(.engines, "Certificates", ["Core", asn1, crypto, cryptoExtras]),
         // Layer 3: drivers
         library(.drivers, "Linux", ["CLinux", "Core"]),
         library(.drivers, "Blocking", ["Core", "Linux"]),
@@ -196,11 +199,14 @@ let package = Package(
         library(.drivers, "Logs", ["Core", "Linux", logging]),
         library(.drivers, "Systemd", ["CSystemd", "Core", "Linux"]),
         library(.drivers, "Credentials", ["Core", "Documents"]),
-        library(.drivers, "Identity", ["Core", "Credentials", crypto, x509, jwt]),
+        library(.drivers, "Identity", ["Core", "Certificates", "Credentials", crypto, x509, jwt]),
         library(
             .drivers,
             "Transport",
-            ["Core", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, "Logs", logging]
+            [
+                "Core", "Certificates", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, "Logs",
+                logging,
+            ]
         ),
         library(.drivers, "RPC", ["Core", "RPCMessages", "Transport", nio, nioPosix, logging]),
         library(.drivers, "Archives", ["CArchive", "Core", "Linux", crypto]),
@@ -413,6 +419,7 @@ let package = Package(
         tests("StreamsTests", ["Core", "Streams", "TestSupport", nio], exclude: ["Transcripts"]),
         tests("RaftTests", ["Core", "Raft", "TestSupport"], exclude: ["Transcripts"]),
         tests("MVCCTests", ["Core", "MVCC", "TestSupport"], exclude: ["Transcripts"]),
+        tests("CertificatesTests", ["Certificates", "TestSupport"], exclude: ["Oracle", "chains.jsonl.xz"]),
         tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"], exclude: ["Transcripts"]),
         tests("LinuxTests", ["CLinux", "Linux"]),
         tests("BlockingTests", ["Linux", "Blocking"]),

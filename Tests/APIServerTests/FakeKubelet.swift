@@ -61,7 +61,7 @@ struct FakeKubelet: HTTPHandler {
     }
 
     func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
-        let user = request.peer.certificates.first.flatMap { try? PeerCertificate(der: $0) }?.commonName ?? "nobody"
+        let user = request.peer.certificates.first.flatMap { try? X509Certificate(der: $0) }?.commonName ?? "nobody"
         do {
             let path = request.head.path
             if path.contains("/broken") {

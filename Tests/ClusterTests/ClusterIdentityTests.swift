@@ -243,7 +243,7 @@ struct ClusterIdentityTests {
 
     private static func isValid(_ identity: ClusterIdentity, at now: Instant) throws -> Bool {
         try ClusterCertificate.allCases.allSatisfy {
-            try PeerCertificate(pem: identity.certificate($0).current.chainPEM).isValid(at: now)
+            try X509Certificate(pem: identity.certificate($0).current.chainPEM).isValid(at: now)
         }
     }
 

@@ -87,11 +87,11 @@ struct CertificateTests {
         }
         simulation.settle()
         let certificate = String(decoding: find("join")?.status.certificate ?? [], as: UTF8.self)
-        let peer = try PeerCertificate(pem: certificate)
+        let peer = try X509Certificate(pem: certificate)
         #expect(peer.commonName == "system:node:n")
         #expect(peer.organizations == ["system:nodes"])
-        #expect(peer.allowsClient)
-        #expect(!peer.allowsServer)
+        #expect(peer.allows(.client))
+        #expect(!peer.allows(.server))
     }
 
     /// A cluster that allows every request but those of the user `stranger`.

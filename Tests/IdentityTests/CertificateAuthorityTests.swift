@@ -18,12 +18,12 @@ struct CertificateAuthorityTests {
             ),
             now: self.now
         )
-        let certificate = try PeerCertificate(pem: pair.certificatePEM)
+        let certificate = try X509Certificate(pem: pair.certificatePEM)
         #expect(certificate.commonName == "kube-apiserver")
         #expect(certificate.organizations == ["system:masters", "system:nodes"])
         #expect(certificate.dnsNames == ["kubernetes", "kubernetes.default.svc"])
         #expect(certificate.ipAddresses == ["127.0.0.1", "10.96.0.1", "fd00::1"])
-        #expect(certificate.allowsServer && certificate.allowsClient)
+        #expect(certificate.allows(.server) && certificate.allows(.client))
         #expect(certificate.notBefore == self.now - .seconds(300))
         #expect(certificate.notAfter == self.now + .seconds(3600))
         #expect(certificate.isValid(at: self.now))
@@ -33,16 +33,16 @@ struct CertificateAuthorityTests {
     @Test func usagesLimitTheCertificate() throws {
         let authority = try CertificateAuthority(commonName: "martlet", now: self.now)
         let pair = try authority.issue(CertificateProfile(commonName: "admin", usages: [.client]), now: self.now)
-        let certificate = try PeerCertificate(pem: pair.certificatePEM)
-        #expect(certificate.allowsClient)
-        #expect(!certificate.allowsServer)
+        let certificate = try X509Certificate(pem: pair.certificatePEM)
+        #expect(certificate.allows(.client))
+        #expect(!certificate.allows(.server))
     }
 
     @Test func authorityIsTheSameAfterLoading() throws {
         let made = try CertificateAuthority(commonName: "martlet", now: self.now)
         let loaded = try CertificateAuthority(certificatePEM: made.certificatePEM, privateKeyPEM: made.privateKeyPEM)
         let pair = try loaded.issue(CertificateProfile(commonName: "a", usages: [.client]), now: self.now)
-        #expect(try PeerCertificate(pem: pair.certificatePEM).commonName == "a")
+        #expect(try X509Certificate(pem: pair.certificatePEM).commonName == "a")
     }
 
     @Test func foreignKeyIsRefused() throws {
@@ -58,7 +58,7 @@ struct CertificateAuthorityTests {
     func brokenCertificateIsRefused(length: Int) {
         // A sequence that claims to be longer than it is, and sequences nested to the end.
         let claim: [UInt8] = [0x30, 0x84, 0xff, 0xff, 0xff, 0xff]
-        #expect(throws: IdentityError.self) { try PeerCertificate(der: Array(claim.prefix(length))) }
-        #expect(throws: IdentityError.self) { try PeerCertificate(der: Array(repeating: 0x30, count: length)) }
+        #expect(throws: IdentityError.self) { try X509Certificate(der: Array(claim.prefix(length))) }
+        #expect(throws: IdentityError.self) { try X509Certificate(der: Array(repeating: 0x30, count: length)) }
     }
 }

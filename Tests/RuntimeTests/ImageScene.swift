@@ -58,7 +58,7 @@ final class ImageScene {
         let server: ImageServer
 
         func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
-            guard let client = request.peer.certificates.first.flatMap({ try? PeerCertificate(der: $0) }) else {
+            guard let client = request.peer.certificates.first.flatMap({ try? X509Certificate(der: $0) }) else {
                 return
             }
             try? await self.server.answer(request, from: client.commonName, to: response)

@@ -17,7 +17,7 @@ enum ModuleMap {
             "CCommit", "CCrash", "CSystemd", "CDashboard",
         ],
         ["Core", "Documents", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules"],
-        ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
+        ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages", "Certificates"],
         [
             "Linux", "Blocking", "Signals", "Logs", "Systemd", "Credentials", "Identity", "Transport", "RPC",
             "Archives", "Storage",

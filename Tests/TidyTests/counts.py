@@ -13,7 +13,7 @@ from pathlib import Path
 
 # Older commits have no folders for the layers.
 LAYER = "((C|Values|Engines|Drivers|Platform|Components|Assembly|Programs)/)?"
-ENGINES = "(HTTP2|Streams|Raft|MVCC|DNSMessages)"
+ENGINES = "(HTTP2|Streams|Raft|MVCC|DNSMessages|Certificates)"
 COMPONENTS = "(KubernetesClient|APIServer|Scheduler|Controllers|Kubelet|Runtime|Shim|Proxy|DNS)"
 TINY_LINES_MAX = 40
 TYPE = r"^(?:package |final |indirect )*(?:struct|enum|class|actor|protocol) (\w+)"

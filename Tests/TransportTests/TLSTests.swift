@@ -9,7 +9,7 @@ import Transport
 
     /// Answers with the protocol and the client's name.
     @Sendable private static func tellWho(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async throws {
-        let name = try request.peer.certificates.first.map { try PeerCertificate(der: $0).commonName }
+        let name = try request.peer.certificates.first.map { try X509Certificate(der: $0).commonName }
         let text = "\(request.version.rawValue) \(request.head.scheme) \(name ?? "nobody")"
         try await response.respond(status: 200, body: ByteBuffer(string: text))
     }

@@ -20,7 +20,10 @@ extension CertificateAuthority {
             let extended = usages.sorted { $0.rawValue < $1.rawValue }.map { usage -> ExtendedKeyUsage.Usage in
                 usage == .server ? .serverAuth : .clientAuth
             }
-            let names = try request.request.attributes.extensionRequest?.extensions.subjectAlternativeNames
+            let names = try request.request.names.der.map {
+                let value = Certificate.Extension(oid: .X509ExtensionID.subjectAlternativeName, critical: false, value: $0)
+                return try SubjectAlternativeNames(value)
+            }
             let extensions = try Certificate.Extensions {
                 Critical(BasicConstraints.notCertificateAuthority)
                 Critical(KeyUsage(digitalSignature: true, keyEncipherment: true))
@@ -31,11 +34,11 @@ extension CertificateAuthority {
             let certificate = try Certificate(
                 version: .v3,
                 serialNumber: Certificate.SerialNumber(),
-                publicKey: request.request.publicKey,
+                publicKey: Certificate.PublicKey(derEncoded: request.request.publicKey.der),
                 notValidBefore: (now - backdate).date,
                 notValidAfter: min((now + validity).date, self.issuer.notValidAfter),
                 issuer: self.issuer.subject,
-                subject: request.request.subject,
+                subject: DistinguishedName(derEncoded: DER.parse(request.request.subject.der)),
                 extensions: extensions,
                 issuerPrivateKey: self.signingKey
             )

@@ -1,6 +1,4 @@
 package import Core
-internal import SwiftASN1
-internal import X509
 
 /// A reason to reissue a certificate.
 package enum CertificateFlaw: String, Hashable, Sendable {
@@ -21,16 +19,12 @@ extension CertificateAuthority {
     /// The reason to reissue a certificate that this CA issued for a profile; nil while it is good.
     package func flaw(of pair: KeyPair?, for profile: CertificateProfile, at now: Instant) -> CertificateFlaw? {
         guard let pair else { return .missing }
-        guard let certificate = try? Certificate(pemEncoded: pair.certificatePEM),
-            let peer = try? PeerCertificate(pem: pair.certificatePEM),
-            let key = try? Certificate.PrivateKey(pemEncoded: pair.privateKeyPEM),
-            key.publicKey == certificate.publicKey
-        else { return .unreadable }
+        guard let peer = pair.certificate else { return .unreadable }
         guard peer.commonName == profile.commonName, peer.organizations == profile.organizations,
             Set(peer.dnsNames) == Set(profile.dnsNames), Set(peer.ipAddresses) == Set(profile.ipAddresses)
         else { return .otherNames }
-        guard certificate.issuer == self.issuer.subject,
-            self.issuer.publicKey.isValidSignature(certificate.signature, for: certificate)
+        guard let own = try? X509Certificate(pem: self.certificatePEM), peer.issuer == own.subject,
+            peer.isSigned(by: own)
         else { return .otherAuthority }
         if now < peer.notBefore { return .notYetValid }
         let rest = peer.notAfter - now

@@ -1,3 +1,4 @@
 // Makes every file of this target compare and search strings by their bytes. See Core's README.
+@_exported public import Certificates
 @_exported public import Core
 @_exported public import Credentials

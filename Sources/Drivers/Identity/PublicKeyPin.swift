@@ -1,7 +1,6 @@
 internal import Core
 internal import Crypto
 internal import SwiftASN1
-internal import X509
 
 /// A certificate with the hash of its public key (RFC 7469 §2.4). The hash survives renewals with the same key.
 package struct PublicKeyPin: Hashable, Sendable {
@@ -13,7 +12,7 @@ package struct PublicKeyPin: Hashable, Sendable {
     package static func all(in bundle: String) throws(IdentityError) -> [PublicKeyPin] {
         do {
             return try PEMDocument.parseMultiple(pemString: bundle).map { document in
-                let key = try Certificate(pemDocument: document).publicKey.serializeAsPEM().derBytes
+                let key = try X509Certificate(der: document.derBytes).publicKey.der
                 let hash = Hexadecimal.encode(SHA256.hash(data: key))
                 return PublicKeyPin(hash: "sha256:\(hash)", certificatePEM: document.pemString + "\n")
             }
@@ -26,10 +25,7 @@ package struct PublicKeyPin: Hashable, Sendable {
 extension PublicKeyPin {
     /// True if this certificate's key has signed the first certificate of a PEM text.
     package func hasSigned(_ certificatePEM: String) -> Bool {
-        guard let own = try? Certificate(pemEncoded: self.certificatePEM),
-            let document = try? PEMDocument.parseMultiple(pemString: certificatePEM).first,
-            let other = try? Certificate(pemDocument: document)
-        else { return false }
-        return own.publicKey.isValidSignature(other.signature, for: other)
+        guard let own = try? X509Certificate(pem: self.certificatePEM) else { return false }
+        return (try? X509Certificate(pem: certificatePEM))?.isSigned(by: own) == true
     }
 }

@@ -59,8 +59,8 @@ package final class AccessReviewer: Sendable {
 
     /// Returns the user of a peer's client certificate, whose issuer the TLS handshake must have verified.
     package func user(certifiedAs peer: PeerIdentity) -> AuthenticationV1.UserInfo? {
-        guard let der = peer.certificates.first, let certificate = try? PeerCertificate(der: der),
-            certificate.isValid(at: self.clock.now()), certificate.allowsClient, !certificate.commonName.isEmpty
+        guard let der = peer.certificates.first, let certificate = try? X509Certificate(der: der),
+            certificate.isValid(at: self.clock.now()), certificate.allows(.client), !certificate.commonName.isEmpty
         else { return nil }
         return AuthenticationV1.UserInfo {
             $0.username = certificate.commonName

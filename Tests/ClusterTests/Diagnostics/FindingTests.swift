@@ -88,7 +88,8 @@ struct FindingTests {
             status.findings.filter { $0.kind == .clockWrong }.map { RemedyStep.sentence($0.steps) }
                 == ["run `timedatectl set-ntp true` here, then do the same on the control planes"]
         )
-        status.store = ["one", "two", "three"].map { .init(name: $0, failure: "CERTIFICATE_VERIFY_FAILED") }
+        let failure = "x509: certificate has expired or is not yet valid"
+        status.store = ["one", "two", "three"].map { .init(name: $0, failure: failure) }
         #expect(status.findings.first { $0.kind == .quorumLost }?.steps.first?.action == .setClock)
     }
 

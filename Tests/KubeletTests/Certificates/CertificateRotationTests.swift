@@ -16,14 +16,14 @@ struct CertificateRotationTests {
     @Test func theDeadlineLiesInTheLastThirdOfALife() throws {
         var profile = CertificateProfile(commonName: "n", usages: [.client], validity: .seconds(1000))
         profile.backdate = .zero
-        let certificate = try PeerCertificate(pem: try self.pair(profile).certificatePEM)
+        let certificate = try X509Certificate(pem: try self.pair(profile).certificatePEM)
         let deadlines = [0, 0.5, 1].map { CertificateRotation.deadline(of: certificate, random: $0) - Self.epoch }
         #expect(deadlines.map { Int(($0 / .seconds(1)).rounded()) } == [700, 805, 910])
     }
 
     @Test func otherNamesMakeAnotherCertificateNecessary() throws {
         var profile = CertificateProfile(commonName: "n", dnsNames: ["n"], ipAddresses: ["10.0.0.1"], usages: [.server])
-        let certificate = try PeerCertificate(pem: try self.pair(profile).certificatePEM)
+        let certificate = try X509Certificate(pem: try self.pair(profile).certificatePEM)
         #expect(CertificateRotation.matches(certificate, profile))
         profile.ipAddresses = ["10.0.0.1", "10.0.0.2"]
         #expect(!CertificateRotation.matches(certificate, profile))
@@ -37,7 +37,7 @@ struct CertificateRotationTests {
                 let pair = try self.pair(CertificateProfile(commonName: name, usages: [.client]))
                 try store.put(pair, now: Self.epoch + .seconds(offset))
                 let current = try #require(store.current())
-                #expect(try PeerCertificate(pem: current.certificatePEM).commonName == name)
+                #expect(try X509Certificate(pem: current.certificatePEM).commonName == name)
                 #expect(current.privateKeyPEM.contains(pair.privateKeyPEM))
             }
             let names = ["kubelet-client-2023-11-14-22-13-20.pem", "kubelet-client-2023-11-14-22-13-21.pem"]

@@ -116,8 +116,8 @@ import Wire
             #expect(isSeen)
             // What an earlier kubelet got is what the next one starts with.
             let next = try await self.credentials(options, server)
-            let kept = try PeerCertificate(pem: next.manager?.current?.certificatePEM ?? "")
-            #expect(try kept == PeerCertificate(pem: after.certificatePEM))
+            let kept = try X509Certificate(pem: next.manager?.current?.certificatePEM ?? "")
+            #expect(try kept == X509Certificate(pem: after.certificatePEM))
         }
     }
 
@@ -149,7 +149,7 @@ import Wire
             try await eventually("the certificate must come") { manager.current != other }
             running.cancel()
             await running.value
-            let certificate = try PeerCertificate(pem: try #require(manager.current).certificatePEM)
+            let certificate = try X509Certificate(pem: try #require(manager.current).certificatePEM)
             #expect(certificate.isValid(at: clock.now()) && certificate.commonName == "system:node:n1")
         }
     }
@@ -208,8 +208,8 @@ import Wire
             try await eventually("the certificate must come") { manager.current != nil }
             running.cancel()
             await running.value
-            let certificate = try PeerCertificate(pem: try #require(store.current()).certificatePEM)
-            #expect(certificate.allowsServer && !certificate.allowsClient)
+            let certificate = try X509Certificate(pem: try #require(store.current()).certificatePEM)
+            #expect(certificate.allows(.server) && !certificate.allows(.client))
             #expect(certificate.dnsNames == ["n1"] && certificate.ipAddresses == ["127.0.0.1"])
         }
     }

@@ -134,7 +134,7 @@ struct StoreMembership: Sendable {
             problem = error
         }
         await http.shutdown()
-        return (problem as? TransportError)?.handshakeProblem == .untrustedCertificate
+        return (problem as? TransportError)?.isDistrust == true
     }
 
     /// Adds this machine as a learner, and makes its store directory. A learner does not count towards the quorum; it

@@ -37,7 +37,7 @@ package struct NodeCertificates {
         return (own + ClusterAuthority.allCases.map(\.rawValue)).compactMap { name in
             let file = name + (isWorker && own.contains(name) ? "-current.pem" : ".crt")
             guard let pem = Files.line("\(ClusterLayout(self.options).pki)/\(file)"),
-                let certificate = try? PeerCertificate(pem: pem)
+                let certificate = try? X509Certificate(pem: pem)
             else { return nil }
             let (start, end) = (certificate.notBefore.secondsSinceEpoch, certificate.notAfter.secondsSinceEpoch)
             return .init(name: name, isAuthority: !own.contains(name), notBefore: start, notAfter: end)
@@ -45,7 +45,7 @@ package struct NodeCertificates {
     }
 
     private static func expiration(_ path: String) -> [String] {
-        guard let end = Files.line(path).flatMap({ try? PeerCertificate(pem: $0) })?.notAfter else {
+        guard let end = Files.line(path).flatMap({ try? X509Certificate(pem: $0) })?.notAfter else {
             return ["<missing>", ""]
         }
         let rest = end.secondsSinceEpoch - SystemWallClock().now().secondsSinceEpoch

@@ -38,7 +38,7 @@ struct WorkerIdentity: Sendable {
 
     /// True if the node has a client certificate for its name that is valid now and signed by a CA of the bundle.
     private func hasValidCertificate(from authorityPEM: String) -> Bool {
-        guard let pair = KeyPair(combinedFile: self.clientCertificatePath), let certificate = pair.loadedCertificate
+        guard let pair = KeyPair(combinedFile: self.clientCertificatePath), let certificate = pair.certificate
         else { return false }
         let authorities = (try? PublicKeyPin.all(in: authorityPEM)) ?? []
         return certificate.commonName == "system:node:\(self.options.nodeName)"
@@ -77,7 +77,7 @@ struct WorkerIdentity: Sendable {
     /// The CA bundle of the kubeconfig; throws, with the remedy, unless the client certificate is valid.
     func checkedAuthority(now: Instant) throws -> String {
         guard let connection = try? self.kubeconfig?.connection(directory: self.layout.pki),
-            let pair = connection.clientKeyPair, let certificate = pair.loadedCertificate,
+            let pair = connection.clientKeyPair, let certificate = pair.certificate,
             let authorityPEM = connection.certificateAuthorityPEM,
             let authorities = try? PublicKeyPin.all(in: authorityPEM), !authorities.isEmpty,
             // A cluster of kubeadm may have another CA for clients.

@@ -59,7 +59,7 @@ package struct ClusterInfo {
                 )
             } catch let error as TransportError {
                 let remedy =
-                    error.handshakeProblem == .untrustedCertificate
+                    error.isDistrust
                     ? "check this machine's clock, and use a new line from `martlet token create "
                         + "--print-join-command` with the address in it, since the CA may have been rotated"
                     : "check the address, and that `martlet init` has run there. "

@@ -30,7 +30,7 @@ struct FormerKeys {
         self.distribution = isK3s ? .k3s : .kubeadm
         self.directory = directory
         let server = try KeyFile.read("\(directory)/\(isK3s ? "serving-kube-apiserver" : "apiserver").crt")
-            .map { try PeerCertificate(pem: $0) }
+            .map { try X509Certificate(pem: $0) }
         self.serverNames = server.map { $0.dnsNames + $0.ipAddresses } ?? []
         try self.add(.cluster, from: isK3s ? "server-ca" : "ca", now: now)
         try self.add(.frontProxy, from: isK3s ? "request-header-ca" : "front-proxy-ca", now: now)

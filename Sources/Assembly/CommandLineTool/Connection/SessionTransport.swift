@@ -56,10 +56,8 @@ final class SessionTransport: APITransport {
 
     /// Returns the gist of a failure to connect, which the libraries bury in their own terms.
     private static func cause(of error: TransportError) -> String {
+        if let failure = error.tlsFailure { return failure }
         let text = "\(error.cause ?? error)"
-        if text.contains("CERTIFICATE_VERIFY_FAILED") {
-            return "its certificate has expired, or is not from the kubeconfig's CA"
-        }
         return text.between("errno: ", ")").flatMap { Int32($0) }.map { ErrorNumber.text($0).lowercased() } ?? text
     }
 }

@@ -53,7 +53,7 @@ struct Access: Sendable {
         self.authenticator = Authenticator(
             clock: configuration.clock,
             certificates: try configuration.tls.clientCAPEM.map { pem in
-                Replaceable(try ClientCertificateVerifier(authoritiesPEM: pem))
+                Replaceable(try CertificateVerifier(clientAuthoritiesPEM: pem))
             },
             proxy: try configuration.proxyAuthentication.map {
                 try ProxyAuthenticator($0, clientAuthoritiesPEM: configuration.tls.clientCAPEM)
@@ -66,12 +66,12 @@ struct Access: Sendable {
 
     /// Replaces the client CA bundle, also for connections that are already open.
     func use(clientAuthoritiesPEM pem: String) throws {
-        self.authenticator.certificates?.replace(by: try ClientCertificateVerifier(authoritiesPEM: pem))
+        self.authenticator.certificates?.replace(by: try CertificateVerifier(clientAuthoritiesPEM: pem))
     }
 
     /// Replaces the front proxy's CA bundle.
     func use(proxyAuthoritiesPEM pem: String) throws {
-        self.authenticator.proxy?.authorities.replace(by: try ClientCertificateVerifier(authoritiesPEM: pem))
+        self.authenticator.proxy?.authorities.replace(by: try CertificateVerifier(clientAuthoritiesPEM: pem))
     }
 
     /// Replaces the OpenID Connect providers with those of the file.

@@ -29,7 +29,7 @@ struct CertificateList {
             asked[host] ?? host.wildcards.lazy.compactMap { asked[$0] }.first
         }
         func names(in certificate: RoutingTable.Certificate) -> [HostPattern] {
-            let names = (try? PeerCertificate(pem: keyPairs[certificate.keyPair] ?? ""))?.dnsNames ?? []
+            let names = (try? X509Certificate(pem: keyPairs[certificate.keyPair] ?? ""))?.dnsNames ?? []
             return names.map { HostPattern(ingress: $0.lowercased()) }.filter { $0 != .any && $0.isValid }
         }
         (self.standard, self.keyPairs) = (asked[.any], keyPairs)

@@ -1,6 +1,4 @@
 internal import Identity
-internal import SwiftASN1
-internal import X509
 
 /// Validates TLS Secrets. Results are cached from one pass to the next, because parsing a key is slow.
 struct KeyPairChecks: Sendable {
@@ -19,12 +17,12 @@ struct KeyPairChecks: Sendable {
 
     private static func check(_ pair: KeyPair) -> String? {
         guard let text = Self.block("CERTIFICATE", in: pair.certificatePEM),
-            let leaf = try? Certificate(pemEncoded: text)
+            let leaf = try? X509Certificate(pem: text)
         else { return "tls.crt holds no certificate in PEM" }
         guard let text = Self.block("PRIVATE KEY", in: pair.privateKeyPEM),
-            let key = try? Certificate.PrivateKey(pemEncoded: text)
+            let isOwn = try? leaf.belongs(toKeyPEM: text)
         else { return "tls.key holds no private key in PEM (RSA of 2048 bits or more, ECDSA or Ed25519)" }
-        return key.publicKey == leaf.publicKey ? nil : "tls.key is not the key of the first certificate in tls.crt"
+        return isOwn ? nil : "tls.key is not the key of the first certificate in tls.crt"
     }
 
     /// Returns the first PEM block whose label ends with `label`. Comments and `EC PARAMETERS` often come before it.

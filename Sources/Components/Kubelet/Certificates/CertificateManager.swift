@@ -112,12 +112,12 @@ final class CertificateManager: Sendable {
 
     /// True if the certificate, if there is one, is valid: neither expired nor issued by a clock that was ahead.
     private func isKnown(at now: Instant) -> Bool {
-        self.current.flatMap { try? PeerCertificate(pem: $0.certificatePEM) }?.isValid(at: now) ?? true
+        self.current.flatMap { try? X509Certificate(pem: $0.certificatePEM) }?.isValid(at: now) ?? true
     }
 
     /// The rotation deadline; nil when rotation is due now.
     private func deadline() -> Instant? {
-        guard let pair = self.current, let certificate = try? PeerCertificate(pem: pair.certificatePEM),
+        guard let pair = self.current, let certificate = try? X509Certificate(pem: pair.certificatePEM),
             CertificateRotation.matches(certificate, self.plan.profile)
         else { return nil }
         return CertificateRotation.deadline(of: certificate, random: .random(in: 0...1))
@@ -128,13 +128,13 @@ final class CertificateManager: Sendable {
 enum CertificateRotation {
     /// Returns a time about 70% to 90% into the certificate's lifetime, chosen by `random` (0 to 1), so that nodes that
     /// were created together do not all rotate at once.
-    static func deadline(of certificate: PeerCertificate, random: Double) -> Instant {
+    static func deadline(of certificate: X509Certificate, random: Double) -> Instant {
         let life = certificate.notAfter - certificate.notBefore
         return certificate.notBefore + life * (0.7 * (1 + 0.3 * random))
     }
 
     /// True if a certificate's identity matches the current profile.
-    static func matches(_ certificate: PeerCertificate, _ profile: CertificateProfile) -> Bool {
+    static func matches(_ certificate: X509Certificate, _ profile: CertificateProfile) -> Bool {
         certificate.commonName == profile.commonName
             && certificate.organizations.sorted() == profile.organizations.sorted()
             && Set(profile.dnsNames).isSubset(of: certificate.dnsNames)

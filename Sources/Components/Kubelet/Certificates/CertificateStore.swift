@@ -3,7 +3,6 @@ package import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
-internal import Transport
 
 /// The on-disk store of a kubelet certificate: certificate and key share one file, and each rotation writes a new one.
 ///
@@ -18,7 +17,7 @@ struct CertificateStore: Sendable {
 
     /// The newest certificate; nil when there is none that can be used.
     func current() -> KeyPair? {
-        KeyPair(combinedFile: self.currentPath).flatMap { $0.loadedCertificate == nil ? nil : $0 }
+        KeyPair(combinedFile: self.currentPath).flatMap { $0.certificate == nil ? nil : $0 }
     }
 
     /// Stores a new certificate beside the older ones, and makes it the current one.
@@ -36,11 +35,5 @@ extension KeyPair {
         guard let text = try? KeyFile.read(path) else { return nil }
         // The certificate parser and the key parser each skip the other's PEM blocks.
         self.init(certificatePEM: text, privateKeyPEM: text)
-    }
-
-    /// The certificate; nil if it or the key is damaged, so that TLS cannot load them.
-    package var loadedCertificate: PeerCertificate? {
-        guard (try? RenewableCertificate(nil).renew(self)) != nil else { return nil }
-        return try? PeerCertificate(pem: self.certificatePEM)
     }
 }

@@ -103,6 +103,6 @@ package struct KubeletCredentials: Sendable {
     private static func isValid(kubeconfigPath: String, now: Instant) -> Bool {
         guard let connection = try? Self.connection(kubeconfigPath) else { return false }
         guard let pair = connection.clientKeyPair else { return true }
-        return (try? PeerCertificate(pem: pair.certificatePEM))?.isValid(at: now) ?? false
+        return (try? X509Certificate(pem: pair.certificatePEM))?.isValid(at: now) ?? false
     }
 }

@@ -13,7 +13,7 @@ extension MetricRegistry {
     ) {
         let name = "kubelet_certificate_manager_\(kind)_ttl_seconds"
         self.collect(name) { writer in
-            guard let pem = certificate(), let end = try? PeerCertificate(pem: pem).notAfter else { return }
+            guard let pem = certificate(), let end = try? X509Certificate(pem: pem).notAfter else { return }
             writer.add(name, .gauge, "Time until the certificate expires.", (end - clock.now()).components.seconds)
         }
     }

@@ -121,7 +121,7 @@ struct KubeletServing: Sendable {
         let (certificate, key) = ("\(directory)/kubelet.crt", "\(directory)/kubelet.key")
         let now = context.clock.now()
         if let pair = try KeyPair.read(certificatePath: certificate, keyPath: key) {
-            let found = try PeerCertificate(pem: pair.certificatePEM)
+            let found = try X509Certificate(pem: pair.certificatePEM)
             if found.isValid(at: now), found.isValid(at: now + (found.notAfter - found.notBefore) / 3) { return pair }
         }
         let time = now.secondsSinceEpoch

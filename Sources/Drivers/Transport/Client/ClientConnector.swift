@@ -1,3 +1,4 @@
+internal import Certificates
 internal import Core
 internal import NIOCore
 internal import NIOPosix
@@ -9,20 +10,20 @@ struct ClientConnector: Sendable {
     let options: HTTPClientOptions
     private let tls: RenewableContext?
     private let serverName: String?
-    /// The context for the connection to an `https://` proxy.
-    private let proxyTLS: NIOSSLContext?
-    private let trustsAnyone: Bool
+    /// Nil if any server is trusted.
+    private let verifier: CertificateVerifier?
+    /// The same for the connection to an `https://` proxy.
+    private let proxyTLS: (context: NIOSSLContext, verifier: CertificateVerifier?)?
 
     init(endpoint: HTTPEndpoint, tls: TLSClientConfiguration?, options: HTTPClientOptions) throws {
         self.endpoint = endpoint
         self.options = options
         var proxyTrust = tls?.trust ?? .system
-        self.trustsAnyone = if case .anyone = proxyTrust { true } else { false }
         // As in Go, the endpoint's CAs also count for the proxy.
         if case .authorities(let pem) = proxyTrust { proxyTrust = .systemAnd(pem: pem) }
-        self.proxyTLS =
-            options.proxy?.url.isSecure == true
-            ? try TLSClientConfiguration(trust: proxyTrust).makeContext(version: .http1) : nil
+        let proxy = options.proxy?.url.isSecure == true ? TLSClientConfiguration(trust: proxyTrust) : nil
+        self.proxyTLS = try proxy.map { (try $0.makeContext(version: .http1), try $0.makeVerifier()) }
+        self.verifier = try tls?.makeVerifier()
         self.tls = try tls.map { tls in
             try RenewableContext(tls.certificate) { try tls.makeContext(version: options.version) }
         }
@@ -55,7 +56,9 @@ struct ClientConnector: Sendable {
                     let prepare = { try self.prepare($0, promise: promise, didChange: didChange) }
                     guard let proxy = self.options.proxy else { return try prepare(channel) }
                     let pipeline = channel.pipeline.syncOperations
-                    if let tls = self.proxyTLS { try self.addTLS(tls, for: proxy.url.host, to: pipeline) }
+                    if let (context, verifier) = self.proxyTLS {
+                        try Self.addTLS(context, verifier, for: proxy.url.host, to: pipeline)
+                    }
                     let handshake = ProxyHandshake(
                         proxy,
                         target: self.isForwarded ? nil : self.endpoint.authority,
@@ -92,7 +95,7 @@ struct ClientConnector: Sendable {
         if let tls = self.tls {
             var name = self.serverName
             if name == nil, case .tcp(let host, _) = self.endpoint { name = host }
-            try self.addTLS(tls.current, for: name, to: pipeline)
+            try Self.addTLS(tls.current, self.verifier, for: name, to: pipeline)
         }
         try pipeline.addHandler(
             ClientNegotiator(options: self.options, isSecure: self.tls != nil, promise: promise, didChange: didChange)
@@ -100,12 +103,21 @@ struct ClientConnector: Sendable {
     }
 
     /// Adds the TLS handlers. An IP address is not sent as SNI (RFC 6066 §3), but the certificate is checked for it.
-    private func addTLS(_ tls: NIOSSLContext, for name: String?, to pipeline: ChannelPipeline.SynchronousOperations)
-        throws
-    {
+    private static func addTLS(
+        _ tls: NIOSSLContext,
+        _ verifier: CertificateVerifier?,
+        for name: String?,
+        to pipeline: ChannelPipeline.SynchronousOperations
+    ) throws {
         let isAddress = name.flatMap { try? SocketAddress(ipAddress: $0, port: 0) } != nil
-        let handler = try NIOSSLClientHandler(context: tls, serverHostname: isAddress ? nil : name)
-        try pipeline.addHandler(handler)
-        if !self.trustsAnyone { try pipeline.addHandler(ServerNameCheck(host: name ?? "", tls: handler)) }
+        let indicated = isAddress ? nil : name
+        guard let verifier else {
+            return try pipeline.addHandler(NIOSSLClientHandler(context: tls, serverHostname: indicated))
+        }
+        let check = ServerCertificateCheck(verifier, host: name ?? "")
+        try pipeline.addHandlers(
+            NIOSSLClientHandler(context: tls, serverHostname: indicated, customVerificationCallback: check.verify),
+            check
+        )
     }
 }

@@ -4,7 +4,7 @@ package struct PeerIdentity: Hashable, Sendable {
     package var remoteAddress: String?
     /// The peer's port, nil on a unix socket.
     package var remotePort: Int?
-    /// The client certificate and the chain that verified it, DER, leaf first; empty when there was none.
+    /// The certificates that the client has sent, DER, leaf first; empty when there were none.
     package var certificates: [[UInt8]]
 
     /// An identity; tests make their own.

@@ -48,7 +48,7 @@ extension TransportError: CustomStringConvertible {
     /// The code, message and cause in one line. For `bindFailed` it is only the message, which is complete.
     package var description: String {
         if self.code == .bindFailed { return self.message }
-        if let text = self.dialFailure { return text }
+        if let text = self.dialFailure ?? self.tlsFailure { return text }
         return self.cause.map { "\(self.code.rawValue): \(self.message): \($0)" }
             ?? "\(self.code.rawValue): \(self.message)"
     }

@@ -55,7 +55,8 @@ final class ProxyHandshake: ChannelInboundHandler, RemovableChannelHandler {
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         switch TransportError(.connectFailed, "", cause: error).handshakeProblem {
         case .plainText?: self.fail("speaks HTTP, not HTTPS: begin its URL with http://", context)
-        case .untrustedCertificate?: self.fail("has a certificate that this machine does not trust", context)
+        case .untrustedCertificate(let reason)?:
+            self.fail("has a certificate that this machine does not trust: \(reason)", context)
         case nil: self.fail("failed: \(error)", context)
         }
     }

@@ -3,14 +3,13 @@ internal import Linux
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
-internal import NIOSSL
 internal import Synchronization
 
 /// The event loop side of a server: listeners, accepted connections and the end of both. State: `Mutex`.
 final class HTTPServerCore: Sendable {
     private struct State {
         var listeners: [(channel: any Channel, address: HTTPEndpoint)] = []
-        var tls: RenewableContext?
+        var tls: ServerTLS?
     }
 
     private static let backlog: Int32 = 1024
@@ -39,7 +38,7 @@ final class HTTPServerCore: Sendable {
         self.acceptsUnverifiedClients = tls?.clientCertificates == .unverified
         self.dispatcher = RequestDispatcher(handler: handler)
         self.connections = ConnectionRegistry(limits, logger: logger)
-        self.state = Mutex(State(tls: try tls.map(Self.context)))
+        self.state = Mutex(State(tls: try tls.map(ServerTLS.init)))
     }
 
     var boundAddresses: [HTTPEndpoint] {
@@ -47,12 +46,8 @@ final class HTTPServerCore: Sendable {
     }
 
     func reload(tls: TLSServerConfiguration) throws {
-        let context = try Self.context(tls)
-        self.state.withLock { $0.tls = context }
-    }
-
-    private static func context(_ tls: TLSServerConfiguration) throws -> RenewableContext {
-        try RenewableContext(tls.certificate) { try tls.makeContext() }
+        let new = try ServerTLS(tls)
+        self.state.withLock { $0.tls = new }
     }
 
     // MARK: Listening
@@ -122,15 +117,8 @@ final class HTTPServerCore: Sendable {
             peer: peer
         )
         let pipeline = channel.pipeline.syncOperations
-        if let tls = self.state.withLock({ $0.tls }) {
-            try pipeline.addHandler(self.makeTLSHandler(tls.current))
-        }
-        try pipeline.addHandler(ProtocolSelector(server: context))
-    }
-
-    private func makeTLSHandler(_ context: NIOSSLContext) -> NIOSSLServerHandler {
-        guard self.acceptsUnverifiedClients else { return NIOSSLServerHandler(context: context) }
-        return NIOSSLServerHandler(context: context) { _, verdict in verdict.succeed(.certificateVerified) }
+        let handshake = try self.state.withLock { $0.tls }?.begin(in: pipeline, logger: self.logger)
+        try pipeline.addHandler(ProtocolSelector(server: context, handshake: handshake))
     }
 
     // MARK: Running

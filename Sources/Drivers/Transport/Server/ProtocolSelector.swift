@@ -16,12 +16,14 @@ final class ProtocolSelector: ChannelInboundHandler, RemovableChannelHandler {
     private static let decisiveBytes = 16
 
     private var server: ServerConnectionContext
+    private let handshake: ServerTLS.Handshake?
     private var pending = ByteBuffer()
     private var timer: Scheduled<Void>?
     private var isDecided = false
 
-    init(server: ServerConnectionContext) {
+    init(server: ServerConnectionContext, handshake: ServerTLS.Handshake?) {
         self.server = server
+        self.handshake = handshake
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
@@ -47,7 +49,8 @@ final class ProtocolSelector: ChannelInboundHandler, RemovableChannelHandler {
         switch event {
         case let event as TLSUserEvent:
             guard case .handshakeCompleted(let name) = event else { break }
-            self.server.peer.certificates = Self.peerCertificates(context)
+            let tls = try? context.pipeline.syncOperations.handler(type: NIOSSLServerHandler.self)
+            self.server.peer.certificates = tls.flatMap { self.handshake?.clientChain(of: $0) } ?? []
             if !self.server.peer.certificates.isEmpty, !self.server.acceptsUnverifiedClients {
                 self.server.connection.didAuthenticate()
             }
@@ -142,12 +145,5 @@ final class ProtocolSelector: ChannelInboundHandler, RemovableChannelHandler {
             [watch, encoder, decoder, validator, handler],
             position: .after(self)
         )
-    }
-
-    private static func peerCertificates(_ context: ChannelHandlerContext) -> [[UInt8]] {
-        guard let tls = try? context.pipeline.syncOperations.handler(type: NIOSSLServerHandler.self),
-            let certificate = tls.peerCertificate, let der = try? certificate.toDERBytes()
-        else { return [] }
-        return [der]
     }
 }

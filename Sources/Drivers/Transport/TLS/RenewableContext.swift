@@ -22,6 +22,12 @@ final class RenewableContext: Sendable {
     /// The version of the certificate that new connections present.
     var version: Int { self.certificate?.version ?? 0 }
 
+    /// Makes the context anew, which then has other keys for its session tickets.
+    func replace() {
+        guard let context = try? self.make() else { return }
+        self.state.withLock { $0.context = context }
+    }
+
     var current: NIOSSLContext {
         let version = self.version
         return self.state.withLock { state in

@@ -1,9 +1,24 @@
+internal import Certificates
 internal import NIOCore
 internal import NIOSSL
 
 extension TLSClientConfiguration {
+    /// Returns the verifier of the server's certificate; nil if any is trusted. Throws `TransportError.badCredentials`.
+    func makeVerifier() throws -> CertificateVerifier? {
+        var roots: CertificatePool
+        switch self.trust {
+        case .anyone: return nil
+        case .system: roots = SystemCertificates.pool()
+        case .authorities(let pem): roots = try CertificatePool(bundle: pem)
+        case .systemAnd(let pem):
+            roots = SystemCertificates.pool()
+            roots.add(try CertificatePool(bundle: pem))
+        }
+        return CertificateVerifier(trusting: roots, for: .server)
+    }
+
     /// The configuration in NIOSSL's terms. Parses certificates; throws `TransportError.badCredentials`.
-    /// It checks only who has signed the server's certificate: `ServerNameCheck` must follow it in the pipeline.
+    /// Unless any server is trusted, it trusts none by itself, and leaves that to a `ServerCertificateCheck`.
     func makeContext(version: HTTPClientOptions.Version) throws -> NIOSSLContext {
         do {
             var configuration = TLSConfiguration.makeClientConfiguration()
@@ -17,16 +32,9 @@ extension TLSClientConfiguration {
                 case .http2: ["h2"]
                 case .negotiated: ["h2", "http/1.1"]
                 }
-            switch self.trust {
-            case .system: break
-            case .systemAnd(let pem):
-                configuration.additionalTrustRoots = [
-                    .certificates(try NIOSSLCertificate.fromPEMBytes(Array(pem.utf8)))
-                ]
-            case .authorities(let pem):
-                configuration.trustRoots = .certificates(try NIOSSLCertificate.fromPEMBytes(Array(pem.utf8)))
-            case .anyone: configuration.certificateVerification = .none
-            }
+            configuration.trustRoots = .certificates([])
+            if case .anyone = self.trust { configuration.certificateVerification = .none }
+            configuration.allowKeysOfGo()
             let renewed = self.certificate?.current
             if let certificateChainPEM = renewed?.chainPEM ?? self.certificateChainPEM,
                 let privateKeyPEM = renewed?.privateKeyPEM ?? self.privateKeyPEM, !certificateChainPEM.isEmpty

@@ -22,11 +22,12 @@ extension TLSServerConfiguration {
             case .unverified, .optional: configuration.certificateVerification = .optionalVerification
             case .required: configuration.certificateVerification = .noHostnameVerification
             }
+            configuration.allowKeysOfGo()
+            // These only tell the client which CAs are accepted. `ServerTLS` verifies its certificate.
             if let clientCAPEM = self.clientCAPEM {
                 configuration.trustRoots = .certificates(try NIOSSLCertificate.fromPEMBytes(Array(clientCAPEM.utf8)))
                 configuration.sendCANameList = true
-            } else if self.clientCertificates != .none {
-                // Without a client CA no client can be verified; the system's CAs are not meant for clients.
+            } else {
                 configuration.trustRoots = .certificates([])
             }
             return try NIOSSLContext(configuration: configuration)

@@ -104,9 +104,8 @@ final class RetryingTransport: APITransport {
 extension ClientError {
     fileprivate init(_ error: TransportError, server: String) {
         switch (error.handshakeProblem, error.code) {
-        case (.untrustedCertificate, _):
-            let flaw = "has expired, is for another name, or is not from the configured CA"
-            self.init(.invalidConfiguration, "the certificate of \(server) \(flaw)")
+        case (.untrustedCertificate(let reason), _):
+            self.init(.invalidConfiguration, "the certificate of \(server) is not trusted: \(reason)")
         case (.plainText, _), (_, .badCredentials): self.init(.invalidConfiguration, server, cause: error)
         case (_, .connectFailed), (_, .refused): self.init(.unreachable, server, cause: error)
         default: self.init(.interrupted, server, cause: error)

@@ -19,7 +19,7 @@ extension StoreMember {
             let certificate = context.peer.certificates.first
         else { return nil }
         do {
-            let name = try PeerCertificate(der: certificate).commonName
+            let name = try X509Certificate(der: certificate).commonName
             return name.isEmpty ? nil : AuthStamp(user: name, revision: self.auth.book.revision)
         } catch {
             return nil

@@ -55,7 +55,7 @@ extension NodeStatus {
 
     /// Returns the steps for both clocks if a member is silent because a certificate seems invalid to either side.
     private static func clockSteps(for member: Member) -> [RemedyStep] {
-        let reasons = ["CERTIFICATE_EXPIRED", "CERTIFICATE_VERIFY_FAILED"]
+        let reasons = ["certificate has expired or is not yet valid", "remote error: tls: "]
         return reasons.contains { member.failure?.contains($0) == true } ? Self.setClocks(hereAndOn: member.name) : []
     }
 

@@ -152,7 +152,7 @@ package struct StatusSurvey: Sendable {
             let skew = status.clockSkewSeconds?.magnitude ?? 0
             let isClockRight = skew <= ServerGreeting.clockSkewSecondsMax
             status.distrustsServer =
-                isClockRight && (error as? TransportError)?.handshakeProblem == .untrustedCertificate
+                isClockRight && (error as? TransportError)?.isDistrust == true
         }
         if !self.options.isWorker {
             status.storeQuotaBytes = self.options.builtInStoreQuotaBytes

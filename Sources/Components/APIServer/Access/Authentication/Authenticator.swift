@@ -8,7 +8,7 @@ internal import Transport
 struct Authenticator: Sendable {
     let clock: any WallClock
     /// The verifier of client certificates; nil if the server accepts none.
-    let certificates: Replaceable<ClientCertificateVerifier>?
+    let certificates: Replaceable<CertificateVerifier>?
     /// The front proxy authenticator; nil if no proxy is trusted.
     let proxy: ProxyAuthenticator?
     let tokens: TokenVerifiers
@@ -29,11 +29,10 @@ struct Authenticator: Sendable {
     /// Returns the request's user. Throws if its credentials are invalid, or missing on a path that requires them.
     func authenticate(_ request: ServerRequest, peer: PeerIdentity) async throws -> User {
         if let proxy, let user = proxy.user(of: request, peer, now: self.clock.now()) { return user }
-        let certificate = peer.certificates.first
-        if let certificate, let user = self.user(ofCertificate: certificate) { return user }
+        if !peer.certificates.isEmpty, let user = self.user(ofChain: peer.certificates) { return user }
         if let token = Self.bearerToken(request.headers) { return try await self.tokens.verify(token).user }
         if let token = try WebSocketToken.find(in: request.headers) { return try await self.tokens.verify(token).user }
-        guard certificate == nil, self.anonymousPaths?.contains(request.info.path) ?? true else {
+        guard peer.certificates.isEmpty, self.anonymousPaths?.contains(request.info.path) ?? true else {
             throw StatusError.unauthorized()
         }
         return .anonymous
@@ -50,14 +49,14 @@ struct Authenticator: Sendable {
 
     /// Returns the user of a client certificate. It is verified for every request, because it may have expired, or its
     /// CA may no longer be trusted, since the connection was made.
-    private func user(ofCertificate der: [UInt8]) -> User? {
+    private func user(ofChain chain: [[UInt8]]) -> User? {
         let now = self.clock.now()
-        guard let certificate = self.certificates?.value.verify(der: der, at: now), !certificate.commonName.isEmpty,
-            certificate.userUIDs.count <= 1, certificate.userUIDs != [""]
+        guard let certificate = try? self.certificates?.value.verify(chain, at: now), !certificate.commonName.isEmpty,
+            certificate.subject.userUIDs.count <= 1, certificate.subject.userUIDs != [""]
         else { return nil }
         self.expiries.record(certificate.notAfter - now)
         var user = User(name: certificate.commonName, groups: certificate.organizations)
-        user.uid = certificate.userUIDs.first ?? ""
+        user.uid = certificate.subject.userUIDs.first ?? ""
         user.extra[User.credentialID] = ["X509SHA256=" + certificate.fingerprint]
         if !user.groups.contains(User.authenticatedGroup) { user.groups.append(User.authenticatedGroup) }
         return user

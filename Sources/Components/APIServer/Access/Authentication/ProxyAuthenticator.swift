@@ -5,7 +5,7 @@ internal import Transport
 /// Authenticates requests by the headers of a front proxy that presents a trusted client certificate.
 struct ProxyAuthenticator: Sendable {
     private let configuration: ProxyAuthentication
-    let authorities: Replaceable<ClientCertificateVerifier>
+    let authorities: Replaceable<CertificateVerifier>
 
     /// - Throws: `ConfigurationError` if any holder of a client certificate could pass for the proxy.
     init(_ configuration: ProxyAuthentication, clientAuthoritiesPEM: String?) throws {
@@ -17,7 +17,7 @@ struct ProxyAuthenticator: Sendable {
             )
         }
         self.configuration = configuration
-        self.authorities = Replaceable(try ClientCertificateVerifier(authoritiesPEM: configuration.authorityPEM))
+        self.authorities = Replaceable(try CertificateVerifier(clientAuthoritiesPEM: configuration.authorityPEM))
     }
 
     /// Returns the user named in the headers; nil if there is none or the peer is not a trusted proxy.
@@ -25,8 +25,8 @@ struct ProxyAuthenticator: Sendable {
         let headers = request.headers
         let configuration = self.configuration
         guard let name = configuration.usernameHeaders.lazy.compactMap({ headers.first($0.lowercased()) }).first,
-            !name.isEmpty, let der = peer.certificates.first,
-            let certificate = self.authorities.value.verify(der: der, at: now),
+            !name.isEmpty, !peer.certificates.isEmpty,
+            let certificate = try? self.authorities.value.verify(peer.certificates, at: now),
             configuration.allowedNames.isEmpty || configuration.allowedNames.contains(certificate.commonName)
         else { return nil }
         var user = User(name: name, groups: configuration.groupHeaders.flatMap { headers.all($0.lowercased()) })

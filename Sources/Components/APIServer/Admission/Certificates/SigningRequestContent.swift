@@ -31,7 +31,7 @@ enum SigningRequestContent {
             _ = try CertificateRequest(pem: text)
             return nil
         } catch {
-            return error.code == .wrongSignature ? "x509: ECDSA verification failure" : "asn1: structure error"
+            return error.code == .badSignature ? error.reason : "asn1: structure error"
         }
     }
 
@@ -41,7 +41,7 @@ enum SigningRequestContent {
         if let other = types.first(where: { $0 != Self.certificateType }) {
             return "only CERTIFICATE PEM blocks are allowed, found \(GoQuote.quote(other))"
         }
-        guard (try? PeerCertificate(pem: text)) != nil else { return "x509: malformed certificate" }
+        guard (try? X509Certificate(pem: text)) != nil else { return "x509: malformed certificate" }
         return nil
     }
 }

@@ -36,14 +36,9 @@ extension RegistryConnection {
             let line = isRegistry ? #"server = "http://\#(place)""# : #"[host."http://\#(place)"]"#
             let text = "\(self.reference): \(place) speaks HTTP, not HTTPS; say so in \(settings): \(line)"
             return RuntimeError(.failedPrecondition, text)
-        case .untrustedCertificate?:
-            // The settings do not apply to a token service or the target of a redirect.
-            let remedy =
-                url.origin == self.host.root.origin
-                ? "set its CA in \(settings): ca = \"FILE.pem\"" : "add its CA to those that the machine trusts"
-            let text =
-                "\(self.reference): the certificate of \(place) is not trusted (unknown authority, expired, or for "
-                + "another name); \(remedy)"
+        case .untrustedCertificate(let reason)?:
+            let remedy = reason.code == .unknownAuthority ? "; set its CA in \(settings): ca = \"FILE.pem\"" : ""
+            let text = "\(self.reference): the certificate of \(place) is not trusted: \(reason)\(remedy)"
             return RuntimeError(.failedPrecondition, text)
         case nil: break
         }

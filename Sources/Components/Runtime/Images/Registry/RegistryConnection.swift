@@ -142,7 +142,9 @@ final class RegistryConnection: BlobSource {
             if let client = state.clients[url.origin] { return client }
             var options = HTTPClientOptions(proxy: try ProxySettings.current.proxy(for: url))
             options.version = .negotiated
-            let own = url.origin == self.host.root.origin ? self.host.tls : TLSClientConfiguration()
+            // As in containerd, the registry's CA also counts for its token service and its blob store.
+            let others = self.host.tls.trust
+            let own = url.origin == self.host.root.origin ? self.host.tls : TLSClientConfiguration(trust: others)
             let tls = url.isSecure ? own : nil
             let client = try HTTPClient(endpoint: url.endpoint, tls: tls, options: options, logger: self.logger)
             state.clients[url.origin] = client

@@ -3,41 +3,41 @@ import Foundation
 import Identity
 import Testing
 
-@Suite struct ClientCertificateVerifierTests {
+@Suite struct CertificateVerifierTests {
     private static let now = Instant(nanosecondsSinceEpoch: 1_800_000_000_000_000_000)
 
     @Test func believesOnlyItsAuthoritiesAndOnlyInTime() throws {
         let own = try CertificateAuthority(commonName: "own", now: Self.now, validity: .seconds(100_000))
         let foreign = try CertificateAuthority(commonName: "own", now: Self.now, validity: .seconds(100_000))
-        let verifier = try ClientCertificateVerifier(authoritiesPEM: own.certificatePEM)
-        #expect(verifier.verify(der: try Self.client(of: own), at: Self.now)?.commonName == "jane")
-        #expect(verifier.verify(der: try Self.client(of: foreign), at: Self.now) == nil)
-        #expect(verifier.verify(der: try Self.client(of: own), at: Self.now + .seconds(5000)) == nil)
-        #expect(verifier.verify(der: [1, 2, 3], at: Self.now) == nil)
+        let verifier = try CertificateVerifier(clientAuthoritiesPEM: own.certificatePEM)
+        #expect((try? verifier.verify([Self.client(of: own)], at: Self.now))?.commonName == "jane")
+        #expect((try? verifier.verify([Self.client(of: foreign)], at: Self.now)) == nil)
+        #expect((try? verifier.verify([Self.client(of: own)], at: Self.now + .seconds(5000))) == nil)
+        #expect((try? verifier.verify([[1, 2, 3]], at: Self.now)) == nil)
     }
 
     @Test func whatWasBelievedIsStillHeldAgainstTheTime() throws {
         let authority = try CertificateAuthority(commonName: "own", now: Self.now, validity: .seconds(100_000))
-        let verifier = try ClientCertificateVerifier(authoritiesPEM: authority.certificatePEM)
+        let verifier = try CertificateVerifier(clientAuthoritiesPEM: authority.certificatePEM)
         var der = try Self.client(of: authority)
-        for _ in 0..<2 { #expect(verifier.verify(der: der, at: Self.now)?.commonName == "jane") }
-        #expect(verifier.verify(der: der, at: Self.now + .seconds(3601)) == nil)
-        #expect(verifier.verify(der: der, at: Self.now + .seconds(-7200)) == nil)
+        for _ in 0..<2 { #expect((try? verifier.verify([der], at: Self.now))?.commonName == "jane") }
+        #expect((try? verifier.verify([der], at: Self.now + .seconds(3601))) == nil)
+        #expect((try? verifier.verify([der], at: Self.now + .seconds(-7200))) == nil)
         // The last byte belongs to the signature.
         der[der.count - 1] ^= 1
-        #expect(verifier.verify(der: der, at: Self.now) == nil)
+        #expect((try? verifier.verify([der], at: Self.now)) == nil)
     }
 
     @Test func authoritiesVouchOnlyInTheirOwnTime() throws {
         let key = try CertificateAuthority(commonName: "own", now: Self.now, validity: .seconds(7200))
-        let verifier = try ClientCertificateVerifier(authoritiesPEM: key.certificatePEM)
+        let verifier = try CertificateVerifier(clientAuthoritiesPEM: key.certificatePEM)
         let der = try Self.client(of: key, validity: .seconds(100_000))
-        #expect(verifier.verify(der: der, at: Self.now)?.commonName == "jane")
-        #expect(verifier.verify(der: der, at: Self.now + .seconds(7201)) == nil)
+        #expect((try? verifier.verify([der], at: Self.now))?.commonName == "jane")
+        #expect((try? verifier.verify([der], at: Self.now + .seconds(7201))) == nil)
     }
 
     @Test func noAuthorityIsNoAnswer() {
-        #expect(throws: IdentityError.self) { try ClientCertificateVerifier(authoritiesPEM: "") }
+        #expect(throws: CertificateError.self) { try CertificateVerifier(clientAuthoritiesPEM: "") }
     }
 
     private static func client(

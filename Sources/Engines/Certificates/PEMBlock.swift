@@ -1,7 +1,3 @@
-internal import Core
-internal import SwiftASN1
-internal import X509
-
 /// One block of a PEM text (RFC 7468). As in Go, the parser skips other text and malformed blocks.
 package struct PEMBlock: Hashable, Sendable {
     /// The label of its first and last line: `CERTIFICATE`.
@@ -43,9 +39,8 @@ package struct PEMBlock: Hashable, Sendable {
     }
 
     /// True if the block is a CA certificate; nil if it is not a certificate.
-    package var isAuthority: Bool? {
-        guard let certificate = try? Certificate(derEncoded: self.bytes) else { return nil }
-        guard case .isCertificateAuthority = try? certificate.extensions.basicConstraints else { return false }
-        return true
-    }
+    package var isAuthority: Bool? { (try? X509Certificate(der: self.bytes))?.isAuthority }
+
+    /// True if Go would look for a certificate in this block.
+    var isCertificate: Bool { self.label == "CERTIFICATE" && !self.hasHeaders }
 }

@@ -1,0 +1,18 @@
+import Foundation
+import Testing
+
+/// Compares verdicts and names with those of Go's `crypto/x509`.
+struct OracleTests {
+    /// `chains.jsonl.xz` is the output of `go run . chains 1 1000` in `Oracle`, with Go 1.26.3.
+    @Test func verdictsAreThoseOfGo() throws {
+        let (process, output) = (Process(), Pipe())
+        let recorded = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "chains.jsonl.xz")
+        process.executableURL = URL(filePath: "/usr/bin/xz")
+        process.arguments = ["--decompress", "--stdout", recorded.path]
+        process.standardOutput = output
+        try process.run()
+        let cases = try OracleCase.all(in: output.fileHandleForReading.readDataToEndOfFile())
+        #expect(cases.count == 1000)
+        #expect(cases.compactMap(\.difference) == [])
+    }
+}
