@@ -23,7 +23,7 @@ extension CertificateAuthority {
         guard peer.commonName == profile.commonName, peer.organizations == profile.organizations,
             Set(peer.dnsNames) == Set(profile.dnsNames), Set(peer.ipAddresses) == Set(profile.ipAddresses)
         else { return .otherNames }
-        guard let own = try? X509Certificate(pem: self.certificatePEM), peer.issuer == own.subject,
+        guard let own = try? X509Certificate(pem: self.certificatePEM), peer.issuer.der == own.subject.der,
             peer.isSigned(by: own)
         else { return .otherAuthority }
         if now < peer.notBefore { return .notYetValid }

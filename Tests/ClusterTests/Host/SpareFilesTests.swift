@@ -54,7 +54,7 @@ struct SpareFilesTests {
         #expect(saved.spare.text == "--node-name=two\n")
     }
 
-    @Test(arguments: [false, true]) func aLostCopyOfTheKeysIsWrittenAgainUnlessItIsOutdated(rotates: Bool) throws {
+    @Test(arguments: [false, true]) func aLostCopyOfTheKeysIsWrittenAgainAndUpToDate(rotates: Bool) throws {
         let fixture = try BackupFixture()
         defer { withExtendedLifetime(fixture) {} }
         let options = try fixture.options()
@@ -69,7 +69,7 @@ struct SpareFilesTests {
             try keys.write(to: spare.directory)
         }
         try keeper.pass()
-        #expect(Files.exists(spare.file.path) == !rotates)
+        #expect(spare.file.text == keys.json)
     }
 
     @Test func damagedSettingsAreNeverUsed() throws {

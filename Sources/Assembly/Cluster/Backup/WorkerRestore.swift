@@ -47,8 +47,8 @@ struct WorkerRestore {
         let root = ClusterLayout.volumes(in: directory)
         let volumes = try VolumeRestoration(from: file, of: name, into: root, replaces: self.replaces)
         let nodeToStop = self.replaces && !volumes.present.isEmpty ? installed : nil
-        if let warning = DataDiskRecord(dataDirectory: directory).warning { try self.confirm(warning) }
-        if nodeToStop != nil { try self.confirmReplacing(on: name) }
+        let stopWarning = nodeToStop == nil ? nil : Self.stopWarning(for: name)
+        try self.confirm([DataDiskRecord(dataDirectory: directory).warning, stopWarning].compactMap(\.self))
         defer { volumes.discardStaged() }
         try await volumes.stage(console: self.console)
         let wasRunning = nodeToStop.flatMap { ProcessLock.holder(path: ClusterLayout($0).pidFile) } != nil
@@ -77,12 +77,13 @@ struct WorkerRestore {
         try await ServiceUnit(nodeToStop)?.takeOver(console: self.console, logger: self.logger)
     }
 
-    private func confirmReplacing(on node: String) throws {
-        try self.confirm("This stops \(node) with its pods, and takes its volumes back to the backup.")
+    private static func stopWarning(for node: String) -> String {
+        "This stops \(node) with its pods, and takes its volumes back to the backup."
     }
 
-    private func confirm(_ announcement: String) throws {
-        self.console.line(announcement)
+    private func confirm(_ warnings: [String]) throws {
+        guard !warnings.isEmpty else { return }
+        for warning in warnings { self.console.line(warning) }
         try self.confirmation.ask(self.console, refusal: "nothing was changed")
     }
 
@@ -95,7 +96,7 @@ struct WorkerRestore {
 
     /// Runs the command on a local node.
     private func run(on node: LocalNode) async throws {
-        if self.replaces { try self.confirmReplacing(on: node.name) }
+        if self.replaces { try self.confirm([Self.stopWarning(for: node.name)]) }
         let arguments =
             ["restore", Files.absolute(self.path), "--force", "--data-dir", node.options.dataDirectory]
             + (self.keyFile.map { ["--key-file", Files.absolute($0)] } ?? [])

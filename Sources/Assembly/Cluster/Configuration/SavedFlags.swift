@@ -7,7 +7,7 @@ struct SavedFlags: Sendable {
 
     init(dataDirectory: String) { self.dataDirectory = dataDirectory }
 
-    private var file: CheckedFile { CheckedFile(path: "\(self.dataDirectory)/node-flags") }
+    var file: CheckedFile { CheckedFile(path: "\(self.dataDirectory)/node-flags") }
     /// Without its settings, a node would start as a new cluster by itself.
     var spare: CheckedFile { CheckedFile(path: self.file.path + ".spare") }
     private var applied: SavedLines { SavedLines(path: "\(self.dataDirectory)/node-flags.applied") }

@@ -20,7 +20,8 @@ struct DataDiskRecord: Sendable {
     let dataDirectory: String
 
     /// The file that tells a node that was set up while its disk was away from the node on that disk.
-    private var mark: String { "\(self.dataDirectory)/node-flags.\(Self.withoutDisk)" }
+    private var mark: String { "\(self.flagsPath).\(Self.withoutDisk)" }
+    private var flagsPath: String { SavedFlags(dataDirectory: self.dataDirectory).file.path }
 
     /// The record; nil if there is none for this data directory.
     private var entry: Entry? {
@@ -40,7 +41,8 @@ struct DataDiskRecord: Sendable {
             return self.mountPoint == entry.mountPoint || Files.exists(self.mark) ? nil : self.returnedDisk
         }
         // The directory's marker is no sign of a node, since a restore or a join that fails leaves one behind.
-        let hasNode = ["pki", "pki.spare", "node-flags"].contains { Files.exists("\(self.dataDirectory)/\($0)") }
+        let keys = SpareKeys(directory: ClusterLayout.pki(in: self.dataDirectory))
+        let hasNode = [keys.directory, keys.file.path, self.flagsPath].contains(where: Files.exists)
         // An outdated copy may lie below the mount point, from before the data were moved to their disk.
         guard !hasNode || self.mountPoint == "/" else { return nil }
         let anew = "run `martlet restore` or `martlet join`; to start with what is there, remove \(Self.file.path)"

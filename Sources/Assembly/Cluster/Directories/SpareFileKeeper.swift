@@ -6,15 +6,13 @@ internal import Logging
 struct SpareFileKeeper {
     /// Each copy, with the text that it had when it was last sound.
     private var copies: [(file: CheckedFile, text: String?)]
-    private let keys: SpareKeys
     private let logger: Logger
 
     /// Reads the copies as they are now.
     init(_ options: ClusterOptions, logger: Logger) {
-        self.keys = SpareKeys(directory: ClusterLayout(options).pki)
         let files = [
             SavedFlags(dataDirectory: options.dataDirectory).spare,
-            self.keys.file,
+            SpareKeys(directory: ClusterLayout(options).pki).file,
             WorkerIdentity(options: options, logger: logger).spare,
         ]
         self.copies = files.map { ($0, $0.text) }
@@ -27,8 +25,6 @@ struct SpareFileKeeper {
             if let text = file.text {
                 self.copies[index].text = text
             } else if let former {
-                // The other copies are written with each change. That of the keys follows one only while it is sound.
-                if file.path == self.keys.file.path, self.keys.isOutdated(former) { continue }
                 try file.write(former)
                 self.logger.warning("a lost or damaged copy was written again", metadata: [LogKey.path: "\(file.path)"])
             }

@@ -79,7 +79,7 @@ struct MemberRebuild: Sendable {
     func watch(_ member: StoreMember) async throws {
         while true {
             try await self.clock.tick(every: NodeComponents.followInterval)
-            guard member.hasDamagedValues else { continue }
+            if member.damagedKeys.isEmpty { continue }
             let others = await self.surveyOthers()
             let sound = others.filter(\.isSound).map(\.name)
             await member.resign { sound.contains($0.name) }

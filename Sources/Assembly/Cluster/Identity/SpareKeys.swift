@@ -23,22 +23,11 @@ struct SpareKeys: Sendable {
         if let text = self.file.text { try SpareKeys(directory: directory).file.write(text) }
     }
 
-    /// Takes over the files that Martlet has just changed. A control plane that has never served gets no copy.
+    /// Takes over the files that Martlet has just changed. If the copy is lost, it takes over the others as well.
     func follow(_ change: (inout SharedKeys) -> Void) throws {
-        guard var keys = self.keys else { return }
+        guard var keys = self.keys ?? (try? SharedKeys(directory: self.directory)) else { return }
         change(&keys)
         try self.file.write(keys.json)
-    }
-
-    /// True if a file has been added or edited since the copy had this text, as by a rotation.
-    func isOutdated(_ text: String) -> Bool {
-        guard let former = SharedKeys(json: text), let keys = try? SharedKeys(directory: self.directory) else {
-            return false
-        }
-        return keys.files.contains { name, content in
-            guard let copy = former.files[name] else { return true }
-            return content != copy && !RestorableFile.isDamaged(Array(content.utf8), copyOf: Array(copy.utf8))
-        }
     }
 
     /// Puts back the files that are lost or damaged, and logs each.

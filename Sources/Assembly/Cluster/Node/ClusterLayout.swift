@@ -18,7 +18,7 @@ package struct ClusterLayout: Hashable, Sendable {
     }
 
     /// Keys and certificates.
-    package var pki: String { "\(self.dataDirectory)/pki" }
+    package var pki: String { Self.pki(in: self.dataDirectory) }
     /// The store's EncryptionConfiguration, including the keys; readable by root only.
     package var encryption: String { "\(self.pki)/encryption.yaml" }
     /// The store's log and state.
@@ -93,6 +93,9 @@ package struct ClusterLayout: Hashable, Sendable {
     var accessLog: String { "\(self.dataDirectory)/ingress/access.log" }
     /// The API server's audit log.
     package var auditLog: String { "\(self.dataDirectory)/audit/audit.log" }
+
+    /// Returns the `pki` of a data directory.
+    static func pki(in directory: String) -> String { "\(directory)/pki" }
 
     /// Returns the `volumes` of a data directory.
     static func volumes(in directory: String) -> String { "\(directory)/volumes" }

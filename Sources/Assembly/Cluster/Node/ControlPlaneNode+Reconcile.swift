@@ -85,7 +85,7 @@ extension ControlPlaneNode {
             }
             guard let member = self.store.member else { return }
             let others = member.members.filter { $0.id != member.memberID }
-            await Self.attempt(logger) { try StoreMembership.save(others, in: self.layout) }
+            await Self.attempt(logger) { try self.saveOthers(of: member) }
             self.store.formerMembers = nodes.list().filter { !member.members.contains(where: $0.runs) }
                 .compactMap { $0.storePeer(port: self.options.storePort) }
             await Self.attempt(logger) {

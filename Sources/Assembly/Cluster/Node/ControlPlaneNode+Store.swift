@@ -30,6 +30,8 @@ final class EmbeddedStore: Sendable {
 }
 
 extension ControlPlaneNode {
+    typealias Body = @Sendable (StoreMember) async throws -> Void
+
     private static let voterPollInterval = Duration.milliseconds(20)
 
     private var rebuild: MemberRebuild {
@@ -38,22 +40,31 @@ extension ControlPlaneNode {
 
     /// Opens the store and runs `body` once it has a quorum; returns or throws when either ends. A damaged store is
     /// rebuilt from its peers where that is safe. Any other `StoreFault` is recorded for `martlet status`.
-    func withStore(_ body: @escaping @Sendable (StoreMember) async throws -> Void) async throws {
+    func withStore(_ body: @escaping Body) async throws {
         let record = StoreRecord(self.layout)
         while true {
+            var damagedKey: String?
             do {
-                return try await self.runStore { member in
+                return try await self.runStore(noting: &damagedKey) { member in
                     record.lastFault = nil
                     try await body(member)
                 }
             } catch {
-                guard let fault = StoreFault(error, wasForced: self.options.forcesNewCluster) else { throw error }
+                let reported = StoreFault(error, wasForced: self.options.forcesNewCluster)
+                guard let fault = reported ?? self.fault(ofDamaged: damagedKey) else { throw error }
                 if case .damaged(let cause, _) = fault, try await self.rebuildStore(because: cause) { continue }
                 await Self.attempt(self.logger) { try record.noteIfFinal(fault) }
                 record.lastFault = fault
                 throw BootstrapError(.file, await fault.finding(self.options, logger: self.logger))
             }
         }
+    }
+
+    /// Blames a damaged value for a start that has failed, since nobody can replace it through this node.
+    private func fault(ofDamaged key: String?) -> StoreFault? {
+        let isOrdinaryStop = Task.isCancelled && self.process.board.supervisor.hasStarted
+        guard let key, !isOrdinaryStop else { return nil }
+        return .damaged("the value of \(key.debugDescription) is damaged, and a start needs it")
     }
 
     /// Returns false if the store has not been rebuilt. A failure is only logged, so that it does not hide the damage.
@@ -68,7 +79,8 @@ extension ControlPlaneNode {
         }
     }
 
-    private func runStore(_ body: @escaping @Sendable (StoreMember) async throws -> Void) async throws {
+    /// - Parameter damagedKey: is set to a key whose value is damaged when the store ends, if there is one.
+    private func runStore(noting damagedKey: inout String?, _ body: @escaping Body) async throws {
         let member = try await self.console.step("store") { try await self.openStore() }
         let record = StoreRecord(self.layout)
         guard [nil, member.clusterID].contains(record.clusterID) else {
@@ -76,6 +88,8 @@ extension ControlPlaneNode {
             throw StoreFault.exchanged
         }
         await Self.attempt(self.logger) { try record.noteOpening(clusterID: member.clusterID) }
+        // A power cut just after the first join must not make this pass for the only control plane.
+        if self.layout.peers.isEmpty { await Self.attempt(self.logger) { try self.saveOthers(of: member) } }
         self.store.set(member)
         let (firstLook, didLook) = AsyncStream.makeStream(of: Void.self)
         let successors = SuccessorWatch(self.identity, member: member, logger: self.logger.of("store"))
@@ -124,16 +138,14 @@ extension ControlPlaneNode {
         peers.cancel()
         await peers.value
         self.store.set(nil)
-        let damagedKey = member.damagedKeys.first
+        damagedKey = member.damagedKeys.first
         await member.shutdown()
-        do {
-            try result?.get()
-        } catch {
-            // Nobody can replace a damaged value through a node that it keeps from starting.
-            let isOrdinaryStop = Task.isCancelled && self.process.board.supervisor.hasStarted
-            guard let damagedKey, !isOrdinaryStop, StoreFault(error, wasForced: false) == nil else { throw error }
-            throw StoreFault.damaged("the value of \(damagedKey.debugDescription) is damaged, and a start needs it")
-        }
+        try result?.get()
+    }
+
+    /// Saves the list of the store's other members.
+    func saveOthers(of member: StoreMember) throws {
+        try StoreMembership.save(member.members.filter { $0.id != member.memberID }, in: self.layout)
     }
 
     /// If the task is cancelled while there is no quorum, the member is shut down at once. The API server's last

@@ -136,18 +136,18 @@ final class ControlPlaneNode: Sendable {
         }
         let server = try APIServer(configuration: configuration, store: store, logger: self.logger.of("apiserver"))
         try await withThrowingTaskGroup(of: Void.self) { group in
-            try await self.console.step("API server") {
-                try await server.bind()
-                group.addPart("API server") { try await self.withVirtualIP { try await server.run() } }
-                // If the Node is damaged, the store must still be served, so that `martlet status` can name it.
-                group.addTask { _ = try await self.readiness.report { member?.hasDamagedValues == true } }
-                // This returns once the API server has answered, because the other task ends only by throwing.
-                try await group.next()
-            }
-            didBegin()
+            // The store is served first, so that `martlet status` can name a damaged value that the API server needs.
             if let member {
                 group.addTask { try await self.supervise("store") { try await self.runStoreServer(member) } }
             }
+            try await self.console.step("API server") {
+                try await server.bind()
+                group.addPart("API server") { try await self.withVirtualIP { try await server.run() } }
+                group.addTask { _ = try await self.readiness.report() }
+                // This returns once the API server has answered, because the other tasks end only by throwing.
+                try await group.next()
+            }
+            didBegin()
             try await group.next()
         }
     }

@@ -14,12 +14,11 @@ struct NodeReadiness: Sendable {
 
     /// Returns the Ready condition that the kubelet last reported, or nil if the Node does not exist yet. Retries until
     /// the API server answers, since it may just have started or the machine may have been suspended.
-    /// - Parameter mayBeUnreadable: true while an error from the API server is to count as no Node.
-    func report(mayBeUnreadable: () -> Bool = { false }) async throws -> CoreV1.NodeCondition? {
+    func report() async throws -> CoreV1.NodeCondition? {
         while true {
             do {
                 return try await self.client.get(CoreV1.Node.self, name: self.name).readyCondition
-            } catch let error as StatusError where error.isNotFound || mayBeUnreadable() {
+            } catch let error as StatusError where error.isNotFound {
                 return nil
             } catch {
                 try await self.clock.sleep(for: Self.pollInterval)

@@ -22,9 +22,6 @@ extension StoreMember {
     /// The revision that this member has applied. It needs no quorum, and so may be behind the cluster's.
     package var appliedRevision: Int64 { self.header().revision }
 
-    /// True while values in this member's state fail their checksums.
-    package var hasDamagedValues: Bool { !self.state.damagedKeys().isEmpty }
-
     /// Makes this member a voter if it is a learner, and gives it these peer URLs. Needs a quorum; throws
     /// `learnerNotReady` until it has caught up.
     package func becomeVoter(peerURLs: [String]) async throws {

@@ -1,3 +1,4 @@
+internal import Certificates
 internal import Core
 internal import NIOCore
 internal import Transport
