@@ -20,10 +20,19 @@ struct PortUsageTests {
     }
 
     @Test func aServerKeepsItsPortWhileItRestarts() {
-        var usage = PortUsage()
+        var usage = PortUsage(after: [:], now: Instant(nanosecondsSinceEpoch: 0))
         let (start, wanted) = (Instant(nanosecondsSinceEpoch: 0), ["22/TCP", "22/UDP"] as Set)
         #expect(usage.answer(for: wanted, listening: ["22/TCP"], now: start) == ["22/TCP": false, "22/UDP": true])
         #expect(usage.answer(for: wanted, listening: [], now: start + .seconds(5))["22/TCP"] == false)
         #expect(usage.answer(for: wanted, listening: [], now: start + PortUsage.holdTime)["22/TCP"] == true)
+    }
+
+    @Test func aPortThatWasUsedBeforeARebootWaitsForItsServer() {
+        let start = Instant(nanosecondsSinceEpoch: 0)
+        let report = ["22/TCP": false, "80/TCP": true]
+        var usage = PortUsage(after: report, now: start)
+        #expect(usage.answer(for: Set(report.keys), listening: [], now: start + PortUsage.holdTime) == report)
+        let later = start + PortUsage.holdTimeAfterStart
+        #expect(usage.answer(for: ["22/TCP"], listening: [], now: later) == ["22/TCP": true])
     }
 }

@@ -127,14 +127,14 @@ struct IngressTranslationTests {
                 addresses: [{type: InternalIP, address: 192.0.2.9}]}}
             """
         )
-        scene.settings.nodes = try LabelSelector("edge")
+        scene.settings.nodes = [try LabelSelector("edge")]
         #expect(scene.translate().whole.addresses == ["192.0.2.9"])
     }
 
     @Test func anIngressIsToldThatNoNodeServesIt() throws {
         var scene = try Scene()
         try scene.ingress("web", "rules: [\(Scene.rule("web.test", Scene.path("/", to: "a")))]")
-        scene.settings.nodes = try LabelSelector("edge")
+        scene.settings.nodes = [try LabelSelector("edge")]
         #expect(scene.translate().problems == ["web": ["NoIngressNode status.loadBalancer"]])
         try scene.add(CoreV1.Node.self, #"metadata: {name: edge, labels: {edge: ""}}"#)
         #expect(scene.translate().problems == ["web": []])

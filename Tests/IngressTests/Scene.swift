@@ -146,7 +146,7 @@ struct Scene {
     @discardableResult
     mutating func pass() -> Outcome {
         let outcome = self.translate()
-        self.claims = HostClaim.configMap(for: outcome.whole.memory.claims)
+        self.claims = HostClaim.configMap(for: outcome.whole.memory.claims, ports: [])
         return outcome
     }
 

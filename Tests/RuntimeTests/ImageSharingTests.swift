@@ -11,18 +11,19 @@ import Transport
     private let old = ImageScene.Image(version: 1)
     private let new = ImageScene.Image(version: 2)
 
-    /// Offers are written as a letter and a version: `c` is a control plane and `w` a worker, in capitals if the name
-    /// is their own and not a copy.
+    /// Offers are written as a letter and a version: `c` is a control plane, `t` a trusted worker and `w` another one,
+    /// in capitals if the name is their own and not a copy.
     @Test(arguments: [
         (ImageSharing.auto, "", "nothing"), (.auto, "C1 W2", "first 1"), (.auto, "W1", "last 1"),
         (.auto, "c1", "last 1"), (.auto, "c1 w1 W2", "last 2"), (.auto, "W1 W2", "conflict"),
         (.auto, "C1 C2 W1", "conflict"), (.trusting, "W1", "first 1"), (.trusting, "w1", "first 1"),
         (.trusting, "C1 W2", "first 1"), (.strict, "W1 c1", "nothing"), (.strict, "C1 W2", "first 1"),
-        (.disabled, "C1", "nothing"),
+        (.strict, "T1 W2", "last 1"), (.strict, "t1", "nothing"), (.disabled, "C1", "nothing"),
     ])
     func theMostTrustedOfferWins(_ mode: ImageSharing, _ offers: String, _ expected: String) throws {
         let offers = offers.split(separator: " ").map { text in
-            let node = ImagePeer(name: "\(text)", endpoint: .unix(path: ""), isControlPlane: text.lowercased() < "w")
+            var node = ImagePeer(name: "\(text)", endpoint: .unix(path: ""), isControlPlane: text.lowercased() < "t")
+            node.isTrusted = text.lowercased() < "w"
             let digest = ImageDigest(of: Array(text.utf8.dropFirst()))
             let name = SharedImageName(digest: digest, isOriginal: text.first?.isUppercase == true)
             return ImageSharing.Offer(node: node, name: name)

@@ -67,7 +67,7 @@ package struct MctlCommand: AsyncParsableCommand {
         } catch let status as ExitCode {
             CurrentProcess.exit(status.rawValue)
         } catch {
-            StandardTerminal().writeError(CommandError.describe(error) + "\n")
+            StandardTerminal().writeError(TerminalStyle.harmless(CommandError.describe(error)) + "\n")
             CurrentProcess.exit((error as? CommandError)?.exitCode ?? 1)
         }
     }

@@ -15,6 +15,8 @@ package struct BalancerAgent: Sendable {
     let logger: Logger
     /// The Service that the nodes' ingress proxies answer for, and a check that this node's is running.
     package var ingress: (service: ObjectKey, isRunning: @Sendable () -> Bool)?
+    /// The ports that are never reported as free.
+    package var ownPorts: [Int] = []
 
     /// An agent that holds addresses on the link of `nodeAddress`. Its client must be allowed to read Services and
     /// EndpointSlices, and to read and patch the Node.

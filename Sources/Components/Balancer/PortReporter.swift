@@ -15,7 +15,8 @@ struct PortReporter {
     private static let tables = ["tcp", "tcp6", "udp", "udp6"]
 
     private let context: BalancerContext
-    private var usage = PortUsage()
+    /// Nil until the first pass.
+    private var usage: PortUsage?
 
     init(_ context: BalancerContext) { self.context = context }
 
@@ -26,7 +27,11 @@ struct PortReporter {
         let listening = Self.tables.flatMap { name in
             PortUsage.listeners(in: Files.line("/proc/net/\(name)") ?? "", isTCP: name.hasPrefix("tcp"))
         }
-        let ports = self.usage.answer(for: wanted, listening: Set(listening), now: agent.clock.steady())
+        let own = agent.ownPorts.flatMap { ["\($0)/TCP", "\($0)/UDP"] }
+        let now = agent.clock.steady()
+        var usage = self.usage ?? PortUsage(after: self.context.node?.balancerPorts ?? [:], now: now)
+        let ports = usage.answer(for: wanted, listening: Set(listening + own), now: now)
+        self.usage = usage
         do {
             try await self.report(ports)
             agent.logger.succeeded(to: "report the node's ports")

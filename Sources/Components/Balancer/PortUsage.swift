@@ -4,14 +4,21 @@ internal import Core
 struct PortUsage {
     /// The time for which a port still counts as used after its listener has gone, so that a server can restart.
     static let holdTime = Duration.seconds(30)
+    /// The same after a start of the node, since the machine's other servers may start much later.
+    static let holdTimeAfterStart = Duration.seconds(300)
 
-    private var usedAt: [String: Instant] = [:]
+    private var heldUntil: [String: Instant]
+
+    /// - Parameter report: the node's last answer before this start.
+    init(after report: [String: Bool], now: Instant) {
+        self.heldUntil = report.filter { !$0.value }.mapValues { _ in now + Self.holdTimeAfterStart }
+    }
 
     /// True for each wanted port that is free.
     mutating func answer(for wanted: Set<String>, listening: Set<String>, now: Instant) -> [String: Bool] {
-        self.usedAt = self.usedAt.filter { now - $0.value < Self.holdTime }
-        for port in wanted.intersection(listening) { self.usedAt[port] = now }
-        return wanted.reduce(into: [:]) { $0[$1] = self.usedAt[$1] == nil }
+        self.heldUntil = self.heldUntil.filter { now < $0.value }
+        for port in wanted.intersection(listening) { self.heldUntil[port] = now + Self.holdTime }
+        return wanted.reduce(into: [:]) { $0[$1] = self.heldUntil[$1] == nil }
     }
 
     /// Returns the listening ports that other machines can reach, from a table such as `/proc/net/tcp6` (proc(5)).

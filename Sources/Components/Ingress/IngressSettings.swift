@@ -9,8 +9,8 @@ package struct IngressSettings: Hashable, Sendable {
     package var httpsPort = 443
     /// Ports that no Gateway may take.
     package var reservedPorts: [ClosedRange<Int>] = []
-    /// The nodes that serve ingress.
-    package var nodes = LabelSelector.everything
+    /// The nodes that serve ingress are those that match any of these.
+    package var nodes = [LabelSelector.everything]
     /// The source of addresses for Gateways that have their own.
     package var gatewayAddresses = GatewayAddressSupply.clusterIPs
     /// The name of a GatewayClass to create once its CRD is installed; nil for none.
@@ -24,4 +24,7 @@ package struct IngressSettings: Hashable, Sendable {
 
     /// Makes the defaults: the usual ports, on all nodes.
     package init() {}
+
+    /// True if a node is among those that serve ingress.
+    package func chooses(_ node: CoreV1.Node) -> Bool { self.nodes.contains { $0.matches(node.metadata.labels) } }
 }

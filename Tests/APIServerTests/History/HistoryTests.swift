@@ -93,7 +93,7 @@ struct HistoryTests {
         }
     }
 
-    @Test func thePastNeedsTheRightsOfThePresentAndEndsAtANamespacesCreation() async throws {
+    @Test func thePastNeedsARightOfItsOwnAndEndsAtANamespacesCreation() async throws {
         try await Self.run { server in
             let (team, rbac) = ("/api/v1/namespaces/team", "/apis/rbac.authorization.k8s.io/v1/namespaces/team")
             try await server.make("/api/v1/namespaces", #"{"metadata":{"name":"team"}}"#)
@@ -107,10 +107,17 @@ struct HistoryTests {
             try await server.make(rbac + "/roles", #"{"metadata":{"name":"r"},"rules":[\#(rule)]}"#)
             let binding = #""roleRef":{"kind":"Role","name":"r"},"subjects":[{"kind":"User","name":"ada"}]"#
             try await server.make(rbac + "/rolebindings", #"{"metadata":{"name":"r"},\#(binding)}"#)
-            func get(_ path: String) async throws -> TestResponse {
-                try await server.send("GET", path, headers: ["impersonate-user": "ada"])
+            func get(_ path: String, in group: String = "staff") async throws -> TestResponse {
+                try await server.send("GET", path, headers: ["impersonate-user": "ada", "impersonate-group": group])
             }
             try await eventually { try await get(team + "/configmaps/a").status == 200 }
+            #expect(try await get(team + "/configmaps/a?history=true").status == 403)
+            let past = #"{"apiGroups":["martlet.io"],"resources":["history"],"verbs":["use"]}"#
+            try await server.make(rbac + "/roles", #"{"metadata":{"name":"past"},"rules":[\#(past)]}"#)
+            let second = binding.replacing(#""name":"r""#, with: #""name":"past""#)
+            try await server.make(rbac + "/rolebindings", #"{"metadata":{"name":"past"},\#(second)}"#)
+            try await eventually { try await get(team + "/configmaps/a?history=true").status == 200 }
+            #expect(try await get(team + "/configmaps/a?history=true", in: "system:bootstrappers").status == 403)
             #expect(try await get("/martlet/history").status == 200)
             #expect(try await get(team + "/configmaps/a?atRevision=\(own)").status == 200)
             #expect(Self.lines(try await get(team + "/configmaps/a?history=true")) == ["ADDED admin own"])

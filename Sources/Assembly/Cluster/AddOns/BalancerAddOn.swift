@@ -108,7 +108,9 @@ struct BalancerAddOn: AddOn {
 
     /// Returns the controller even if the add-on is disabled, so that it takes back the addresses that it assigned.
     func controllers(_ options: ClusterOptions) -> [any Controller] {
-        [BalancerAddressController(self.supply(options))]
+        let record = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.hostsConfigMap)
+        let isServed = options.addOns.ingress.isEnabled
+        return [BalancerAddressController(self.supply(options), ingressRecord: isServed ? record : nil)]
     }
 
     func components(on node: NodeComponents) -> [NodeComponents.Component] {
@@ -120,6 +122,7 @@ struct BalancerAddOn: AddOn {
             clock: node.clock,
             logger: node.logger.of("load-balancers")
         )
+        agent.ownPorts = node.options.ownPorts
         let haproxy = IngressAddOn.haproxy(node.options)
         agent.ingress = (IngressAddressService.key, { haproxy.configurationVersion != nil && haproxy.isRunning })
         return [("load-balancers", { [agent] in try await agent.run(seed: .random(in: 0...UInt64.max)) })]

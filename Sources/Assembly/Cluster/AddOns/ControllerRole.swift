@@ -22,12 +22,7 @@ struct ControllerRole: Sendable {
 
     /// Creates the role and its binding, and adds what they lack.
     func keep(_ client: KubernetesClient) async throws {
-        try await DefaultObjects.keep(self.role, client, cache: self.roles) { found in
-            guard found.metadata.annotations[DefaultObjects.autoupdate] != "false" else { return found }
-            var right = found
-            right.rules += self.role.rules.filter { !found.rules.contains($0) }
-            return right
-        }
+        try await DefaultObjects.keep(role: self.role, client, cache: self.roles)
         let binding = RBACV1.ClusterRoleBinding {
             $0.metadata = self.role.metadata
             $0.roleRef = RBACV1.RoleRef(kind: "ClusterRole", name: self.role.metadata.name)

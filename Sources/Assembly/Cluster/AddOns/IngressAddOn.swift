@@ -22,7 +22,8 @@ struct IngressAddOn: AddOn {
             name: .customLong("ingress-node-selector"),
             help: ArgumentHelp(
                 "Label selector for the nodes that serve ingress and get its TLS keys, such as "
-                    + "node-role.kubernetes.io/ingress. If it is empty, all nodes do."
+                    + "node-role.kubernetes.io/ingress. By default, control planes and trusted workers do; with "
+                    + "`all`, every node does."
             )
         )
         var nodeSelector = ""
@@ -90,7 +91,9 @@ struct IngressAddOn: AddOn {
 
         /// Parses the node selector. Refuses labels that a node may set on itself, because any node could then obtain
         /// the TLS keys.
-        private func nodes() throws -> LabelSelector {
+        private func nodes() throws -> [LabelSelector] {
+            if self.nodeSelector.isEmpty { return IngressAddOn.defaultNodes }
+            if self.nodeSelector == IngressAddOn.allNodes { return [.everything] }
             let selector: LabelSelector
             do {
                 selector = try LabelSelector(self.nodeSelector)
@@ -98,7 +101,7 @@ struct IngressAddOn: AddOn {
                 throw BootstrapError(.badOption, "--ingress-node-selector \(self.nodeSelector): \(error)")
             }
             guard let key = selector.requirements.map(\.key).first(where: KubeletLabels.isAllowed) else {
-                return selector
+                return [selector]
             }
             throw BootstrapError(
                 .badOption,
@@ -129,9 +132,24 @@ struct IngressAddOn: AddOn {
             ]
         )
 
+    /// The nodes that get the TLS keys by default. The holder of a join token can make any other.
+    static let defaultNodes = [NodeRegistration.controlPlaneLabel, NodeRegistration.trustedLabel].compactMap {
+        try? LabelSelector($0)
+    }
+    private static let allNodes = "all"
+
     var isEnabled = true
     /// The settings of the controller.
-    var routing = IngressSettings()
+    var routing = {
+        var settings = IngressSettings()
+        settings.nodes = IngressAddOn.defaultNodes
+        return settings
+    }()
+
+    private var nodeSelector: String? {
+        if self.routing.nodes == Self.defaultNodes { return nil }
+        return self.routing.nodes.first.map { $0.isEverything ? Self.allNodes : $0.description }
+    }
 
     var flags: [String: String?] {
         [
@@ -139,7 +157,7 @@ struct IngressAddOn: AddOn {
             "--ingress-http-port": self.routing.httpPort == 80 ? nil : "\(self.routing.httpPort)",
             "--ingress-https-port": self.routing.httpsPort == 443 ? nil : "\(self.routing.httpsPort)",
             "--ingress-gateway-class": self.routing.gatewayClass,
-            "--ingress-node-selector": self.routing.nodes.isEverything ? nil : self.routing.nodes.description,
+            "--ingress-node-selector": self.nodeSelector,
             "--ingress-default-certificate": self.routing.defaultCertificate.map { "\($0)" },
             "--ingress-trusted-proxies": self.routing.proxy.trustedProxies.joined(separator: ",").nonEmpty,
             "--ingress-proxy-protocol": self.routing.proxy.usesProxyProtocol ? "true" : nil,
@@ -150,7 +168,7 @@ struct IngressAddOn: AddOn {
     func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? {
         guard self.isEnabled else { return nil }
         let caches = try informers.map { try IngressObjects.Caches($0, nodes: self.routing.nodes) }
-        return { try await IngressObjects.keep(controlPlane.ownClient, nodes: self.routing.nodes, caches: caches) }
+        return { try await IngressObjects.keep(controlPlane.ownClient, for: self.routing, caches: caches) }
     }
 
     func components(on controlPlane: ControlPlaneNode) -> [NodeComponents.Component] {
@@ -222,12 +240,16 @@ struct IngressAddOn: AddOn {
         settings.domain = options.domain
         if options.addOns.balancer.pool != nil { settings.gatewayAddresses = .pool }
         if !options.addOns.balancer.isEnabled || options.hasCloudProvider { settings.gatewayAddresses = .external }
-        let own =
-            [
-                22, options.securePort, options.storePort, options.storePeerPort, options.kubeletPort,
-                options.addOns.dns.port, MetricsListener.storePort, 9153,
-            ] + [options.proxyPorts.health, options.proxyPorts.metrics].compactMap { $0.map(Int.init) }
+        let metrics = [options.proxyPorts.health, options.proxyPorts.metrics].compactMap { $0.map(Int.init) }
+        let own = options.ownPorts + metrics + [22, MetricsListener.storePort, 9153]
         settings.reservedPorts = own.map { $0...$0 } + [10_248...10_259, 30_000...32_767]
         return settings
+    }
+}
+
+extension ClusterOptions {
+    /// The ports without which the cluster cannot work. No tenant gets them, even while nothing listens there.
+    var ownPorts: [Int] {
+        [self.securePort, self.storePort, self.storePeerPort, self.kubeletPort, self.addOns.dns.port]
     }
 }

@@ -11,51 +11,84 @@ enum IngressObjects {
         let clusterBindings: Informer<RBACV1.ClusterRoleBinding>
         let roles: Informer<RBACV1.Role>
         let bindings: Informer<RBACV1.RoleBinding>
-        /// The nodes that serve ingress; nil if all do.
-        let nodes: Informer<CoreV1.Node>?
+        /// The nodes that serve ingress, for each selector; none if all do.
+        let nodes: [Informer<CoreV1.Node>]
 
-        init(_ informers: SharedInformers, nodes selector: LabelSelector) throws {
+        init(_ informers: SharedInformers, nodes selectors: [LabelSelector]) throws {
             self.classes = try informers.informer()
             self.clusterRole = try informers.informer(fieldSelector: "metadata.name=\(IngressObjects.controllerRole)")
             self.clusterBindings = try informers.informer()
             self.roles = try informers.informer(namespace: PublishedTable.namespace)
             self.bindings = try informers.informer(namespace: PublishedTable.namespace)
-            self.nodes =
-                selector.isEverything
-                ? nil : try informers.informer(CoreV1.Node.self, labelSelector: selector.description)
+            self.nodes = try selectors.filter { !$0.isEverything }.map {
+                try informers.informer(labelSelector: $0.description)
+            }
         }
     }
 
     private static let className = "martlet"
     private static let controllerRole = "martlet:ingress-controller"
     private static let candidateRole = "martlet:ingress-candidate"
+    private static let allNodes = RBACV1.Subject(kind: "Group", name: "system:nodes")
+    /// Marks the bindings of the releases in which not every node serves by default.
+    private static let choiceAnnotation = "martlet.io/chooses-nodes"
 
     /// Creates the missing objects, and corrects the roles and bindings.
-    /// - Parameter selector: chooses the nodes that may read the routing table, and that therefore serve it.
-    static func keep(_ client: KubernetesClient, nodes selector: LabelSelector, caches: Caches?) async throws {
+    static func keep(_ client: KubernetesClient, for settings: IngressSettings, caches: Caches?) async throws {
         let controller = RBACV1.Subject(kind: "User", name: ClusterCertificate.ingressControllerName)
         // A control plane's proxy runs as this user. Its machine holds all Secrets anyway.
         let controlPlanes = RBACV1.Subject(kind: "User", name: "system:kube-proxy")
-        let allNodes = RBACV1.Subject(kind: "Group", name: "system:nodes")
-        var serving = [allNodes]
-        if !selector.isEverything {
-            let nodes: [CoreV1.Node] =
-                if let cache = caches?.nodes {
-                    cache.list()
-                } else {
-                    try await client.list(CoreV1.Node.self).items.filter { selector.matches($0.metadata.labels) }
-                }
-            serving = nodes.map { RBACV1.Subject(kind: "User", name: "system:node:\($0.metadata.name)") }
+        var nodeCaches = caches?.nodes
+        if settings.nodes == IngressAddOn.defaultNodes, try await Self.trustFormerNodes(client, caches: caches) {
+            // The caches do not have the new labels yet.
+            nodeCaches = nil
         }
+        let serving = try await Self.servingNodes(client, for: settings, caches: nodeCaches)
         for (name, rules, subjects) in [
             (IngressNames.proxyRole, IngressRoles.proxy, [controlPlanes] + serving),
-            (Self.candidateRole, IngressRoles.candidate, [controlPlanes, allNodes]),
+            (Self.candidateRole, IngressRoles.candidate, [controlPlanes, Self.allNodes]),
             (Self.controllerRole, IngressRoles.publisher, [controller]),
         ] {
             try await Self.keepRole(name, rules: rules, for: subjects, client: client, caches: caches)
         }
         try await Self.keepClusterRole(for: controller, client: client, caches: caches)
         try await Self.keepClass(client, cache: caches?.classes)
+    }
+
+    /// Returns the nodes that may read the routing table, and that therefore serve it.
+    private static func servingNodes(
+        _ client: KubernetesClient,
+        for settings: IngressSettings,
+        caches: [Informer<CoreV1.Node>]?
+    ) async throws -> [RBACV1.Subject] {
+        guard settings.nodes != [.everything] else { return [Self.allNodes] }
+        var nodes = caches.map { $0.flatMap { $0.list() } }
+        if nodes == nil { nodes = try await client.list(CoreV1.Node.self).items.filter(settings.chooses) }
+        let names = Set((nodes ?? []).map(\.metadata.name))
+        return names.sorted().map { RBACV1.Subject(kind: "User", name: "system:node:\($0)") }
+    }
+
+    /// Labels the workers as trusted if an earlier release has let them all serve, so that an upgrade takes no address
+    /// out of service. It happens once, since the binding is marked afterwards.
+    /// - Returns: true if it has done so.
+    private static func trustFormerNodes(_ client: KubernetesClient, caches: Caches?) async throws -> Bool {
+        let key = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.proxyRole)
+        func isFormer(_ binding: RBACV1.RoleBinding) -> Bool {
+            let annotations = binding.metadata.annotations
+            return binding.subjects.contains(Self.allNodes) && annotations[Self.choiceAnnotation] == nil
+                && annotations[DefaultObjects.autoupdate] != "false"
+        }
+        guard caches?.bindings.get(key).map(isFormer) != false else { return false }
+        do {
+            guard isFormer(try await client.get(namespace: key.namespace, name: key.name)) else { return false }
+        } catch let error as StatusError where error.isNotFound {
+            return false
+        }
+        for node in try await client.list(CoreV1.Node.self).items.map(\.metadata)
+        where node.labels[NodeRegistration.controlPlaneLabel] == nil {
+            try await client.mark(node: node.name, labels: [NodeRegistration.trustedLabel: ""])
+        }
+        return true
     }
 
     /// Keeps a Role in `kube-system`, and a RoleBinding of the same name with exactly these subjects.
@@ -75,11 +108,13 @@ enum IngressObjects {
         }
         let binding = RBACV1.RoleBinding {
             ($0.metadata, $0.roleRef, $0.subjects) = (metadata, RBACV1.RoleRef(kind: "Role", name: name), subjects)
+            $0.metadata.annotations[Self.choiceAnnotation] = "true"
         }
         try await DefaultObjects.keep(binding, client, cache: caches?.bindings) { found in
             guard found.metadata.annotations[DefaultObjects.autoupdate] != "false" else { return found }
             var right = found
             right.subjects = subjects
+            right.metadata.annotations[Self.choiceAnnotation] = "true"
             return found.roleRef == binding.roleRef ? right : nil
         }
     }

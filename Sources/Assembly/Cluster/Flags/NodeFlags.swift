@@ -80,11 +80,12 @@ struct RuntimeFlags: ParsableArguments {
     var runtimeShim: String?
     @Option(
         help: """
-            Fetch images from other nodes: auto (a worker's tags count only if the registry gives none), trusting (all \
-            nodes' tags come before the registry), strict (only control planes' tags count), or none.
+            Fetch images from other nodes: strict (only the tags of control planes and trusted workers count), \
+            auto (any worker's tags count if the registry gives none), trusting (all nodes' tags come before the \
+            registry), or none.
             """
     )
-    var imageSharing = ImageSharing.auto.rawValue
+    var imageSharing = ImageSharing.strict.rawValue
 
     func apply(to options: inout ClusterOptions) throws {
         guard let sharing = ImageSharing(rawValue: self.imageSharing) else {

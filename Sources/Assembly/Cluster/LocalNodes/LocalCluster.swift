@@ -2,7 +2,9 @@ internal import ArgumentParser
 internal import Core
 internal import Glibc
 internal import Identity
+internal import KubernetesClient
 internal import Linux
+internal import Logging
 internal import Runtime
 
 /// A cluster of several `LocalNode`s on this machine (`martlet up --nodes`), set up by `init` and `join`.
@@ -341,6 +343,16 @@ package struct LocalCluster: Sendable {
             }
             _ = try await console.step(node.name) { try await node.martlet(command + node.ownArguments) }
         }
+        try await self.trust(nodes.filter { !$0.isControlPlane }.map(\.name), through: sponsor)
+    }
+
+    /// Vouches for workers, which run on the same machine as the control planes.
+    private func trust(_ workers: [String], through sponsor: LocalNode) async throws {
+        let kubeconfig = try Self.kubeconfig(of: sponsor.options, at: sponsor.options.nodeAddress)
+        let configuration = try ClientConfiguration(kubeconfig.connection(), userAgent: "martlet")
+        try await KubernetesClient.with(configuration, logger: Logger(label: "martlet")) { client in
+            for name in workers { try await client.mark(node: name, labels: [NodeRegistration.trustedLabel: ""]) }
+        }
     }
 
     /// Runs a command that prints a line of `martlet join`, and returns that line's arguments.
@@ -378,10 +390,14 @@ package struct LocalCluster: Sendable {
     /// Writes a copy of the first control plane's kubeconfig, with the address at which the host reaches the API.
     private func writeKubeconfig() throws {
         let first = self.node(1).options
-        var kubeconfig = try Kubeconfig(path: first.kubeconfigPath)
-        let server = ControlPlaneEndpoint(host: self.virtualIP ?? first.nodeAddress, port: first.securePort).url
+        try Self.kubeconfig(of: first, at: self.virtualIP ?? first.nodeAddress).write(to: self.options.kubeconfigPath)
+    }
+
+    private static func kubeconfig(of node: ClusterOptions, at host: String) throws -> Kubeconfig {
+        var kubeconfig = try Kubeconfig(path: node.kubeconfigPath)
+        let server = ControlPlaneEndpoint(host: host, port: node.securePort).url
         kubeconfig.clusters[AdministratorFile.clusterName]?.server = server
-        try kubeconfig.write(to: self.options.kubeconfigPath)
+        return kubeconfig
     }
 
     private static func each(_ nodes: [LocalNode], _ body: @escaping @Sendable (LocalNode) async throws -> Void)

@@ -26,6 +26,8 @@ struct FormerCluster {
     private(set) var kubeadm = JSONValue.null
     /// The DaemonSet that writes a CNI configuration, as `namespace/name`.
     private(set) var networkProvider: String?
+    /// Such a DaemonSet in a namespace that may be a tenant's, which must not switch the pod network off.
+    private(set) var doubtfulProvider: String?
     /// True if there is the DaemonSet `kube-proxy`.
     private(set) var hasKubeProxy = false
     /// True if there is the Service `kube-dns`.
@@ -122,12 +124,18 @@ struct FormerCluster {
         self.kubeadm = (try? YAMLReader.value(Array(text.utf8))) ?? .null
     }
 
+    /// The namespaces into which the CNI providers' own manifests install them.
+    private static let providerNamespaces = ["kube-system", "kube-flannel", "calico-system", "cilium", "kube-ovn"]
+
     private mutating func add(_ set: AppsV1.DaemonSet) {
         let name = "\(set.metadata.namespace)/\(set.metadata.name)"
         if name == "kube-system/kube-proxy" { self.hasKubeProxy = true }
         let paths = set.spec.template.spec.volumes.compactMap { $0.volumeSource.hostPath?.path }
-        if self.networkProvider == nil, paths.contains(where: { $0.hasPrefix("/etc/cni") }) {
-            self.networkProvider = name
+        guard paths.contains(where: { $0.hasPrefix("/etc/cni") }) else { return }
+        if Self.providerNamespaces.contains(set.metadata.namespace) {
+            self.networkProvider = self.networkProvider ?? name
+        } else {
+            self.doubtfulProvider = self.doubtfulProvider ?? name
         }
     }
 }

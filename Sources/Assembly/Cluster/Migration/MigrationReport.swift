@@ -66,7 +66,12 @@ struct MigrationReport {
 
     private func addOnRemarks(_ options: ClusterOptions) -> [String] {
         let provider = self.cluster.networkProvider.map { "the DaemonSet \($0)" } ?? "the cluster's CNI provider"
+        let doubtful = self.cluster.doubtfulProvider
         let remarks = [
+            (
+                !options.hasExternalNetwork && doubtful != nil,
+                "If the DaemonSet \(doubtful ?? "") is your CNI provider, migrate with --network-backend none."
+            ),
             (options.hasExternalNetwork, "The built-in pod network is off, in favour of \(provider)."),
             (!options.hasExternalNetwork, "The built-in pod network replaces the former one."),
             (options.skippedPhases.contains(.proxy), "The built-in service proxy is off, in favour of the cluster's."),

@@ -41,7 +41,7 @@ extension ClusterOptions {
         for (flag, value) in self.addOns.all.flatMap(\.flags) { flags[flag] = value }
         flags["--cloud-provider"] = self.hasCloudProvider ? "external" : nil
         flags["--admin-network-policy"] = self.hasAdminNetworkPolicy ? "true" : nil
-        flags["--image-sharing"] = self.imageSharing == .auto ? nil : self.imageSharing.rawValue
+        flags["--image-sharing"] = self.imageSharing == .strict ? nil : self.imageSharing.rawValue
         flags["--has-store"] = self.hasStore ? "true" : nil
         flags["--kubeadm-cluster"] = self.isInKubeadmCluster ? "true" : nil
         for flag in LocalCluster.Shape.flagNames { flags[flag] = self.localNodes?.flags[flag] }

@@ -92,7 +92,7 @@ package struct ClusterOptions: Hashable, Sendable {
     /// The containerd shim that the built-in runtime uses instead of its own, if any.
     var foreignShimPath: String?
     /// The mode in which images travel between nodes.
-    var imageSharing = ImageSharing.auto
+    var imageSharing = ImageSharing.strict
     /// The labels and taints of the Node.
     var marks = NodeMarks()
     /// The API server's address for other nodes; nil for a cluster that none can join.

@@ -50,7 +50,10 @@ extension ControlPlaneNode {
         let addOns = try self.options.addOns.all.compactMap { try $0.keeper(on: self, informers: informers) }
         let role = try ControllerRole(account: SleepController.name, rules: SleepController.rules, informers: informers)
         let sleep: AddOn.Keeper = { try await role.keep(self.ownClient) }
-        return [policies, sleep] + ([bindings] + addOns).map(self.asLeader)
+        let past = DefaultObjects.historyRole
+        let pastCache = try informers?.informer(RBACV1.ClusterRole.self, named: ObjectKey(past.metadata))
+        let history: AddOn.Keeper = { try await DefaultObjects.keep(role: past, self.ownClient, cache: pastCache) }
+        return [policies, sleep, history] + ([bindings] + addOns).map(self.asLeader)
     }
 
     private func asLeader(_ keep: @escaping AddOn.Keeper) -> AddOn.Keeper {

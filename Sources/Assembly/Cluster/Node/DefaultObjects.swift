@@ -1,3 +1,4 @@
+internal import APIServer
 internal import Core
 internal import Identity
 internal import KubernetesAPI
@@ -7,6 +8,28 @@ internal import KubernetesClient
 /// default objects come from the API server or from an `AddOn`.
 enum DefaultObjects {
     static let autoupdate = "rbac.authorization.kubernetes.io/autoupdate"
+
+    /// The role that gives the roles `edit` and `admin` the right to read their namespace's past.
+    static var historyRole: RBACV1.ClusterRole {
+        RBACV1.ClusterRole {
+            $0.metadata.name = "martlet:history"
+            $0.metadata.labels = ["rbac.authorization.k8s.io/aggregate-to-edit": "true"]
+            $0.metadata.annotations = [Self.autoupdate: "true"]
+            $0.rules = [HistoryRight.rule]
+        }
+    }
+
+    /// Makes a role, or adds the rules that it lacks.
+    static func keep(role: RBACV1.ClusterRole, _ client: KubernetesClient, cache: Informer<RBACV1.ClusterRole>?)
+        async throws
+    {
+        try await Self.keep(role, client, cache: cache) { found in
+            guard found.metadata.annotations[Self.autoupdate] != "false" else { return found }
+            var right = found
+            right.rules += role.rules.filter { !found.rules.contains($0) }
+            return right
+        }
+    }
 
     /// Makes the bindings that are missing, and corrects those that were changed.
     static func keepBindings(_ client: KubernetesClient, cache: Informer<RBACV1.ClusterRoleBinding>?) async throws {

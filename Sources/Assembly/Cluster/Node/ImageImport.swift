@@ -39,6 +39,17 @@ package final class ImageImport: Sendable {
         return images
     }
 
+    /// Tells the user of a worker, on standard error, what the other nodes need in order to take its images.
+    package static func remarkOnSharing(in dataDirectory: String) {
+        guard let options = try? InstalledNode.options(in: dataDirectory), options.isWorker, options.sharesImages,
+            options.imageSharing == .strict
+        else { return }
+        Console(standardError: true).line(
+            "Other nodes take images from this worker only if it is trusted: "
+                + "`kubectl label node \(options.nodeName) \(NodeRegistration.trustedLabel)=`"
+        )
+    }
+
     /// Copies standard input to a file without a name on the store's disk.
     private func saveInput(in store: ImageStore) async throws -> Descriptor {
         try await BlockingWork.run {

@@ -54,7 +54,8 @@ struct ImageSources: Sendable {
             return ImagePeer(
                 name: node.metadata.name,
                 endpoint: .tcp(host: address.description, port: port),
-                isControlPlane: node.metadata.labels[NodeRegistration.controlPlaneLabel] != nil
+                isControlPlane: node.metadata.labels[NodeRegistration.controlPlaneLabel] != nil,
+                isTrusted: node.metadata.labels[NodeRegistration.trustedLabel] != nil
             )
         }
         return peers.filter(\.isControlPlane) + peers.filter { !$0.isControlPlane }

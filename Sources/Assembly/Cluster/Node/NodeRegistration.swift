@@ -7,6 +7,7 @@ internal import KubernetesClient
 internal import Logging
 internal import Logs
 internal import Proxy
+internal import Runtime
 
 /// A node's own Node object in a cluster of several: the source of its pod CIDR, and the place where it reports which
 /// keys it uses.
@@ -14,6 +15,8 @@ struct NodeRegistration: Sendable {
     /// The annotation by which a worker asks for its Node to be deleted, which it may not do itself.
     static let leavingAnnotation = "martlet.io/leaving"
     static let controlPlaneLabel = "node-role.kubernetes.io/control-plane"
+    /// The label of a worker that may supply images and hold the keys of the ingress.
+    static let trustedLabel = ImagePeer.trustedLabel
     private static let attemptsMax = 20
 
     let options: ClusterOptions
@@ -137,7 +140,9 @@ extension ClusterOptions {
 
 extension KubernetesClient {
     /// Adds labels and annotations to a Node.
-    func mark(node name: String, labels: [String: String] = [:], annotations: [String: String]) async throws {
+    func mark(node name: String, labels: [String: String] = [:], annotations: [String: String] = [:])
+        async throws
+    {
         let patch: JSONValue = ["metadata": ["labels": JSONValue(labels), "annotations": JSONValue(annotations)]]
         try await self.patch(CoreV1.Node.self, name: name, patchType: .merge, bytes: patch.encoded)
     }

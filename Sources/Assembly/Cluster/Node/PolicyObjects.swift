@@ -33,12 +33,7 @@ struct PolicyObjects: Sendable {
         // A CNI provider enforces the policies, with rights of its own.
         guard !self.options.hasExternalNetwork else { return }
         let role = Self.role
-        try await DefaultObjects.keep(role, client, cache: caches?.role) { found in
-            guard found.metadata.annotations[DefaultObjects.autoupdate] != "false" else { return found }
-            var right = found
-            right.rules += role.rules.filter { !found.rules.contains($0) }
-            return right
-        }
+        try await DefaultObjects.keep(role: role, client, cache: caches?.role)
         let binding = RBACV1.ClusterRoleBinding {
             $0.metadata = role.metadata
             $0.roleRef = RBACV1.RoleRef(kind: "ClusterRole", name: Self.roleName)

@@ -41,7 +41,7 @@ final class SessionTransport: APITransport {
         // Only searches through all types ask for metadata alone, and nobody has chosen the deprecated ones among them.
         guard request.accept?.contains("PartialObjectMetadata") != true else { return response }
         for text in response.warnings where self.shown.withLock({ $0.insert(text).inserted }) {
-            self.terminal.writeError("Warning: \(text)\n")
+            self.terminal.writeError("Warning: \(TerminalStyle.harmless(text))\n")
         }
         return response
     }

@@ -104,7 +104,7 @@ struct HistoryCommand: SessionCommand {
         let titles =
             ["REVISION", "AGE", "USER", "MANAGER"] + (self.selectors.allNamespaces ? ["NAMESPACE"] : [])
             + (isOfOne ? [] : ["OBJECT"]) + ["CHANGE"]
-        session.terminal.write(TabWriter.table.format(rows: [titles] + rows))
+        session.terminal.write(TerminalStyle.harmless(TabWriter.table.format(rows: [titles] + rows)))
     }
 
     private func summary(of change: PastChange) -> String {

@@ -5,6 +5,9 @@ package protocol OutputStreams: Sendable {
     /// Writes bytes as they are, of whatever encoding.
     func write(_ bytes: [UInt8])
     func writeError(_ bytes: [UInt8])
+    /// Writes text, in which a terminal gets no C1 control characters.
+    func write(_ text: String)
+    func writeError(_ text: String)
 }
 
 extension OutputStreams {
@@ -31,6 +34,14 @@ package struct StandardTerminal: OutputStreams {
     package func writeError(_ bytes: [UInt8]) {
         // If standard error cannot be written, there is nowhere to report that.
         _ = Self.write(bytes, to: STDERR_FILENO)
+    }
+
+    package func write(_ text: String) { self.write(Self.bytes(of: text, for: .output)) }
+    package func writeError(_ text: String) { self.writeError(Self.bytes(of: text, for: .errors)) }
+
+    /// A pipe gets the text as it is, since a program may read it.
+    private static func bytes(of text: String, for style: TerminalStyle) -> [UInt8] {
+        Array((style.isLive ? TerminalStyle.withoutC1(text) : text).utf8)
     }
 
     /// Writes all of it; returns the error number if that fails.

@@ -28,7 +28,16 @@ struct TerminalStyle {
 
     /// Returns text from an object without the characters with which it could control the terminal.
     static func harmless(_ text: String) -> String {
-        guard text.utf8.contains(where: { $0 == 0x1B || $0 == 0x0D }) else { return text }
-        return text.replacing("\u{1B}", with: "^[").replacing("\r", with: "\\r")
+        guard text.utf8.contains(where: { $0 == 0x1B || $0 == 0x0D }) else { return Self.withoutC1(text) }
+        return Self.withoutC1(text.replacing("\u{1B}", with: "^[").replacing("\r", with: "\\r"))
+    }
+
+    /// Returns text with the C1 control characters (ECMA-48 §5.3) written as in JSON. Many terminals obey them as they
+    /// do the sequences that begin with ESC.
+    static func withoutC1(_ text: String) -> String {
+        guard text.utf8.contains(0xC2) else { return text }
+        return text.unicodeScalars.map {
+            (0x80...0x9F).contains($0.value) ? "\\u00\(String($0.value, radix: 16))" : String($0)
+        }.joined()
     }
 }

@@ -28,9 +28,14 @@ package struct BalancerAddressController: Controller {
     }
 
     private let supply: Supply
+    private let ingressRecord: ObjectKey?
 
     /// Makes the controller.
-    package init(_ supply: Supply) { self.supply = supply }
+    /// - Parameter ingressRecord: the ConfigMap whose entry `ports` lists the ports of the ingress: `80/TCP,443/TCP`.
+    package init(_ supply: Supply, ingressRecord: ObjectKey? = nil) {
+        self.supply = supply
+        self.ingressRecord = ingressRecord
+    }
 
     package var watches: [Watch<ObjectKey>] {
         let services = Watch(CoreV1.Service.resource, indexes: [Self.byConcern]) { change, world in
@@ -50,7 +55,10 @@ package struct BalancerAddressController: Controller {
             let ports = [change.old, change.new].map { $0.map(NodeAddressGrants.byHostPort.values(of:)) ?? [] }
             return ports[0] == ports[1] ? [] : work
         }
-        return [services, nodes, slices, pods]
+        let record = Watch<ObjectKey>(CoreV1.ConfigMap.resource) { change, world in
+            ObjectKey(change.metadata) == self.ingressRecord ? Self.work(in: world) : []
+        }
+        return [services, nodes, slices, pods, record]
     }
 
     private static func work(in world: borrowing World) -> [ObjectKey] {
@@ -62,7 +70,7 @@ package struct BalancerAddressController: Controller {
         let isOurs = { (service: CoreV1.Service) in
             self.supply != .off && service.spec.type == .loadBalancer && service.spec.loadBalancerClass == nil
         }
-        let nodes = world.list(CoreV1.Node.self).map(BalancerNode.init)
+        let nodes = BalancerNode.all(world.list(CoreV1.Node.self))
         var (ours, writes): ([CoreV1.Service], [Write]) = ([], [])
         for service in exposed {
             let ownership = StatusOwnership(service)
@@ -81,10 +89,17 @@ package struct BalancerAddressController: Controller {
         let grants: [AddressGrant] =
             switch self.supply {
             case .off: []
-            case .nodes: NodeAddressGrants(nodes: nodes, exposed: exposed).grants(for: ours, world)
+            case .nodes:
+                NodeAddressGrants(nodes: nodes, exposed: exposed, ingressPorts: self.ingressPorts(in: world))
+                    .grants(for: ours, world)
             case .pool(let pool): PoolAddressGrants(pool: pool, nodes: nodes, exposed: exposed).grants(for: ours)
             }
         return Reconciliation(writes + grants.compactMap { $0.write(now: now) })
+    }
+
+    private func ingressPorts(in world: borrowing World) -> [String] {
+        guard let key = self.ingressRecord else { return [] }
+        return world.get(CoreV1.ConfigMap.self, key)?.data["ports"]?.split(separator: ",").map(String.init) ?? []
     }
 
     private func couldAssign(_ address: IPAddress, nodes: [BalancerNode]) -> Bool {

@@ -7,7 +7,7 @@ struct BalancerNode: Equatable, Sendable {
     /// True if the node is ready and not excluded.
     let isServing: Bool
     /// Its external addresses, then its internal ones.
-    let addresses: [IPAddress]
+    private(set) var addresses: [IPAddress]
     /// See `Node.balancerPorts`.
     let ports: [String: Bool]
 
@@ -20,5 +20,18 @@ struct BalancerNode: Equatable, Sendable {
             node.status.addresses.filter { $0.type == type }.compactMap { IPAddress($0.address) }
         }
         self.ports = node.balancerPorts
+    }
+
+    /// Returns the nodes in their order. An address counts only for the oldest node that reports it, since another
+    /// could otherwise declare that one's ports free.
+    static func all(_ nodes: [CoreV1.Node]) -> [BalancerNode] {
+        var all = nodes.map(BalancerNode.init)
+        var taken: Set<IPAddress> = []
+        let ages = nodes.map(\.metadata.creationTimestamp.instant)
+        for index in all.indices.sorted(by: { ages[$0] < ages[$1] }) {
+            all[index].addresses.removeAll(where: taken.contains)
+            taken.formUnion(all[index].addresses)
+        }
+        return all
     }
 }

@@ -19,10 +19,12 @@ struct NodeAddressGrants {
     let nodes: [BalancerNode]
     /// All Services that can be reached from outside.
     let exposed: [CoreV1.Service]
+    /// The ports that the ingress owns, even while it does not listen at them, as after a reboot.
+    let ingressPorts: [String]
 
     /// - Parameter services: the oldest first.
     func grants(for services: [CoreV1.Service], _ world: borrowing World) -> [AddressGrant] {
-        var users: [String: String] = [:]
+        var users = Dictionary(self.ingressPorts.map { ($0, "the ingress") }) { first, _ in first }
         for service in services.reversed() {
             for port in service.spec.ports where !service.ingressPoints(of: port).isEmpty {
                 users[port.numberAndProtocol] = service.title

@@ -144,7 +144,8 @@ struct RoutingReconciler {
             await self.attempt { try await $0.create(IngressCertificates.makeSelfSigned(now: now)) }
         }
         // The claims go first, so that the next leader knows the owner of every host that has been served.
-        await self.attempt { try await $0.record(translation.memory.claims, in: world) }
+        let claims = HostClaim.configMap(for: translation.memory.claims, ports: translation.table.ports.map(\.number))
+        await self.attempt { try await $0.record(claims, in: world) }
         try await self.publish(translation.table, in: world)
         await self.keep(translation.gatewayObjects, in: world)
         for update in translation.statuses { await self.attempt { try await $0.write(update) } }
@@ -199,8 +200,8 @@ struct RoutingReconciler {
         }
     }
 
-    private func record(_ claims: [HostClaim], in world: World) async throws {
-        var configMap = HostClaim.configMap(for: claims)
+    private func record(_ claims: CoreV1.ConfigMap, in world: World) async throws {
+        var configMap = claims
         guard let old = world[Self.claimsScope][HostClaim.configMapKey].map(CoreV1.ConfigMap.init(underlying:)) else {
             return try await self.create(configMap)
         }

@@ -23,7 +23,12 @@ struct CertificateList {
     private let keyPairs: [String: String]
 
     /// - Parameter hosts: the hosts of the port's rules.
-    init(_ certificates: [RoutingTable.Certificate], hosts: [HostPattern], keyPairs: [String: String]) {
+    init(
+        _ certificates: [RoutingTable.Certificate],
+        hosts: [HostPattern],
+        owners: [RoutingTable.OwnedHost],
+        keyPairs: [String: String]
+    ) {
         let asked = Dictionary(certificates.map { ($0.host, $0) }) { first, _ in first }
         func closest(to host: HostPattern) -> RoutingTable.Certificate? {
             asked[host] ?? host.wildcards.lazy.compactMap { asked[$0] }.first
@@ -46,6 +51,18 @@ struct CertificateList {
                 let other = self.assigned[host] ?? closest(to: host)
                 let isOwnWildcard = other?.host != .any && other?.scopes?.first == certificate.scopes?.first
                 if other == nil || isOwnWildcard { self.assigned[host] = certificate }
+            }
+        }
+        // No other namespace displaces the administrator's certificate for a host that has an owner.
+        if let standard = self.standard, standard.scopes == [] {
+            let listed = Set(names(in: standard))
+            for owner in owners where asked[owner.host] == nil && owner.host == .exact(owner.host.domain) {
+                let filters = [owner.host] + owner.host.wildcards.prefix(1)
+                let serving = self.assigned[owner.host] ?? self.assigned[filters[filters.count - 1]]
+                guard !listed.isDisjoint(with: filters), serving?.scopes?.contains(owner.scope) == false else {
+                    continue
+                }
+                self.assigned[owner.host] = standard
             }
         }
         self.resolveWildcards()

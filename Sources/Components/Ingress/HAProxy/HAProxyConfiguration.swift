@@ -206,7 +206,8 @@ struct HAProxyConfiguration: Sendable {
         keyPairs: [String: String]
     ) -> String {
         for name in Set(certificates.map(\.keyPair)) { self.files[Self.file(ofKeyPair: name)] = keyPairs[name] }
-        let list = CertificateList(certificates, hosts: port.rules.map(\.host), keyPairs: keyPairs)
+        let owners = port.publicNumber == nil ? self.ownedHosts : []
+        let list = CertificateList(certificates, hosts: port.rules.map(\.host), owners: owners, keyPairs: keyPairs)
         self.files["\(port.number).list"] = list.text
         self.omissions += list.narrowed.map {
             "too many hosts below \($0.text) have their own certificate, so that it serves only hosts that rules name"

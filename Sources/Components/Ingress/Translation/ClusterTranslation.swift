@@ -36,8 +36,7 @@ struct ClusterTranslation: Sendable {
         demand.keyPairs[""] = Set(settings.defaultSecrets)
         var builder = TableBuilder(world: world, settings: settings, services: services, demand: demand, memory: memory)
         let nodes = world.list(CoreV1.Node.self).filter { node in
-            settings.nodes.matches(node.metadata.labels)
-                && node.status.conditions.contains { $0.type == .ready && $0.status == .true }
+            settings.chooses(node) && node.status.conditions.contains { $0.type == .ready && $0.status == .true }
         }
         self.addresses = Self.poolAddresses(in: world) ?? Self.addresses(of: nodes)
         // Gateways come first: where both may use a host, a route wins over an Ingress with the same path.
@@ -46,18 +45,19 @@ struct ClusterTranslation: Sendable {
         gateways.isolateListeners(in: &builder.table)
         self.table = builder.table
         self.needsDefaultCertificate = ingresses.certificates.isWanted
-        let unserved = Self.problem(withNodes: settings.nodes, in: world).map { [$0] } ?? []
+        let unserved = Self.problem(withNodesOf: settings, in: world).map { [$0] } ?? []
         self.problems = ingresses.problems.mapValues { unserved + $0 }
         (self.statuses, self.gatewayObjects) = (gateways.statuses, gateways.objects)
         self.memory = Memory(claims: builder.owners.claims, checks: builder.checks)
     }
 
     /// The problem that every Ingress has while the selector chooses no node; nil if it chooses one.
-    private static func problem(withNodes selector: LabelSelector, in world: World) -> FieldProblem? {
-        guard !selector.isEverything,
-            !world.list(CoreV1.Node.self).contains(where: { selector.matches($0.metadata.labels) })
-        else { return nil }
-        let text = "no node matches the ingress node selector \"\(selector)\"; label one with `kubectl label node`"
+    private static func problem(withNodesOf settings: IngressSettings, in world: World) -> FieldProblem? {
+        guard settings.nodes != [.everything], !world.list(CoreV1.Node.self).contains(where: settings.chooses) else {
+            return nil
+        }
+        let selectors = settings.nodes.map { "\"\($0)\"" }.joined(separator: " or ")
+        let text = "no node matches the ingress node selector \(selectors); label one with `kubectl label node`"
         return FieldProblem("NoIngressNode", at: "status.loadBalancer", text)
     }
 

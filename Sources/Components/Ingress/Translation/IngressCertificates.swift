@@ -14,6 +14,8 @@ struct IngressCertificates {
     /// The hosts that `spec.tls` names, whether their Secrets are usable or not.
     private var named: Set<HostClaim> = []
     private var served: [HostPattern: (owner: ObjectKey, secret: ObjectKey, pem: String)] = [:]
+    /// The certificate of the oldest `tls` entry without a host, which serves only the names that it lists.
+    private var hostless: (pair: (secret: ObjectKey, pem: String), scopes: [RoutingScope])?
 
     /// Makes that Secret, with a new key.
     static func makeSelfSigned(now: Instant) throws -> CoreV1.Secret {
@@ -90,6 +92,8 @@ struct IngressCertificates {
     ) {
         guard self.served[host] == nil else { return }
         self.served[host] = (source.key, pair.secret, pair.pem)
+        // The first certificate without a host is the default, which no namespace may supply.
+        guard host != .any else { return self.hostless = (pair, source.scopes) }
         builder.serve(pair, for: host, port: builder.settings.httpsPort, scopes: source.scopes)
     }
 
@@ -101,13 +105,8 @@ struct IngressCertificates {
             do {
                 let pem = try builder.keyPair(key, for: "", at: "--ingress-default-certificate")
                 builder.serve((key, pem), for: .any, port: builder.settings.httpsPort, scopes: [])
-                guard key != Self.selfSigned else { break }
-                // The administrator's choice goes before the certificates without a host, which anybody can add.
-                builder.table.edit(port: builder.settings.httpsPort, isTLS: true) { port in
-                    let place = self.served[.any].flatMap { _ in
-                        port.certificates.dropLast().lastIndex { $0.host == .any }
-                    }
-                    if let place { port.certificates.swapAt(place, port.certificates.count - 1) }
+                if let (pair, scopes) = self.hostless {
+                    builder.serve(pair, for: .any, port: builder.settings.httpsPort, scopes: scopes)
                 }
                 break
             } catch {

@@ -6,7 +6,7 @@ internal import Wire
 struct ServiceDirectory {
     private struct Ports {
         var externalName: String?
-        /// The other namespaces whose ExternalNames may lead to it, or `*`.
+        /// The other namespaces whose ExternalNames and `auth-url`s may lead to it, or `*`.
         var guests: Set<String> = []
         var byNumber: [Int: ServiceBackend] = [:]
         var first: Int?
@@ -101,9 +101,9 @@ struct ServiceDirectory {
                 )
             }
             let key = ObjectKey(namespace: labels[1], name: labels[0])
-            // An ExternalName would publish the Service without the guards of its own namespace's Ingresses.
+            // The Service would be reached without the guards of its own Ingresses, and past its NetworkPolicies.
             let isShared = self.services[key]?.guests.isDisjoint(with: [first.namespace, "*"]) == false
-            guard key.namespace == first.namespace || first.name.isEmpty || isShared else {
+            guard key.namespace == first.namespace || isShared else {
                 let text =
                     "the Service \(key) needs the annotation \(IngressNames.sharingAnnotation)=\(first.namespace)"
                 throw FieldProblem("RefNotPermitted", at: field, text)

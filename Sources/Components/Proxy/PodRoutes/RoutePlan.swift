@@ -41,9 +41,12 @@ struct RoutePlan: Hashable, Sendable {
         // Both ends must decide alike, so a second link of this machine does not count.
         let link = connected.filter { network in configuration.nodeAddresses.contains(where: network.contains) }
         let backend = configuration.backend
-        // The oldest nodes come first, so that a new node cannot claim another node's key.
+        // The oldest nodes come first, so that a new node cannot claim another node's range or key.
+        var claimed: Set<CIDR> = []
         for node in nodes.sorted(by: { $0.seniority < $1.seniority }) {
             let (ranges, addresses) = (configuration.podRanges(of: node), configuration.addresses(of: node))
+            guard claimed.isDisjoint(with: ranges) else { continue }
+            claimed.formUnion(ranges)
             guard let first = ranges.first, first.family == configuration.nodeAddress.family,
                 let address = addresses.first(where: { $0.family == first.family })
             else { continue }

@@ -8,7 +8,6 @@ struct ComponentAuthorizer: Authorizer {
     /// The cluster's DNS.
     private static let dns = "martlet:dns"
     private static let reading: Set<String> = ["get", "list", "watch"]
-    private static let named: Set<String> = ["endpointslices", "services"]
 
     func decide(_ request: AuthorizationRequest) async throws -> AuthorizationDecision {
         let groups = request.user.groups
@@ -22,10 +21,11 @@ struct ComponentAuthorizer: Authorizer {
     /// True if the request reads objects that have DNS names or the Corefile's ConfigMap, or writes the DNS's events.
     private static func isNeededByDNS(_ request: AuthorizationRequest) -> Bool {
         let (isReading, isInSystem) = (Self.reading.contains(request.verb), request.namespace == "kube-system")
-        switch request.resource {
-        case "configmaps": return isReading && isInSystem && request.name == "coredns"
-        case "events": return isInSystem && ["create", "patch", "update"].contains(request.verb)
-        default: return isReading && Self.named.contains(request.resource)
+        switch (request.group, request.fullResource) {
+        case ("", "configmaps"): return isReading && isInSystem && request.name == "coredns"
+        case ("", "events"): return isInSystem && ["create", "patch", "update"].contains(request.verb)
+        case ("", "services"), ("discovery.k8s.io", "endpointslices"): return isReading
+        default: return false
         }
     }
 }

@@ -190,7 +190,12 @@ struct NodeRestriction: AdmissionStep {
         }
         guard attributes.operation != .delete else { return }
         let new = CoreV1.Node(underlying: attributes.object)
-        guard let old = attributes.old.map({ CoreV1.Node(underlying: $0) }) else {
+        let old = attributes.old.map { CoreV1.Node(underlying: $0) }
+        // Unlike in Kubernetes, all nodes route by this field, so that a node could take another's traffic.
+        guard new.spec.podCIDR == old?.spec.podCIDR ?? "", new.spec.podCIDRs == old?.spec.podCIDRs ?? [] else {
+            throw attributes.forbidden("node \(quoted) is not allowed to choose its pod CIDRs")
+        }
+        guard let old else {
             let labels = NodeLabels.forbidden(new.metadata.labels, from: [:])
             guard labels.isEmpty else {
                 throw attributes.forbidden(

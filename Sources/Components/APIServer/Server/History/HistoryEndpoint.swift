@@ -4,7 +4,8 @@ internal import KubernetesAPI
 internal import Store
 
 /// Serves the past: the extent of the history at `/martlet/history`, and the parameters `atRevision` and `history` of
-/// gets and lists. Since these are parameters of the ordinary paths, they need the ordinary rights.
+/// gets and lists. Since these are parameters of the ordinary paths, they need the ordinary rights, and the
+/// `HistoryRight`.
 struct HistoryEndpoint: Sendable {
     private static let off = StatusError(.notFound, "this cluster keeps no history, because history.retention is 0")
 
@@ -45,6 +46,8 @@ struct HistoryEndpoint: Sendable {
 
     private func past(_ request: ServerRequest) async throws -> ServerResponse {
         guard self.history.isOn else { throw Self.off }
+        let refusal = try await HistoryRight.refusal(of: request.user, in: request.info.namespace, by: self.authorizer)
+        if let refusal { throw refusal }
         let (timeline, service) = (try await self.history.timeline(), self.resources.service)
         let earliest = try await self.earliestRevision(for: request)
         guard let revision = try request.query.integer("atRevision") else {
@@ -74,12 +77,17 @@ struct HistoryEndpoint: Sendable {
 
     /// A right in a namespace reaches back only to its creation, since the name may have belonged to another tenant.
     private func earliestRevision(for request: ServerRequest) async throws -> Int64 {
-        var question = AuthorizationRequest(request)
-        question.namespace = ""
-        guard !request.info.namespace.isEmpty, try await !self.authorizer.decide(question).isAllowed,
+        guard !request.info.namespace.isEmpty, try await !self.isAllowedEverywhere(request),
             let namespaces = self.resources.service.stored.of(CoreV1.Namespace.self)
         else { return 0 }
         return try await namespaces.value(namespace: "", name: request.info.namespace).createRevision
+    }
+
+    private func isAllowedEverywhere(_ request: ServerRequest) async throws -> Bool {
+        var question = AuthorizationRequest(request)
+        question.namespace = ""
+        guard try await self.authorizer.decide(question).isAllowed else { return false }
+        return try await HistoryRight.refusal(of: request.user, in: "", by: self.authorizer) == nil
     }
 
     private func extent(_ query: QueryParameters) async throws -> ServerResponse {

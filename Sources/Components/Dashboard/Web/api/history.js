@@ -21,7 +21,7 @@ export function fateOf(past, present) {
 /** Returns a sentence for the user about a failure to read the past. */
 export function explainHistoryError({ code, message }) {
   if (code === 404) return 'This cluster keeps no history. Only Martlet does, unless that is switched off.';
-  if (code === 403) return 'You may not read the history of this cluster.';
+  if (code === 403) return 'You may not read this history. The roles admin and edit may, in their namespace.';
   if (code === 410) return 'The history does not reach back that far. Choose a later time.';
   return message;
 }

@@ -2,15 +2,21 @@ package import Transport
 
 /// Another node, from which images can be fetched.
 package struct ImagePeer: Hashable, Sendable {
+    /// The label by which an administrator vouches for a worker. No node can give it to itself.
+    package static let trustedLabel = "node-restriction.kubernetes.io/trusted"
+
     /// The Node's name, which its serving certificate must bear.
     package var name: String
     /// The address of its kubelet.
     package var endpoint: HTTPEndpoint
     package var isControlPlane: Bool
+    /// True for a control plane, and for a worker that an administrator has vouched for.
+    package var isTrusted: Bool
 
-    package init(name: String, endpoint: HTTPEndpoint, isControlPlane: Bool) {
+    package init(name: String, endpoint: HTTPEndpoint, isControlPlane: Bool, isTrusted: Bool = false) {
         self.name = name
         self.endpoint = endpoint
         self.isControlPlane = isControlPlane
+        self.isTrusted = isControlPlane || isTrusted
     }
 }

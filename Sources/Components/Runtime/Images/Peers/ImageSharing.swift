@@ -5,7 +5,7 @@ package enum ImageSharing: String, CaseIterable, Sendable {
     case auto
     /// Every node's tag comes before the registry.
     case trusting
-    /// Only a control plane's tag is accepted.
+    /// As `auto`, but of the workers only the trusted ones count, and only for the tags that are their own.
     case strict
     /// Images are neither served nor fetched.
     case disabled = "none"
@@ -36,13 +36,13 @@ package enum ImageSharing: String, CaseIterable, Sendable {
         }
         // A copy counts least even on a control plane, which may have taken a worker's word for it.
         let originals = offers.filter(\.name.isOriginal)
-        let trusted = originals.filter(\.node.isControlPlane)
-        let ranks = self == .strict ? [trusted] : [trusted, originals, offers]
+        let ofControlPlanes = originals.filter(\.node.isControlPlane)
+        let ranks = [ofControlPlanes] + (self == .strict ? [originals.filter(\.node.isTrusted)] : [originals, offers])
         guard let best = ranks.first(where: { !$0.isEmpty }), let digest = best.first?.name.digest else {
             return .nothing
         }
         guard best.allSatisfy({ $0.name.digest == digest }) else { return .conflict(best.map(\.node)) }
         let nodes = offers.filter { $0.name.digest == digest }.map(\.node)
-        return self == .trusting || !trusted.isEmpty ? .first(digest, from: nodes) : .last(digest, from: nodes)
+        return self == .trusting || !ofControlPlanes.isEmpty ? .first(digest, from: nodes) : .last(digest, from: nodes)
     }
 }

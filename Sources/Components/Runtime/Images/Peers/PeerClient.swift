@@ -68,7 +68,8 @@ final class PeerClient: Sendable {
             case .conflict(let nodes):
                 "\(Self.names(nodes)) have different images of this name: use a new tag, or remove the outdated one"
             case .nothing where !offers.isEmpty:
-                "the image on \(Self.names(offers.map(\.node))) is not trusted: import it on a control plane"
+                "the image on \(Self.names(offers.map(\.node))) is not trusted: import it on a control plane, "
+                    + "or give that node the label \(ImagePeer.trustedLabel)"
             case .nothing, .first, .last: nil
             }
         self.state.withLock { $0.remark = remark }
@@ -111,7 +112,7 @@ final class PeerClient: Sendable {
     /// fill the disk with what a few wrong bytes unpack to.
     func distrustsSenders(of digest: ImageDigest) -> Bool {
         self.settings.mode == .strict
-            && self.state.withLock { $0.holders[digest] ?? [] }.contains { !$0.isControlPlane }
+            && self.state.withLock { $0.holders[digest] ?? [] }.contains { !$0.isTrusted }
     }
 
     /// Fetches a manifest or an index from one of the given nodes.
