@@ -198,7 +198,8 @@ let package = Package(
         library(.drivers, "Signals"),
         library(.drivers, "Logs", ["Core", "Linux", logging]),
         library(.drivers, "Systemd", ["CSystemd", "Core", "Linux"]),
-        library(.drivers, "Credentials", ["Core", "Documents"]),
+        library(.drivers, "Jail", ["CJail", "Core", "Linux"]),
+        library(.drivers, "Credentials", ["Core", "Documents", "Linux"]),
         library(.drivers, "Identity", ["Core", "Certificates", "Credentials", crypto, x509, jwt]),
         library(
             .drivers,
@@ -273,7 +274,7 @@ let package = Package(
             "Runtime",
             [
                 "CLinux", "CTOML", "Core", "Documents", "RPCMessages", "Streams", "Linux", "Transport", "RPC",
-                "Archives", nio, nioPosix, nioHTTP1, crypto, "Logs", "Systemd", logging, "CDeviceFilter", "CJail",
+                "Archives", nio, nioPosix, nioHTTP1, crypto, "Logs", "Systemd", logging, "CDeviceFilter", "Jail",
                 "Blocking",
             ]
         ),
@@ -312,7 +313,7 @@ let package = Package(
             "Ingress",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient",
-                "ControllerRuntime", nio, nioPosix, x509, "Logs", logging,
+                "ControllerRuntime", nio, nioPosix, "Logs", logging, "Jail",
             ]
         ),
         library(
@@ -338,6 +339,7 @@ let package = Package(
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
                 "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, "Logs",
                 logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard", "DelegatedAccess", "Blocking",
+                "Jail",
             ]
         ),
         library(
@@ -367,7 +369,7 @@ let package = Package(
             ]
         ),
         // Layer 7: programs
-        program("martlet", ["CCommit", "Runtime", "Cluster", "MartletCommands", "CommandLineTool"]),
+        program("martlet", ["CCommit", "Jail", "Runtime", "Cluster", "MartletCommands", "CommandLineTool"]),
         program("martlet-bench", ["Benchmarks", arguments]),
         example("LeaderElection", ["KubernetesClient", logging, lifecycle], exclude: ["reporter.yaml"]),
         example("WatchPods", ["KubernetesClient"]),

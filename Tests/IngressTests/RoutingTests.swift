@@ -272,14 +272,14 @@ struct RoutingTests {
             let sockets = String(decoding: try Files.read("/proc/net/unix"), as: UTF8.self)
             #expect(!sockets.contains("@martlet-"))
             for name in ["\(LiveProxy.https)", "mirror"] {
-                let path = "\(proxy.process.directory)/\(HAProxyConfiguration.jail)/\(name)"
+                let path = "\(proxy.process.directory)/inner-\(name).sock"
                 func connects(as user: String) throws -> Bool {
                     let curl = ["curl", "-so", "/dev/null", "-w", "%{exitcode}", "--unix-socket", path, "web.test"]
                     let child = Child(path: "/usr/bin/setpriv", arguments: ["--reuid", user] + curl)
                     let couldNotConnect = Array("7".utf8)
                     return try child.run(silenceMilliseconds: 120_000).output != couldNotConnect
                 }
-                #expect(try ["root", "nobody", "haproxy"].map(connects) == [true, false, false], "\(name)")
+                #expect(try ["root", "nobody"].map(connects) == [true, false], "\(name)")
             }
         }
     }

@@ -19,7 +19,7 @@ enum ModuleMap {
         ["Core", "Documents", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages", "Certificates"],
         [
-            "Linux", "Blocking", "Signals", "Logs", "Systemd", "Credentials", "Identity", "Transport", "RPC",
+            "Linux", "Blocking", "Signals", "Logs", "Systemd", "Jail", "Credentials", "Identity", "Transport", "RPC",
             "Archives", "Storage",
         ],
         ["Store", "KubernetesClient", "ControllerRuntime", "ControllerTesting", "DelegatedAccess"],

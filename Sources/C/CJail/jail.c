@@ -4,31 +4,18 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <iconv.h>
-#include <linux/audit.h>
 #include <linux/capability.h>
-#include <linux/filter.h>
 #include <linux/landlock.h>
-#include <linux/seccomp.h>
 #include <sched.h>
 #include <signal.h>
-#include <stddef.h>
 #include <sys/mman.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
-#define COUNT(array) (sizeof(array) / sizeof(array)[0])
-
-#if defined(__x86_64__)
-#define ARCHITECTURE AUDIT_ARCH_X86_64
-#elif defined(__aarch64__)
-#define ARCHITECTURE AUDIT_ARCH_AARCH64
-#else
-#error "name this architecture's AUDIT_ARCH value"
-#endif
+#include "filter.h"
 
 static int lower_limit(int resource, rlim_t value) {
     struct rlimit limit;
@@ -80,26 +67,49 @@ int martlet_jail_enter(const char *directory) {
     return result;
 }
 
-static int allow_below(int ruleset, const char *directory, uint64_t access) {
+/* All rights up to the one without which no hard link or rename can lead to another directory. Later ones are for
+ * calls that the seccomp filters refuse. */
+#define ALL_RIGHTS ((LANDLOCK_ACCESS_FS_REFER << 1) - 1)
+
+int martlet_jail_begin_rules(void) {
+    struct landlock_ruleset_attr attributes = {.handled_access_fs = ALL_RIGHTS};
+    int rules = (int)syscall(SYS_landlock_create_ruleset, &attributes, sizeof attributes, 0);
+    return rules < 0 ? -errno : rules;
+}
+
+static int allow_below(int rules, const char *path, uint64_t access) {
     struct landlock_path_beneath_attr rule = {.allowed_access = access};
-    rule.parent_fd = open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    rule.parent_fd = open(path, O_PATH | O_CLOEXEC);
     if (rule.parent_fd < 0) return errno;
-    int result = syscall(SYS_landlock_add_rule, ruleset, LANDLOCK_RULE_PATH_BENEATH, &rule, 0) == 0 ? 0 : errno;
+    struct stat status;
+    if (fstat(rule.parent_fd, &status) == 0 && !S_ISDIR(status.st_mode))
+        rule.allowed_access &= LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE | LANDLOCK_ACCESS_FS_EXECUTE;
+    int result = syscall(SYS_landlock_add_rule, rules, LANDLOCK_RULE_PATH_BENEATH, &rule, 0) == 0 ? 0 : errno;
     close(rule.parent_fd);
     return result;
 }
 
+int martlet_jail_allow(int rules, const char *path, bool writes, bool executes) {
+    const uint64_t writing = LANDLOCK_ACCESS_FS_WRITE_FILE | LANDLOCK_ACCESS_FS_REMOVE_DIR |
+                             LANDLOCK_ACCESS_FS_REMOVE_FILE | LANDLOCK_ACCESS_FS_MAKE_DIR | LANDLOCK_ACCESS_FS_MAKE_REG |
+                             LANDLOCK_ACCESS_FS_MAKE_SOCK | LANDLOCK_ACCESS_FS_REFER;
+    const uint64_t reading = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_READ_DIR;
+    return allow_below(rules, path, reading | (writes ? writing : 0) | (executes ? LANDLOCK_ACCESS_FS_EXECUTE : 0));
+}
+
+int martlet_jail_enforce_rules(int rules) {
+    int result = syscall(SYS_landlock_restrict_self, rules, 0) == 0 ? 0 : errno;
+    close(rules);
+    return result;
+}
+
 int martlet_jail_restrict_files(const char *directory) {
-    /* These are all rights up to the one without which no hard link can lead to another directory. Later ones are for
-     * calls that the seccomp filter refuses. */
-    const uint64_t all = (LANDLOCK_ACCESS_FS_REFER << 1) - 1;
-    struct landlock_ruleset_attr attributes = {.handled_access_fs = all};
-    int ruleset = (int)syscall(SYS_landlock_create_ruleset, &attributes, sizeof attributes, 0);
-    if (ruleset < 0) return errno;
-    const uint64_t writing = all & ~(LANDLOCK_ACCESS_FS_EXECUTE | LANDLOCK_ACCESS_FS_READ_FILE);
-    int result = directory == NULL ? 0 : allow_below(ruleset, directory, writing);
-    if (result == 0 && syscall(SYS_landlock_restrict_self, ruleset, 0) != 0) result = errno;
-    close(ruleset);
+    int rules = martlet_jail_begin_rules();
+    if (rules < 0) return -rules;
+    const uint64_t writing = ALL_RIGHTS & ~(LANDLOCK_ACCESS_FS_EXECUTE | LANDLOCK_ACCESS_FS_READ_FILE);
+    int result = directory == NULL ? 0 : allow_below(rules, directory, writing);
+    if (result == 0) return martlet_jail_enforce_rules(rules);
+    close(rules);
     return result;
 }
 
@@ -122,18 +132,12 @@ int martlet_jail_drop_capabilities(bool writes_files) {
     return !writes_files || prctl(PR_SET_PDEATHSIG, (long)SIGKILL, 0L, 0L, 0L) == 0 ? 0 : errno;
 }
 
-/* Instructions of a seccomp filter, which keeps the call's number in the accumulator between its rules. */
-#define LOAD(field) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, field))
-#define ACCEPT BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)
-#define REFUSE BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EPERM)
-#define IF_EQUAL(value, length) BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, value, 0, length)
-#define ALLOW(name) IF_EQUAL(SYS_##name, 1), ACCEPT
 #define ALLOW_UNLESS_EXECUTABLE(name) \
     IF_EQUAL(SYS_##name, 4), LOAD(args[2]), BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, PROT_EXEC, 0, 1), REFUSE, ACCEPT
 
 int martlet_jail_filter_calls(bool writes_files) {
     struct sock_filter instructions[] = {
-        LOAD(arch), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ARCHITECTURE, 1, 0), REFUSE, LOAD(nr),
+        CHECK_ARCHITECTURE,
 
         ALLOW(read), ALLOW(write), ALLOW(close), ALLOW(brk), ALLOW(munmap), ALLOW(mremap), ALLOW(futex),
         ALLOW(getrandom), ALLOW(clock_gettime), ALLOW(getpid), ALLOW(gettid), ALLOW(rt_sigprocmask),

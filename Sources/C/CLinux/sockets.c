@@ -79,6 +79,18 @@ int martlet_receive_descriptor(int socket_descriptor) {
     return descriptor;
 }
 
+int martlet_send_descriptor(int socket_descriptor, int descriptor) {
+    struct iovec part = {.iov_base = "", .iov_len = 1};
+    union {
+        struct cmsghdr header;
+        char space[CMSG_SPACE(sizeof(int))];
+    } control = {.header = {.cmsg_len = CMSG_LEN(sizeof(int)), .cmsg_level = SOL_SOCKET, .cmsg_type = SCM_RIGHTS}};
+    memcpy(CMSG_DATA(&control.header), &descriptor, sizeof descriptor);
+    struct msghdr message = {
+        .msg_iov = &part, .msg_iovlen = 1, .msg_control = control.space, .msg_controllen = sizeof control.space};
+    return TEMP_FAILURE_RETRY(sendmsg(socket_descriptor, &message, MSG_NOSIGNAL)) < 0 ? -errno : 0;
+}
+
 int martlet_pipe(int ends[2]) { return pipe2(ends, O_CLOEXEC) == 0 ? 0 : -errno; }
 
 int martlet_set_nonblocking(int descriptor, int on) {

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Linux
 
 /// Reads and writes key and certificate files. Writes are atomic, and the mode is set before the first byte.
 package enum KeyFile {
@@ -27,7 +28,15 @@ package enum KeyFile {
         try Self.makeDirectory(Self.parent(of: path))
         let temporary = "\(path).\(getpid()).tmp"
         let descriptor = open(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, mode_t(mode))
-        guard descriptor >= 0 else { throw Self.failure("create", temporary) }
+        guard descriptor >= 0 else {
+            guard errno == EACCES, let deputy = Deputy.current else { throw Self.failure("create", temporary) }
+            do {
+                try deputy.ask(.init(.replace, path, flags: 1, mode: mode, bytes: Array(text.utf8)))
+                return
+            } catch {
+                throw Self.failure("write", path, error.errno)
+            }
+        }
         do throws(IdentityError) {
             defer { close(descriptor) }
             // The mode given to open is cut by the umask; a key must have exactly what was asked for.
@@ -50,25 +59,13 @@ package enum KeyFile {
 
     /// The text of the file at `path`; nil when there is none.
     package static func read(_ path: String) throws(IdentityError) -> String? {
-        let descriptor = open(path, O_RDONLY | O_CLOEXEC)
-        guard descriptor >= 0 else {
-            if errno == ENOENT { return nil }
-            throw Self.failure("open", path)
-        }
-        defer { close(descriptor) }
-        var bytes: [UInt8] = []
-        var chunk = [UInt8](repeating: 0, count: 16_384)
-        while true {
-            let count = Glibc.read(descriptor, &chunk, chunk.count)
-            if count == 0 { break }
-            guard count > 0 else {
-                if errno == EINTR { continue }
-                throw Self.failure("read", path)
-            }
-            bytes.append(contentsOf: chunk.prefix(count))
-            guard bytes.count <= Self.sizeBytesMax else {
-                throw IdentityError(.file, "read \(path): larger than \(Self.sizeBytesMax) bytes")
-            }
+        let bytes: [UInt8]
+        do {
+            bytes = try Files.read(path, upTo: Self.sizeBytesMax)
+        } catch {
+            if error.isNotFound { return nil }
+            guard error.errno == EFBIG else { throw Self.failure(error.call, path, error.errno) }
+            throw IdentityError(.file, "read \(path): larger than \(Self.sizeBytesMax) bytes")
         }
         guard let text = String(validating: bytes, as: UTF8.self) else {
             throw IdentityError(.file, "read \(path): not UTF-8 text")
@@ -100,7 +97,7 @@ package enum KeyFile {
         guard mkdir(path, 0o755) == 0 || errno == EEXIST else { throw Self.failure("create directory", path) }
     }
 
-    private static func failure(_ operation: String, _ path: String) -> IdentityError {
-        IdentityError(.file, "\(operation) \(path): \(String(cString: strerror(errno)))")
+    private static func failure(_ operation: String, _ path: String, _ number: Int32 = errno) -> IdentityError {
+        IdentityError(.file, "\(operation) \(path): \(String(cString: strerror(number)))")
     }
 }

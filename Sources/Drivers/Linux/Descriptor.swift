@@ -26,7 +26,13 @@ package final class Descriptor: Sendable {
         mode: UInt32 = 0o600
     ) throws(SyscallError) {
         let number = retried { Glibc.open(path, flags.rawValue | O_CLOEXEC, mode) }
-        guard number >= 0 else { throw SyscallError(call: "open", object: path, errno: Glibc.errno) }
+        guard number >= 0 else {
+            let error = SyscallError(call: "open", object: path, errno: Glibc.errno)
+            let file = try error.appeal(forFile: .init(.open, path, flags: flags.rawValue, mode: mode))
+            defer { withExtendedLifetime(file) {} }
+            try self.init(duplicating: file.number)
+            return
+        }
         self.init(takingOwnership: number)
     }
 

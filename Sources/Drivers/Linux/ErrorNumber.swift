@@ -18,6 +18,7 @@ package enum ErrorNumber {
     package static let notEmpty: Int32 = ENOTEMPTY
     package static let brokenPipe: Int32 = EPIPE
     package static let notPermitted: Int32 = EPERM
+    package static let denied: Int32 = EACCES
     package static let noDevice: Int32 = ENXIO
     package static let inputOutput: Int32 = EIO
     package static let connectionRefused: Int32 = ECONNREFUSED

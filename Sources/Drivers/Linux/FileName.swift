@@ -22,9 +22,7 @@ package struct FileName {
 
     /// - Parameter isWanted: given the `d_type` of each entry (readdir(3)).
     static func all(in path: String, where isWanted: (Int) -> Bool = { _ in true }) throws(SyscallError) -> [FileName] {
-        guard let stream = opendir(path) else {
-            throw SyscallError(call: "opendir", object: path, errno: Glibc.errno)
-        }
+        let stream = try Self.open(path)
         defer { closedir(stream) }
         var names: [FileName] = []
         while let entry = readdir(stream) {
@@ -35,6 +33,14 @@ package struct FileName {
             if !name.isDots { names.append(name) }
         }
         return names
+    }
+
+    private static func open(_ path: String) throws(SyscallError) -> OpaquePointer {
+        if let stream = opendir(path) { return stream }
+        let error = SyscallError(call: "opendir", object: path, errno: Glibc.errno)
+        let directory = try error.appeal(forFile: .init(.open, path, flags: O_DIRECTORY))
+        guard let stream = fdopendir(try directory.duplicate()) else { throw error }
+        return stream
     }
 
     /// `.` or `..`.

@@ -11,8 +11,7 @@ package struct FileVersion: Hashable, Sendable {
 
     /// Looks at a path, following links; nil where there is no file.
     package init?(of path: String) {
-        var status = stat()
-        guard stat(path, &status) == 0 else { return nil }
+        guard let status = try? Files.status(of: path) else { return nil }
         self.device = UInt64(status.st_dev)
         self.inode = UInt64(status.st_ino)
         self.size = Int64(status.st_size)

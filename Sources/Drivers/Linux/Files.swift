@@ -53,7 +53,13 @@ package enum Files {
         let temporary = path + ".new"
         var file: Descriptor
         repeat {
-            file = try Descriptor(path: temporary, [.writeOnly, .create], mode: mode)
+            let number = retried { open(temporary, O_WRONLY | O_CREAT | O_CLOEXEC, mode) }
+            guard number >= 0 else {
+                let error = SyscallError(call: "open", object: temporary, errno: Glibc.errno)
+                try error.appeal(.init(.replace, path, flags: durable ? 1 : 0, mode: mode, bytes: bytes))
+                return
+            }
+            file = Descriptor(takingOwnership: number)
             // A file system without locks must still be written to.
             try? file.lockWaiting()
             // The writer that had the lock has renamed or removed the file.
@@ -86,7 +92,8 @@ package enum Files {
     /// rename(2).
     package static func rename(_ path: String, to target: String) throws(SyscallError) {
         guard Glibc.rename(path, target) != 0 else { return }
-        throw SyscallError(call: "rename", object: path, errno: Glibc.errno)
+        try SyscallError(call: "rename", object: path, errno: Glibc.errno)
+            .appeal(.init(.rename, path, bytes: Array(target.utf8)))
     }
 
     /// Makes a directory and those above it; one that exists is left alone.
@@ -94,7 +101,9 @@ package enum Files {
         if mkdir(path, mode) == 0 || Glibc.errno == EEXIST { return }
         let parent = Self.parent(path)
         guard Glibc.errno == ENOENT, parent != path else {
-            throw SyscallError(call: "mkdir", object: path, errno: Glibc.errno)
+            try SyscallError(call: "mkdir", object: path, errno: Glibc.errno)
+                .appeal(.init(.makeDirectories, path, mode: mode))
+            return
         }
         try Self.makeDirectories(parent, mode: mode)
         if mkdir(path, mode) == 0 || Glibc.errno == EEXIST { return }
@@ -132,8 +141,7 @@ package enum Files {
 
     /// The file type of a path; nil if it does not exist.
     package static func kind(of path: String) -> Kind? {
-        var status = stat()
-        guard lstat(path, &status) == 0 else { return nil }
+        guard let status = try? Self.status(of: path, flags: AT_SYMLINK_NOFOLLOW) else { return nil }
         switch status.st_mode & S_IFMT {
         case S_IFREG: return .file
         case S_IFDIR: return .directory
@@ -143,12 +151,26 @@ package enum Files {
     }
 
     /// True if the path exists, following symlinks.
-    package static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
+    package static func exists(_ path: String) -> Bool { (try? Self.status(of: path)) != nil }
+
+    /// fstatat(2).
+    static func status(of path: String, flags: Int32 = 0) throws(SyscallError) -> stat {
+        var status = stat()
+        guard fstatat(AT_FDCWD, path, &status, flags) != 0 else { return status }
+        let error = SyscallError(call: "stat", object: path, errno: Glibc.errno)
+        let bytes = try error.appeal(.init(.status, path, flags: flags)).bytes
+        withUnsafeMutableBytes(of: &status) { $0.copyBytes(from: bytes.prefix($0.count)) }
+        return status
+    }
+
+    /// The bytes of a `struct stat`, with which a deputy answers `Deputy.Action.status`.
+    package static func statusBytes(of path: String, flags: Int32) throws(SyscallError) -> [UInt8] {
+        withUnsafeBytes(of: try Self.status(of: path, flags: flags & AT_SYMLINK_NOFOLLOW)) { Array($0) }
+    }
 
     /// Device and inode, which name a file as long as it is open or linked.
     package static func identity(of path: String) -> (device: UInt64, inode: UInt64)? {
-        var status = stat()
-        guard stat(path, &status) == 0 else { return nil }
+        guard let status = try? Self.status(of: path) else { return nil }
         return (UInt64(status.st_dev), UInt64(status.st_ino))
     }
 
@@ -172,7 +194,7 @@ package enum Files {
     /// unlink(2); a name that is gone is no error.
     package static func remove(_ path: String) throws(SyscallError) {
         guard unlink(path) != 0, Glibc.errno != ENOENT else { return }
-        throw SyscallError(call: "unlink", object: path, errno: Glibc.errno)
+        try SyscallError(call: "unlink", object: path, errno: Glibc.errno).appeal(.init(.remove, path))
     }
 
     /// rmdir(2); a directory that is gone is no error.

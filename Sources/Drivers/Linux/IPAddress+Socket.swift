@@ -15,6 +15,16 @@ extension IPAddress {
         return socket.localEndpoint?.address
     }
 
+    /// Returns a socket that listens at a TCP port of this address.
+    package func listen(at port: Int) throws(SyscallError) -> Descriptor {
+        var isOn: Int32 = 1
+        guard let socket = self.socket(SOCK_STREAM), setsockopt(socket.number, SOL_SOCKET, SO_REUSEADDR, &isOn, 4) == 0,
+            self.withSocketAddress(port: port, { bind(socket.number, $0, $1) }) == 0,
+            Glibc.listen(socket.number, SOMAXCONN) == 0
+        else { throw SyscallError(call: "listen", object: "port \(port)", errno: errno) }
+        return socket
+    }
+
     /// A new socket of the address's family; nil leaves the reason in `errno`.
     func socket(_ kind: __socket_type) -> Descriptor? {
         let number = Glibc.socket(self.isIPv4 ? AF_INET : AF_INET6, Int32(kind.rawValue | SOCK_CLOEXEC.rawValue), 0)

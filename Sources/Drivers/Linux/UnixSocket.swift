@@ -10,7 +10,18 @@ package enum UnixSocket {
 
     /// Connects and returns a blocking socket.
     package static func connect(to path: String) throws(SyscallError) -> Descriptor {
-        Descriptor(takingOwnership: try checked(martlet_connect_unix(path), call: "connect", object: path))
+        let result = martlet_connect_unix(path)
+        guard result < 0 else { return Descriptor(takingOwnership: result) }
+        return try SyscallError(call: "connect", object: path, errno: -result).appeal(forFile: .init(.connect, path))
+    }
+
+    /// Returns two blocking sockets that are connected to each other.
+    package static func pair() throws(SyscallError) -> (Descriptor, Descriptor) {
+        var numbers: [Int32] = [0, 0]
+        guard socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &numbers) == 0 else {
+            throw SyscallError(call: "socketpair", errno: errno)
+        }
+        return (Descriptor(takingOwnership: numbers[0]), Descriptor(takingOwnership: numbers[1]))
     }
 
     /// Accepts the next connection without blocking; nil if none is pending.

@@ -1,6 +1,7 @@
 internal import CCommit
 internal import Cluster
 internal import CommandLineTool
+internal import Jail
 internal import MartletCommands
 internal import Runtime
 
@@ -10,6 +11,7 @@ internal import Runtime
 struct Martlet {
     static func main() {
         let words = CommandLine.arguments
+        JailLauncher.runIfAsked(by: words)
         WorkerProgram.runIfAsked(by: words)
         ProgramVersion.record(commit: String(cString: martlet_commit()))
         if MctlCommand.names.contains(String(words.first?.split(separator: "/").last ?? "")) {

@@ -27,7 +27,7 @@ protocol AddOn: Hashable, Sendable {
     func controllers(_ options: ClusterOptions) -> [any Controller]
 
     /// Returns the components that it runs beside the controller manager.
-    func components(on controlPlane: ControlPlaneNode) -> [NodeComponents.Component]
+    func components(on controlPlane: ControlPlaneClients) -> [NodeComponents.Component]
 
     /// Returns the components that it runs on every node.
     func components(on node: NodeComponents) async throws -> [NodeComponents.Component]
@@ -40,6 +40,6 @@ extension AddOn {
     func install(on controlPlane: ControlPlaneNode) async throws {}
     func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? { nil }
     func controllers(_ options: ClusterOptions) -> [any Controller] { [] }
-    func components(on controlPlane: ControlPlaneNode) -> [NodeComponents.Component] { [] }
+    func components(on controlPlane: ControlPlaneClients) -> [NodeComponents.Component] { [] }
     func removeFromHost(_ options: ClusterOptions) async throws {}
 }

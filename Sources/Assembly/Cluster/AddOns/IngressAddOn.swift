@@ -171,7 +171,7 @@ struct IngressAddOn: AddOn {
         return { try await IngressObjects.keep(controlPlane.ownClient, for: self.routing, caches: caches) }
     }
 
-    func components(on controlPlane: ControlPlaneNode) -> [NodeComponents.Component] {
+    func components(on controlPlane: ControlPlaneClients) -> [NodeComponents.Component] {
         guard self.isEnabled else { return [] }
         return [("ingress-controller", { try await self.runController(on: controlPlane) })]
     }
@@ -188,7 +188,7 @@ struct IngressAddOn: AddOn {
         try await ControlGroups.remove(Self.cgroupName(options))
     }
 
-    private func runController(on controlPlane: ControlPlaneNode) async throws {
+    private func runController(on controlPlane: ControlPlaneClients) async throws {
         let logger = controlPlane.logger.of("ingress-controller")
         var controller = IngressController(
             settings: self.settings(controlPlane.options),

@@ -17,12 +17,20 @@ struct BackupScheduler: Sendable {
     let options: ClusterOptions
     let clock: any WallClock
     let logger: Logger
-    /// The `martlet` that makes the backups. A separate process keeps their writes and memory out of the API server.
+    /// The `martlet` that makes the backups. A separate process keeps their writes and memory out of the node.
     var program = Program(path: Program.ownPath)
 
     /// The timeout of a backup, and that of the command.
     private var secondsMax: Int64 { max(self.schedule.intervalSeconds, 3600) }
     private var series: BackupSeries { BackupSeries(self.options, directory: self.schedule.directory) }
+
+    /// Follows a node's schedule as one of its components, until cancelled. Returns at once if it has none.
+    static func run(_ options: ClusterOptions, under supervisor: Supervisor, logger: Logger) async throws {
+        guard let schedule = options.backupSchedule else { return }
+        let (clock, logger) = (CoalescingClock.system, logger.of("backup"))
+        let backups = BackupScheduler(schedule: schedule, options: options, clock: clock, logger: logger)
+        try await supervisor.run("backup", logger: logger, backups.run)
+    }
 
     /// Makes passes until cancelled.
     func run() async throws {

@@ -21,7 +21,8 @@ extension ClusterOptions {
     private func findLastBackup() -> NodeStatus.Record? {
         var noted = self.notedBackup
         if let path = noted?.path, !Files.exists(path) { noted?.isGone = true }
-        guard let schedule = self.backupSchedule else { return noted }
+        // The API server's process may not look into the backups.
+        guard let schedule = self.backupSchedule, Deputy.current == nil else { return noted }
         func record(seconds: Int64, name: String) -> NodeStatus.Record {
             let keyFile = name.hasSuffix(".age") ? schedule.keyFile : nil
             return NodeStatus.Record(time: seconds, path: "\(schedule.directory)/\(name)", keyFile: keyFile)

@@ -13,7 +13,7 @@ struct StoreDirectory {
     let path: String
     private let record: StoreRecord
     /// The path prefix of replaced and staged stores. They are beside the directory, or inside it if it is a mount
-    /// point or a link.
+    /// point or a link, or if this is the API server's process, which can write nowhere else.
     private let prefix: String
 
     init(_ layout: ClusterLayout) throws {
@@ -21,7 +21,8 @@ struct StoreDirectory {
         let isMounted = try LinuxSystemCalls().mountTable().entries.contains { $0.target == place }
         self.path = layout.store
         self.record = StoreRecord(layout)
-        self.prefix = layout.store + (isMounted || Files.kind(of: layout.store) == .link ? "/" : ".")
+        let isInside = isMounted || Files.kind(of: layout.store) == .link || Deputy.current != nil
+        self.prefix = layout.store + (isInside ? "/" : ".")
     }
 
     /// The place where a new store is made before `adoptStaged` moves it in.
@@ -44,9 +45,10 @@ struct StoreDirectory {
 
     /// The highest revision of the store and of those that were moved aside; 0 if none can be read.
     private func highestRevision() throws -> Int64 {
-        let parent = Files.parent(self.prefix + Self.asidePrefix)
-        let paths = try Files.names(inOptional: parent).map { "\(parent)/\($0)" }
-        let replaced = paths.filter { $0.hasPrefix(self.prefix + Self.asidePrefix) }
+        let replaced = try [".", "/"].map { self.path + $0 + Self.asidePrefix }.flatMap { prefix in
+            let parent = Files.parent(prefix)
+            return try Files.names(inOptional: parent).map { "\(parent)/\($0)" }.filter { $0.hasPrefix(prefix) }
+        }
         return ([self.path] + replaced).compactMap(SuccessorRevision.known(in:)).max() ?? 0
     }
 

@@ -77,6 +77,7 @@ extension Setting {
                 ("stateDirectory", "state-dir", .text),
                 ("kubeconfig", "kubeconfig", .path),
                 ("certificateValiditySeconds", "certificate-validity-seconds", .number),
+                ("dropRoot", "drop-root", .flag),
                 ("ignorePreflightErrors", "ignore-preflight-errors", .list),
                 ("logging.format", "logging-format", .choice(["text", "json"])),
                 ("node.name", "node-name", .text),

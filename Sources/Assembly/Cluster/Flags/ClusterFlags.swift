@@ -65,6 +65,9 @@ package struct ClusterFlags: ParsableArguments {
     @Option(help: "Install the AdminNetworkPolicy and BaselineAdminNetworkPolicy CRDs and enforce them: true or false.")
     var adminNetworkPolicy = false
 
+    @Option(help: "Run the API server, the store and the controllers as confined users of their own: true or false.")
+    var dropRoot = true
+
     @Option(help: "PID limit per pod (processes and threads); -1 for no limit.")
     var podMaxPids: Int64 = 4096
 
@@ -128,6 +131,7 @@ package struct ClusterFlags: ParsableArguments {
             throw BootstrapError(.badOption, "--pod-max-pids \(self.podMaxPids) is neither a number above 0 nor -1")
         }
         options.hasAdminNetworkPolicy = self.adminNetworkPolicy
+        options.dropsRoot = self.dropRoot
         options.seccompDefault = self.seccompDefault
         options.podProcessesMax = self.podMaxPids
         options.schedulerConfigPath = self.schedulerConfig

@@ -20,6 +20,9 @@ struct StoreRecord: Sendable {
 
     init(_ layout: ClusterLayout) { self.layout = layout }
 
+    /// The files of this record that lie outside of the store's directory.
+    var outerPaths: [String] { [self.file.path, self.faultPath] }
+
     /// True once a store has been opened here. An empty directory is then an error, and never a new cluster.
     var exists: Bool { Files.exists(self.file.path) }
 

@@ -5,14 +5,17 @@ internal import Logs
 
 /// Holds `--control-plane-vip` on this machine for as long as its store is the Raft leader. That is one machine at a
 /// time, and one that reaches a quorum.
-struct VirtualIPHolder: Sendable {
+struct VirtualIPHolder {
     private static let interval = Duration.milliseconds(250)
     /// The time after which the kernel takes the address from a process that was killed or stopped.
     private static let lifetimeSeconds: UInt32 = 2
 
     let address: IPAddress
     let nodeAddress: String
-    let clock: any WallClock
+    private var held: FloatingAddress?
+    private var passes = 0
+
+    init(address: IPAddress, nodeAddress: String) { (self.address, self.nodeAddress) = (address, nodeAddress) }
 
     /// The reason why an address cannot move between this machine and its neighbours; nil if it can.
     static func problem(of address: IPAddress) async -> String? {
@@ -24,30 +27,34 @@ struct VirtualIPHolder: Sendable {
             + "in a network that `ip address` shows"
     }
 
-    /// Runs until cancelled, and then gives the address up.
-    func run(logger: Logger, while isLeader: () async -> Bool) async {
-        var held: FloatingAddress?
-        var passes = 0
+    /// Runs until cancelled, and then gives the address up. The work itself is done by this process's deputy.
+    static func run(clock: any WallClock, logger: Logger, while isLeader: () async -> Bool) async {
         repeat {
             do {
-                if await isLeader() {
-                    let floating = try held ?? self.floating()
-                    // After a failure the link is looked up anew.
-                    held = nil
-                    try floating.hold(seconds: Self.lifetimeSeconds)
-                    // It is announced often while the former holder may still answer ARP, and later every ten seconds.
-                    if passes < 16 || passes.isMultiple(of: 40) { try? floating.announce() }
-                    (held, passes) = (floating, passes + 1)
-                } else {
-                    try? held?.release()
-                    (held, passes) = (nil, 0)
-                }
+                try (await isLeader() ? DeputyTask.holdVirtualIP : .releaseVirtualIP).run()
                 logger.succeeded(to: "hold the virtual IP")
             } catch {
                 logger.failed(to: "hold the virtual IP", cause: error, level: .error, patience: .zero)
             }
-        } while (try? await self.clock.tick(every: Self.interval)) != nil
-        try? held?.release()
+        } while (try? await clock.tick(every: Self.interval)) != nil
+        _ = try? DeputyTask.releaseVirtualIP.run()
+    }
+
+    /// Takes the address, or keeps it for another lifetime.
+    mutating func hold() throws {
+        let floating = try self.held ?? self.floating()
+        // After a failure the link is looked up anew.
+        self.held = nil
+        try floating.hold(seconds: Self.lifetimeSeconds)
+        // It is announced often while the former holder may still answer ARP, and later every ten seconds.
+        if self.passes < 16 || self.passes.isMultiple(of: 40) { try? floating.announce() }
+        (self.held, self.passes) = (floating, self.passes + 1)
+    }
+
+    /// Gives the address up, if it is held.
+    mutating func release() {
+        try? self.held?.release()
+        (self.held, self.passes) = (nil, 0)
     }
 
     private func floating() throws -> FloatingAddress {

@@ -28,6 +28,24 @@ struct AdministratorFile: Sendable {
         }
     }
 
+    /// Writes the file for the API server on this machine, unless it is up to date. Contexts and other entries that
+    /// somebody else has added are kept.
+    func write(port: Int, authorityPEM: String, pair: KeyPair) throws {
+        let own = Kubeconfig(
+            clusterName: Self.clusterName,
+            cluster: .init(server: "https://127.0.0.1:\(port)", certificateAuthorityPEM: authorityPEM),
+            userName: Self.userName,
+            user: .init(clientCertificatePEM: pair.certificatePEM, clientKeyPEM: pair.privateKeyPEM)
+        )
+        let saved = try? Kubeconfig(path: self.path)
+        var file = saved ?? own
+        file.clusters.merge(own.clusters) { _, new in new }
+        file.users.merge(own.users) { _, new in new }
+        file.merge(own)
+        guard file != saved else { return }
+        try file.write(to: self.path)
+    }
+
     /// The share of the kubeconfig that belongs to one cluster.
     enum Share {
         case nothing, part, all

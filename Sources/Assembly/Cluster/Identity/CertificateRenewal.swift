@@ -5,7 +5,7 @@ internal import Logging
 
 /// Renews the cluster's certificates while it runs, and restores their files and those of the CAs if they are lost.
 struct CertificateRenewal {
-    private static let interval = Duration.seconds(20)
+    private static let intervalMax = Duration.seconds(20)
     /// The longest time for which unchanged certificates are not verified again.
     private static let verificationInterval = Duration.seconds(3600)
     private static let noticeInterval = Duration.seconds(86_400)
@@ -21,12 +21,18 @@ struct CertificateRenewal {
         self.identity = identity
     }
 
-    /// Checks the certificates periodically until the task is cancelled.
-    func run(clock: any WallClock) async {
+    /// Checks the certificates periodically until the task is cancelled, and calls `didLook` after each check.
+    func run(clock: any WallClock, didLook: () -> Void) async {
         var renewal = self
-        // The interval must allow several checks in the last third of a certificate's validity.
-        let interval = min(Self.interval, self.identity.options.certificateValidity / 24)
-        while (try? await clock.tick(every: interval)) != nil { renewal.look(now: clock.now()) }
+        while (try? await clock.tick(every: Self.interval(for: self.identity.options))) != nil {
+            renewal.look(now: clock.now())
+            didLook()
+        }
+    }
+
+    /// Returns an interval that allows several checks in the last third of a certificate's validity.
+    static func interval(for options: ClusterOptions) -> Duration {
+        min(Self.intervalMax, options.certificateValidity / 24)
     }
 
     /// Checks the certificates once. Logs new warnings immediately, and repeats all warnings once a day.

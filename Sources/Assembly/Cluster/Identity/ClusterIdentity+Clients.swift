@@ -1,16 +1,16 @@
 internal import Identity
 package import KubernetesClient
+internal import Linux
 internal import Transport
 
 extension ClusterIdentity {
     /// A component's client configuration for the local API server.
     package func clientConfiguration(_ component: ClusterCertificate) -> ClientConfiguration {
-        var tls = TLSClientConfiguration(trust: .authorities(pem: self.authority.certificatePEM))
-        tls.certificate = self.certificate(component)
-        return ClientConfiguration(
-            endpoint: .tcp(host: "127.0.0.1", port: self.options.securePort),
-            tls: tls,
-            userAgent: UserAgent.of(component.path)
+        ClientConfiguration(
+            component,
+            showing: self.certificate(component),
+            authorityPEM: self.authority.certificatePEM,
+            port: self.options.securePort
         )
     }
 
@@ -21,18 +21,15 @@ extension ClusterIdentity {
         return tls
     }
 
-    /// Writes the administrator's kubeconfig, unless it is up to date. Contexts and other entries that somebody else
-    /// added to the file are kept.
+    /// Writes the administrator's kubeconfig, unless it is up to date.
     package func writeKubeconfig() throws {
-        let path = self.options.kubeconfigPath
-        let own = self.kubeconfig
-        let saved = try? Kubeconfig(path: path)
-        var file = saved ?? own
-        file.clusters.merge(own.clusters) { _, new in new }
-        file.users.merge(own.users) { _, new in new }
-        file.merge(own)
-        guard file != saved else { return }
-        try file.write(to: path)
+        let (bundle, pair) = (self.authority.certificatePEM, self.certificate(.administrator).pair)
+        guard Deputy.current == nil else {
+            try DeputyTask.saveKubeconfig.run(with: [bundle, pair.certificatePEM, pair.privateKeyPEM])
+            return
+        }
+        try AdministratorFile(path: self.options.kubeconfigPath)
+            .write(port: self.options.securePort, authorityPEM: bundle, pair: pair)
     }
 
     /// Does the same for the running node, and records a failure for `martlet status`.
@@ -48,17 +45,13 @@ extension ClusterIdentity {
             throw error
         }
     }
+}
 
-    private var kubeconfig: Kubeconfig {
-        let (certificate, key) = self.certificate(.administrator).current
-        return Kubeconfig(
-            clusterName: AdministratorFile.clusterName,
-            cluster: .init(
-                server: "https://127.0.0.1:\(self.options.securePort)",
-                certificateAuthorityPEM: self.authority.certificatePEM
-            ),
-            userName: AdministratorFile.userName,
-            user: .init(clientCertificatePEM: certificate, clientKeyPEM: key)
-        )
+extension ClientConfiguration {
+    /// Creates a component's configuration for the API server on this machine.
+    init(_ component: ClusterCertificate, showing certificate: RenewableCertificate, authorityPEM: String, port: Int) {
+        var tls = TLSClientConfiguration(trust: .authorities(pem: authorityPEM))
+        tls.certificate = certificate
+        self.init(endpoint: .tcp(host: "127.0.0.1", port: port), tls: tls, userAgent: UserAgent.of(component.path))
     }
 }

@@ -19,10 +19,10 @@ extension ClusterIdentity {
             }
         }
         attempt {
-            if self.keepsFiles { try SpareKeys(directory: directory).repair(logger: self.logger) }
+            try SpareKeys(directory: directory).repair(logger: self.logger)
             return nil
         }
-        for authority in ClusterAuthority.allCases where self.keepsFiles {
+        for authority in ClusterAuthority.allCases {
             attempt { try authority.tend(self.authority(authority), in: directory, now: now, logger: self.logger) }
         }
         for certificate in ClusterCertificate.allCases {
@@ -33,7 +33,7 @@ extension ClusterIdentity {
             }
         }
         attempt {
-            if self.keepsFiles { try self.keepKubeconfig() }
+            try self.keepKubeconfig()
             return nil
         }
         return notices
@@ -73,12 +73,11 @@ extension ClusterIdentity {
         let profile = self.profile(certificate, now: now)
         // If either file is missing or unreadable, the pair counts as missing.
         var saved = try? KeyPair.read(certificatePath: "\(path).crt", keyPath: "\(path).key")
-        if self.keepsFiles, saved != inUse, saved?.isUsableForTLS == false { saved = nil }
+        if saved != inUse, saved?.isUsableForTLS == false { saved = nil }
         let flaw = authority.flaw(of: saved, for: profile, at: now)
         if let saved, flaw == nil { return saved }
         let kept = authority.flaw(of: inUse, for: profile, at: now) == nil ? inUse : nil
         let pair = try kept ?? authority.issue(profile, now: now)
-        guard self.keepsFiles else { return pair }
         do {
             try pair.write(certificatePath: "\(path).crt", keyPath: "\(path).key")
             guard let flaw, saved != nil || inUse != nil else { return pair }

@@ -17,8 +17,6 @@ package struct ClusterIdentity: Sendable {
     package let serviceAccountKey: ServiceAccountKey
     let options: ClusterOptions
     let logger: Logger
-    /// False in a process that only reads `pki/`, because another process maintains it.
-    private(set) var keepsFiles = true
     /// The certificates, in the order of `ClusterCertificate.allCases`.
     private var certificates: [RenewableCertificate] = []
     /// The generation and the texts of the shared keys when they were loaded.
@@ -48,37 +46,16 @@ package struct ClusterIdentity: Sendable {
         return identity
     }
 
-    /// The CAs, the service account key and the shared keys that they came from, as texts for the other processes.
-    var keys: [String] {
-        let authorities = [self.authority, self.storeAuthority, self.frontProxyAuthority]
-        var texts: [String] = authorities.flatMap { [$0.certificatePEM, $0.privateKeyPEM] }
-        texts += [self.serviceAccountKey.privateKeyPEM, "\(self.loaded.generation)"]
-        return texts + self.loaded.texts.map { $0 ?? "" }
-    }
-
-    /// Builds the identity from another process's `keys`. The result never writes a file: if a certificate on disk is
-    /// missing or invalid, it issues one in memory.
-    static func following(
-        _ keys: [String],
-        options: ClusterOptions,
-        now: Instant,
-        logger: Logger
-    ) async throws -> ClusterIdentity {
-        guard keys.count >= 8, let generation = Int(keys[7]) else {
-            throw BootstrapError(.file, "the CA bundles are larger than 1 MiB")
-        }
-        var identity = try ClusterIdentity(
-            authority: CertificateAuthority(certificatePEM: keys[0], privateKeyPEM: keys[1]),
-            storeAuthority: CertificateAuthority(certificatePEM: keys[2], privateKeyPEM: keys[3]),
-            frontProxyAuthority: CertificateAuthority(certificatePEM: keys[4], privateKeyPEM: keys[5]),
-            serviceAccountKey: await ServiceAccountKey(privateKeyPEM: keys[6]),
-            options: options,
-            logger: logger,
-            keepsFiles: false
+    /// Returns what another process of this control plane needs of the keys. Only the controllers, which sign
+    /// certificates, get the key of a CA.
+    func credentials(for role: ProcessRole) -> ProcessCredentials {
+        ProcessCredentials(
+            version: HashName.sha256(self.loaded.texts.map { $0 ?? "" }.joined(separator: "\n")),
+            generation: self.generationInForce,
+            authorityPEM: self.authority.certificatePEM,
+            authorityKeyPEM: role == .controllers ? self.authority.privateKeyPEM : "",
+            pairs: role.certificates.map { self.certificate($0).pair }
         )
-        try identity.loadCertificates(now: now)
-        identity.loaded = (generation, keys.dropFirst(8).map { $0.isEmpty ? nil : $0 })
-        return identity
     }
 
     private mutating func loadCertificates(now: Instant) throws {

@@ -138,8 +138,6 @@ struct JoinObjects: Sendable {
         let account = "system:serviceaccount:kube-system:\(KubeletServingApprover.name)"
         let bindings = [
             ("martlet:get-nodes", "martlet:get-nodes", Self.bootstrappers),
-            // A worker's service proxy, pod router and DNS server authenticate with its kubelet's certificate.
-            ("martlet:node-proxier", "system:node-proxier", Self.nodes),
             (Self.approver, Self.approver, RBACV1.Subject(kind: "User", name: account)),
         ]
         return bindings.map { name, role, subject in

@@ -41,6 +41,7 @@ extension ClusterOptions {
         for (flag, value) in self.addOns.all.flatMap(\.flags) { flags[flag] = value }
         flags["--cloud-provider"] = self.hasCloudProvider ? "external" : nil
         flags["--admin-network-policy"] = self.hasAdminNetworkPolicy ? "true" : nil
+        flags["--drop-root"] = self.dropsRoot ? nil : "false"
         flags["--image-sharing"] = self.imageSharing == .strict ? nil : self.imageSharing.rawValue
         flags["--has-store"] = self.hasStore ? "true" : nil
         flags["--kubeadm-cluster"] = self.isInKubeadmCluster ? "true" : nil

@@ -62,6 +62,8 @@ package struct ClusterOptions: Hashable, Sendable {
     var addOns = AddOns()
     /// True if the AdminNetworkPolicy CRDs are installed at startup, and nodes enforce those policies.
     var hasAdminNetworkPolicy = false
+    /// False if the API server, the store and the controllers are to run as root, and without confinement.
+    var dropsRoot = true
     /// True if the store is to restart as a single-member cluster from its local data, after a lost quorum or a damaged
     /// log. Everything after the damage is discarded.
     package var forcesNewCluster = false

@@ -53,7 +53,9 @@ extension ControlPlaneNode {
         let past = DefaultObjects.historyRole
         let pastCache = try informers?.informer(RBACV1.ClusterRole.self, named: ObjectKey(past.metadata))
         let history: AddOn.Keeper = { try await DefaultObjects.keep(role: past, self.ownClient, cache: pastCache) }
-        return [policies, sleep, history] + ([bindings] + addOns).map(self.asLeader)
+        let nodes = try informers?.informer(CoreV1.Node.self, named: ObjectKey(name: self.options.nodeName))
+        let marks: AddOn.Keeper = { try await self.registration.applyMarks(isFirst: false, cache: nodes) }
+        return [marks, policies, sleep, history] + ([bindings] + addOns).map(self.asLeader)
     }
 
     private func asLeader(_ keep: @escaping AddOn.Keeper) -> AddOn.Keeper {
@@ -123,6 +125,7 @@ extension ControlPlaneNode {
                 isRotated = try !self.identity.isUpToDate()
             }
             if isRotated { throw AuthorityRotated() }
+            self.publishCredentials()
         }
     }
 

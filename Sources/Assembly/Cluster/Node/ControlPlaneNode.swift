@@ -10,7 +10,8 @@ internal import Store
 internal import Synchronization
 internal import Transport
 
-/// The part of a control plane and its node that runs in this process: see `ProcessRole`.
+/// The store and the API server of a control plane, with the upkeep of its keys and objects. Its other processes run
+/// `ControlPlaneClients`.
 ///
 /// Components interact only through their protocols. Each has its own client and certificate, as on separate machines.
 final class ControlPlaneNode: Sendable {
@@ -28,7 +29,7 @@ final class ControlPlaneNode: Sendable {
     /// The client for the cluster's own maintenance. Its user name distinguishes it from people in the audit log.
     let ownClient: KubernetesClient
 
-    /// Prepares keys, certificates and the kubeconfig in the API server's process. The others wait for its keys.
+    /// Prepares keys, certificates and the kubeconfig, and hands the other processes their credentials.
     init(_ options: ClusterOptions, in process: NodeProcess, supervisor: Supervisor) async throws {
         let (console, logger) = (process.console, process.logger)
         self.options = options
@@ -37,28 +38,28 @@ final class ControlPlaneNode: Sendable {
         self.layout = ClusterLayout(options)
         self.console = console
         self.logger = logger
-        if process.role == .api {
-            try KernelSettingsRecord(path: self.layout.kernelSettings).note(withIPv6: options.hasIPv6)
-            try SharedKeys.finishWriting(in: self.layout.pki)
-            try SpareKeys(directory: self.layout.pki).repair(logger: logger)
-            let now = self.clock.now()
-            self.identity = try await console.step("certificates") {
-                let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
-                do {
-                    try identity.keepKubeconfig()
-                } catch let error where Files.exists(options.kubeconfigPath) {
-                    // The path has worked before. The cluster does not need the file, and the renewal tries again.
-                    logger.error("failed to save kubeconfig", metadata: [LogKey.error: "\(error)"])
-                }
-                return identity
+        try SharedKeys.finishWriting(in: self.layout.pki)
+        try SpareKeys(directory: self.layout.pki).repair(logger: logger)
+        let now = self.clock.now()
+        self.identity = try await console.step("certificates") {
+            let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
+            do {
+                try identity.keepKubeconfig()
+            } catch let error where Files.exists(options.kubeconfigPath) {
+                // The path has worked before. The cluster does not need the file, and the renewal tries again.
+                logger.error("failed to save kubeconfig", metadata: [LogKey.error: "\(error)"])
             }
-            process.board.keys.write(self.identity.keys)
-        } else {
-            try await process.board.wait(on: self.clock) { !$0.keys.read().isEmpty }
-            let (keys, now) = (process.board.keys.read(), self.clock.now())
-            self.identity = try await ClusterIdentity.following(keys, options: options, now: now, logger: logger)
+            return identity
         }
         self.ownClient = try KubernetesClient(self.identity.clientConfiguration(.reconciler), logger: logger)
+        self.publishCredentials()
+    }
+
+    /// Brings the other processes' credentials up to date.
+    func publishCredentials() {
+        for role in [ProcessRole.controllers, .node] {
+            self.process.board[role].credentials.write(self.identity.credentials(for: role).texts)
+        }
     }
 
     /// Runs the components of this process until cancelled, and calls `didBecomeReady` once they serve. If a component
@@ -66,8 +67,6 @@ final class ControlPlaneNode: Sendable {
     /// running.
     /// - Throws: `AuthorityRotated` when the components must restart with rotated keys.
     func run(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
-        guard self.process.role == .api else { return try await self.runClients(didBecomeReady: didBecomeReady) }
-        try await PodBridge(options: self.options).ensure()
         let (served, serves) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
@@ -77,6 +76,7 @@ final class ControlPlaneNode: Sendable {
             // This returns once the API server serves, because the control plane's task ends only by throwing.
             try await group.next()
             await Self.attempt(self.logger) { try SpareKeys(directory: self.layout.pki).save() }
+            await Self.attempt(self.logger) { try await self.registration.create() }
             try await self.installDefaultObjects()
             await self.installAdminPolicyDefinitions()
             await self.releaseLeasesOfFormerMembers()
@@ -87,35 +87,23 @@ final class ControlPlaneNode: Sendable {
         }
     }
 
-    /// Runs the controllers or the node, from the moment when the API server first serves. A node with
-    /// static pods waits only for a while, since the store may lack a quorum.
-    private func runClients(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
-        let offline = self.process.role == .node ? OfflineStart(self.options, clock: self.clock) : nil
-        try await self.process.board.wait(on: self.clock) { $0[.api].hasStarted || offline?.readyOptions != nil }
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addPart("certificate renewal") { await CertificateRenewal(self.identity).run(clock: self.clock) }
-            group.addPart("CA rotation") {
-                let interval =
-                    self.options.role == .single ? NodeComponents.reconcileInterval : NodeComponents.followInterval
-                let keys = self.identity.keys
-                while self.process.board.keys.read() == keys { try await self.clock.tick(every: interval) }
-                throw AuthorityRotated()
-            }
-            if self.process.role == .node {
-                group.addTask {
-                    try await self.supervisor.runNode(logger: self.logger, didBecomeReady: didBecomeReady) {
-                        try await self.node.run(didBecomeReady: $0)
-                    }
-                }
-            } else {
-                for (name, run) in self.controllers { group.addTask { try await self.supervise(name, run) } }
-                group.addPart("quarantine") {
-                    let host = self.options.nodeName
-                    await Quarantine.current.report(through: self.ownClient, host: host, logger: self.logger)
-                }
-            }
-            for try await _ in group {}
+    /// The components beside the store and the API server, by name.
+    private var maintenanceComponents: [NodeComponents.Component] {
+        let renewal = CertificateRenewal(self.identity)
+        var components: [NodeComponents.Component] = [
+            ("certificate-renewal", { await renewal.run(clock: self.clock, didLook: self.publishCredentials) }),
+            ("default-objects", self.reconcileDefaultObjects),
+        ]
+        if self.options.isMultiNode { components.append(("membership", self.keepMembership)) }
+        if self.options.isMultiNode, self.options.externalStore != nil {
+            components.append(("leader-election", self.campaignForLease))
         }
+        return components
+    }
+
+    /// This control plane's Node, which only this process has the right to give its labels and taints.
+    var registration: NodeRegistration {
+        NodeRegistration(options: self.options, client: self.ownClient, logger: self.logger) { [:] }
     }
 
     /// Runs the store and the API server. If either ends, both restart, because the server uses the store directly.
@@ -141,6 +129,7 @@ final class ControlPlaneNode: Sendable {
                 group.addTask { try await self.supervise("store") { try await self.runStoreServer(member) } }
             }
             try await self.console.step("API server") {
+                try self.prepareLowPort()
                 try await server.bind()
                 group.addPart("API server") { try await self.withVirtualIP { try await server.run() } }
                 group.addTask { _ = try await self.readiness.report() }
@@ -152,14 +141,24 @@ final class ControlPlaneNode: Sendable {
         }
     }
 
+    /// Has the deputy open the API server's port if that needs privileges, and an upgrade has not handed it on.
+    private func prepareLowPort() throws {
+        let port = self.options.securePort
+        guard port < ProcessJail.firstFreePort, !InheritedListeners.has(port: port),
+            let listener = try DeputyTask.listen.run()
+        else { return }
+        InheritedListeners.add(descriptor: try listener.duplicate(), port: port)
+    }
+
     /// Runs `body`, and holds the virtual IP while this is the leader. The address is kept until `body` has ended,
     /// because the last responses are sent from it.
     private func withVirtualIP(_ body: () async throws -> Void) async throws {
-        guard let address = self.options.virtualIP else { return try await body() }
-        let holder = VirtualIPHolder(address: address, nodeAddress: self.options.nodeAddress, clock: self.clock)
+        guard self.options.virtualIP != nil else { return try await body() }
         let logger = self.logger.of("virtual-ip")
         // An unstructured task outlives cancellation, which would otherwise remove the address too early.
-        let holding = Task { await holder.run(logger: logger) { await self.isConfirmedLeader } }
+        let holding = Task {
+            await VirtualIPHolder.run(clock: self.clock, logger: logger) { await self.isConfirmedLeader }
+        }
         var failure: (any Error)?
         do { try await body() } catch { failure = error }
         holding.cancel()
@@ -218,11 +217,15 @@ final class ControlPlaneNode: Sendable {
         )
     }
 
-    func client(_ component: ClusterCertificate) throws -> KubernetesClient {
-        try KubernetesClient(
-            self.identity.clientConfiguration(component),
-            logger: self.logger.of(component.path)
-        )
+    /// Calls `run`, and calls it again whenever it loses the leader election, which does not count as a failure.
+    static func campaign(_ logger: Logger, _ run: () async throws -> Void) async throws {
+        while true {
+            do {
+                return try await run()
+            } catch is LeaderElector.LeadershipLost {
+                logger.warning("leadership lost")
+            }
+        }
     }
 
     /// Starts a component anew when it ends; the others go on meanwhile.

@@ -86,6 +86,8 @@ enum DefaultObjects {
             ("martlet:kubelet-bootstrap", "system:node-bootstrapper", "Group", BootstrapToken.nodeGroup),
             ("martlet:node-autoapprove-bootstrap", role + "nodeclient", "Group", BootstrapToken.nodeGroup),
             ("martlet:node-autoapprove-certificate-rotation", role + "selfnodeclient", "Group", "system:nodes"),
+            // A node's components follow the Services with its kubelet's certificate.
+            ("martlet:node-proxier", "system:node-proxier", "Group", "system:nodes"),
             ("martlet:kubelet-api", "system:kubelet-api-admin", "User", ClusterCertificate.kubeletClientName),
         ].map { name, role, kind, subject in
             RBACV1.ClusterRoleBinding {

@@ -253,7 +253,7 @@ struct NodeComponents: Sendable {
             compiler.dns = .init(service: service, address: address, port: self.options.addOns.dns.port)
         }
         if self.options.addOns.ingress.isEnabled {
-            compiler.ingress = IngressPeer(userName: "haproxy", podRanges: self.options.podRanges)
+            compiler.ingress = IngressPeer(userName: HAProxyProcess.userName, podRanges: self.options.podRanges)
         }
         try await PolicyEnforcer(
             compiler: compiler,

@@ -23,8 +23,19 @@ struct NodeRegistration: Sendable {
     let client: KubernetesClient
     let logger: Logger
     let clock: any WallClock = CoalescingClock.system
+    /// False in the node's process of a control plane, which lacks the right to. Its API server's process does it.
+    var appliesMarks = true
     /// The annotations that the Node should have now.
     let annotations: @Sendable () -> [String: String]
+
+    /// Makes the Node if there is none.
+    func create() async throws {
+        do {
+            _ = try await self.node()
+        } catch let error as StatusError where error.isAlreadyExists {
+            // The node's process has made it meanwhile.
+        }
+    }
 
     /// Makes the Node if there is none; waits for the control plane as long as it takes.
     /// - Returns: the options with the node's pod CIDR.
@@ -71,11 +82,16 @@ struct NodeRegistration: Sendable {
 
     /// Brings the Node's labels and taints into line with its role and its settings.
     /// - Parameter isFirst: true to warn of taints that a worker may not change itself, which is done once per start.
-    func applyMarks(isFirst: Bool) async throws {
+    func applyMarks(isFirst: Bool, cache: Informer<CoreV1.Node>? = nil) async throws {
+        guard self.appliesMarks else { return }
+        if let cache {
+            guard let node = cache.list().first, self.options.marks.tainting(self.labelling(node)) != node else {
+                return
+            }
+        }
         for attempt in 1... {
             let node: CoreV1.Node = try await self.client.get(name: self.options.nodeName)
-            var labelled = self.options.marks.labelling(node)
-            if self.lacksRole(node) { labelled.metadata.labels[Self.controlPlaneLabel] = "" }
+            let labelled = self.labelling(node)
             var wanted = self.options.marks.tainting(labelled)
             if self.options.isWorker, wanted.spec.taints != node.spec.taints {
                 wanted = labelled
@@ -104,7 +120,7 @@ struct NodeRegistration: Sendable {
             return try await self.client.get(name: self.options.nodeName)
         } catch let error as StatusError where error.isNotFound {
             var node = CoreV1.Node { $0.metadata.name = self.options.nodeName }
-            node = self.options.marks.tainting(self.options.marks.labelling(node))
+            node = self.options.marks.tainting(self.appliesMarks ? self.labelling(node) : node)
             if self.options.hasCloudProvider {
                 // The kubelet will find that the Node exists, and is not allowed to add the taint then.
                 node.awaitCloudProvider(providedIPs: FamilyList.text(self.options.nodeAddresses))
@@ -113,14 +129,17 @@ struct NodeRegistration: Sendable {
         }
     }
 
-    /// True if the Node should have the label of a control plane, and does not.
-    private func lacksRole(_ node: CoreV1.Node) -> Bool {
-        !self.options.isWorker && !self.options.skippedPhases.contains(.markControlPlane)
-            && node.metadata.labels[Self.controlPlaneLabel] == nil
+    /// Returns the Node with the labels of its settings and of its role.
+    private func labelling(_ node: CoreV1.Node) -> CoreV1.Node {
+        var node = self.options.marks.labelling(node)
+        guard !self.options.isWorker else { return node }
+        // A control plane that is not to be marked as one must still serve ingress and supply images.
+        let label = self.options.skippedPhases.contains(.markControlPlane) ? Self.trustedLabel : Self.controlPlaneLabel
+        node.metadata.labels[label] = node.metadata.labels[label] ?? ""
+        return node
     }
 
     private func mark(_ node: CoreV1.Node) async throws {
-        let labels = self.lacksRole(node) ? [Self.controlPlaneLabel: ""] : [:]
         var annotations = self.annotations()
         annotations[PolicyObjects.upgradedAnnotation] = "true"
         if self.options.networkBackend == .wireguard {
@@ -128,8 +147,8 @@ struct NodeRegistration: Sendable {
             annotations[PodRouter.publicKeyAnnotation] = key.publicKey
         }
         annotations = annotations.filter { node.metadata.annotations[$0.key] != $0.value }
-        guard !labels.isEmpty || !annotations.isEmpty else { return }
-        try await self.client.mark(node: node.metadata.name, labels: labels, annotations: annotations)
+        guard !annotations.isEmpty else { return }
+        try await self.client.mark(node: node.metadata.name, annotations: annotations)
     }
 }
 

@@ -19,7 +19,6 @@ struct WorkerNode: Sendable {
 
     /// Runs the node until cancelled, and calls `didBecomeReady` once. Throws if a component ends before that.
     func run(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
-        try KernelSettingsRecord(path: self.layout.kernelSettings).note(withIPv6: self.options.hasIPv6)
         let balancer = APIServerBalancer(self.options, clock: self.clock, logger: self.logger.of("balancer"))
         let (binding, bound) = AsyncStream.makeStream(of: Void.self)
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -28,11 +27,7 @@ struct WorkerNode: Sendable {
                     try await balancer.run { bound.finish() }
                 }
             }
-            if let schedule = self.options.backupSchedule {
-                let (clock, logger) = (self.clock, self.logger.of("backup"))
-                let backups = BackupScheduler(schedule: schedule, options: self.options, clock: clock, logger: logger)
-                group.addTask { try await self.supervisor.run("backup", logger: logger, backups.run) }
-            }
+            group.addTask { try await BackupScheduler.run(self.options, under: self.supervisor, logger: self.logger) }
             group.addTask {
                 for await _ in binding {}
                 try await self.supervisor.runNode(logger: self.logger, didBecomeReady: didBecomeReady) { ready in

@@ -1,4 +1,5 @@
 internal import Core
+internal import Linux
 internal import Logging
 
 /// The code that runs inside a process that the `ProcessSupervisor` has forked.
@@ -8,8 +9,26 @@ struct NodeProcess: Sendable {
     let console: Console
     let logger: Logger
 
+    /// Gives up the privileges that the role does not need. The process must have a single thread.
+    /// - Parameter listener: the API server's socket, if this process has inherited it.
+    func prepare(_ options: ClusterOptions, log: LogRotation, listener: Int32?) throws -> ProcessJail {
+        options.adoptProxies()
+        try self.board.hideCredentials(from: self.role)
+        do {
+            if self.role != .node { try ProcessDeputy.start(for: self, options: options, log: log, listener: listener) }
+            return try ProcessJail.enter(as: self.role, options: options, logger: self.logger)
+        } catch {
+            Self.record(refusal: error, options)
+            throw error
+        }
+    }
+
+    private static func record(refusal error: any Error, _ options: ClusterOptions) {
+        FindingRecord(ClusterLayout(options), .start).write([Finding(refusal: error, start: Remedies(options).start)])
+    }
+
     /// Runs the components of the role until SIGTERM or SIGINT.
-    func run(_ options: ClusterOptions, log: LogRotation, clock: any WallClock) async throws {
+    func run(_ options: ClusterOptions, in jail: ProcessJail, log: LogRotation, clock: any WallClock) async throws {
         try await ComponentRun.untilSignalled {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addPart("log rotation") { try await log.follow(clock: clock) }
@@ -17,17 +36,18 @@ struct NodeProcess: Sendable {
                     while true {
                         self.board[self.role].heartbeat.write(["\(clock.steady().nanosecondsSinceEpoch)"])
                         try await clock.tick(every: Watchdog.interval)
+                        if Deputy.current?.isGone == true { throw BootstrapError(.process, "its deputy has ended") }
+                        try jail.check()
                     }
                 }
                 group.addPart("cluster") {
-                    let record = FindingRecord(ClusterLayout(options), .start)
                     do {
                         try await self.runComponents(options) {
-                            record.write([])
+                            FindingRecord(ClusterLayout(options), .start).write([])
                             ProcessSupervisor.announceStart(of: self.role, on: self.board)
                         }
                     } catch  where !Task.isCancelled {
-                        record.write([Finding(refusal: error, start: Remedies(options).start)])
+                        Self.record(refusal: error, options)
                         throw error
                     }
                 }
@@ -40,7 +60,9 @@ struct NodeProcess: Sendable {
         _ options: ClusterOptions,
         didBecomeReady: @escaping @Sendable () async throws -> Void
     ) async throws {
-        options.adoptProxies()
+        if self.role == .node {
+            try KernelSettingsRecord(path: ClusterLayout(options).kernelSettings).note(withIPv6: options.hasIPv6)
+        }
         let record = ComponentRecord(ClusterLayout(options), role: self.role)
         let supervisor = Supervisor(sharing: (self.board, self.role), record: record)
         if options.isWorker {
@@ -55,9 +77,12 @@ struct NodeProcess: Sendable {
         var options = options
         while true {
             do {
-                return try await ControlPlaneNode(options, in: self, supervisor: supervisor).run(
-                    didBecomeReady: didBecomeReady
-                )
+                guard self.role == .api else {
+                    let clients = try await ControlPlaneClients(options, in: self, supervisor: supervisor)
+                    return try await clients.run(didBecomeReady: didBecomeReady)
+                }
+                let server = try await ControlPlaneNode(options, in: self, supervisor: supervisor)
+                return try await server.run(didBecomeReady: didBecomeReady)
             } catch is AuthorityRotated {
                 self.logger.notice("restarting with the rotated CA", metadata: ["process": "\(self.role.processName)"])
                 options.forcesNewCluster = false

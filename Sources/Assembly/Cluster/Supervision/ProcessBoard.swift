@@ -8,11 +8,13 @@ final class ProcessBoard: Sendable {
     struct Page: Sendable {
         /// A value that changes for as long as the process runs its tasks: see `Watchdog`.
         let heartbeat: SharedTexts
+        /// The process's `ProcessCredentials`, which the API server's process writes.
+        let credentials: SharedTexts
         private let readiness: SharedTexts
         private let components: SharedTexts
 
         fileprivate init() throws {
-            self.heartbeat = try SharedTexts()
+            (self.heartbeat, self.credentials) = (try SharedTexts(), try SharedTexts())
             (self.readiness, self.components) = (try SharedTexts(), try SharedTexts())
         }
 
@@ -44,8 +46,6 @@ final class ProcessBoard: Sendable {
 
     /// The supervisor's page. It counts as started when the whole node has, and lists the processes as its components.
     let supervisor: Page
-    /// The `ClusterIdentity.keys` that the API server runs with; empty until it has them.
-    let keys: SharedTexts
     /// The summaries of the latest crashes, the oldest first, which the supervisor writes.
     let crashes: SharedTexts
     /// The summaries for which the node's process has recorded an event.
@@ -56,7 +56,7 @@ final class ProcessBoard: Sendable {
 
     /// A board for this process and those that it forks afterwards.
     init() throws {
-        (self.supervisor, self.keys) = (try Page(), try SharedTexts())
+        self.supervisor = try Page()
         (self.crashes, self.announcedCrashes) = (try SharedTexts(), try SharedTexts())
         (self.api, self.controllers, self.node) = (try Page(), try Page(), try Page())
     }
@@ -85,8 +85,13 @@ final class ProcessBoard: Sendable {
     /// Makes the processes wait for the API server's certificates and readiness again, as they do at the first start.
     /// Call it only while none of them runs.
     func forgetAPIServer() {
-        self.keys.write([])
+        for role in ProcessRole.allCases { self[role].credentials.write([]) }
         self.api.forgetStart()
+    }
+
+    /// Takes the other processes' credentials out of this process's reach, unless it is the one that writes them.
+    func hideCredentials(from role: ProcessRole) throws {
+        for other in ProcessRole.allCases where role != .api && other != role { try self[other].credentials.detach() }
     }
 
     /// Calls `announce` with the summary of each crash that is not announced yet. A crash counts as announced only

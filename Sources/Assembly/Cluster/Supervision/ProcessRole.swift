@@ -13,6 +13,28 @@ enum ProcessRole: String, Sendable, CaseIterable {
     /// The name that `ps` shows, of at most 15 bytes.
     var processName: String { self == .controllers ? "martlet-ctrl" : "martlet-\(self.rawValue)" }
 
+    /// The name of its `ProcessDeputy`.
+    var deputyName: String { self == .api ? "martlet-api-su" : "martlet-ctrl-su" }
+
+    /// The user IDs to choose from on a machine that has no account named `processName`; nil for a process that needs
+    /// root. Neither systemd nor Debian gives these IDs out.
+    var fallbackUserIDs: ClosedRange<UInt32>? {
+        switch self {
+        case .api: 60_900...60_949
+        case .controllers: 60_950...60_999
+        case .node: nil
+        }
+    }
+
+    /// The certificates that the API server's process hands to this one.
+    var certificates: [ClusterCertificate] {
+        switch self {
+        case .api: []
+        case .controllers: [.controllerManager, .scheduler, .ingressController, .kubeletServer, .reconciler]
+        case .node: [.kubelet, .kubeletServer, .proxy, .dns]
+        }
+    }
+
     /// The process's `oom_score_adj`. The API server has that of Kubernetes' kubelet, which is below every pod's. The
     /// others outlast ordinary processes, too, unless they hold more than half of the machine's memory.
     var oomScore: Int { self == .api ? -999 : -500 }

@@ -49,7 +49,8 @@ final class ProcessSupervisor {
     /// Tells the supervisor, from one of its processes, that this process has finished its start.
     static func announceStart(of role: ProcessRole, on board: ProcessBoard) {
         board[role].didStart()
-        kill(getppid(), SIGUSR1)
+        // Without the signal, the supervisor notices at its next look.
+        if kill(getppid(), SIGUSR1) != 0 { _ = try? DeputyTask.wakeSupervisor.run() }
     }
 
     /// Runs the processes until SIGTERM or SIGINT, and returns when all have ended.

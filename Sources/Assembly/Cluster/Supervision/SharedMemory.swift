@@ -17,6 +17,13 @@ final class SharedMemory: Sendable {
     }
 
     deinit { munmap(self.start, self.sizeBytes) }
+
+    /// Replaces the memory with private zeros, for this process and those that it forks afterwards.
+    func detach() throws(SyscallError) {
+        let flags = MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED
+        guard mmap(self.start, self.sizeBytes, PROT_READ | PROT_WRITE, flags, -1, 0) == MAP_FAILED else { return }
+        throw SyscallError(call: "mmap", errno: errno)
+    }
 }
 
 /// A list of texts that one process writes and others read. Nobody ever waits for another process, which may be
@@ -34,6 +41,9 @@ final class SharedTexts: Sendable {
     init() throws(SyscallError) {
         self.memory = try SharedMemory(sizeBytes: Self.wordBytes + 2 * Self.halfBytes)
     }
+
+    /// Ends this process's access to the list.
+    func detach() throws(SyscallError) { try self.memory.detach() }
 
     /// The list that was written last; empty before the first.
     func read() -> [String] {

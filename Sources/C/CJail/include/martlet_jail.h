@@ -30,3 +30,25 @@ int martlet_jail_filter_calls(bool writes_files);
 
 /* Enlarges a pipe to 1 MiB if that is allowed, so that its two processes wait for each other less often. */
 void martlet_jail_enlarge_pipe(int descriptor);
+
+/* The steps by which a process of a single thread confines itself before it serves strangers, in their order. */
+
+/* Begins a set of Landlock rules that allows nothing yet. Returns its descriptor, or -errno. Needs Linux 5.19. */
+int martlet_jail_begin_rules(void);
+
+/* Allows a file, or all below a directory, to be read. No rule allows making a symbolic link or a device. */
+int martlet_jail_allow(int rules, const char *path, bool writes, bool executes);
+
+/* Takes on a user and a group, and keeps the process from gaining privileges. It has no effective capability
+ * afterwards, but can still choose some with the next step. */
+int martlet_jail_become_user(uint32_t user, uint32_t group);
+
+/* Gives up all capabilities but CAP_DAC_READ_SEARCH if `searches`, and CAP_NET_BIND_SERVICE if `binds`. If `executes`,
+ * the programs that the process executes have these too. */
+int martlet_jail_keep_capabilities(bool searches, bool binds, bool executes);
+
+/* Puts the rules into force, and closes their descriptor. */
+int martlet_jail_enforce_rules(int rules);
+
+/* Makes all system calls fail that a server does not need. It can start other processes only if `executes`. */
+int martlet_jail_filter_server_calls(bool executes);

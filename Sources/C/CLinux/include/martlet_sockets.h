@@ -9,6 +9,8 @@ int martlet_connect_unix(const char *path);
 int martlet_accept(int listener);
 /* Receives one descriptor sent with SCM_RIGHTS; blocks. */
 int martlet_receive_descriptor(int socket);
+/* Sends a descriptor with SCM_RIGHTS, and one byte along with it. */
+int martlet_send_descriptor(int socket, int descriptor);
 /* pipe2(2) with O_CLOEXEC. */
 int martlet_pipe(int ends[2]);
 /* Sets or clears O_NONBLOCK. */

@@ -11,9 +11,6 @@ struct HAProxyConfiguration: Sendable {
         var processors = 1
     }
 
-    /// The directory to which the workers are confined. It holds only the internal sockets.
-    static let jail = "empty"
-
     /// Maps, certificates and scripts, by their names beside the configuration file.
     private(set) var files: [String: String] = [:]
     private(set) var backends: [BackendSection] = []
@@ -42,7 +39,7 @@ struct HAProxyConfiguration: Sendable {
             self.add(
                 "frontend mirror",
                 [
-                    "bind \(self.innerListener("mirror"))",
+                    "bind \(Self.innerAddress("mirror"))",
                     "http-request set-var(txn.host) req.fhdr(host),field(1,:)",
                     "http-request set-var(txn.route) req.fhdr(\(MirrorScript.header))",
                     "http-request del-header \(MirrorScript.header)", "use_backend %[var(txn.route)]",
@@ -80,8 +77,7 @@ struct HAProxyConfiguration: Sendable {
     private var global: String {
         let directory = self.directory
         let lines = [
-            "description table\(self.digest)", "default-path config", "chroot \(directory)/\(Self.jail)",
-            "user haproxy", "group haproxy",
+            "description table\(self.digest)", "default-path config",
             // For `normalize-uri`.
             "expose-experimental-directives",
             // With SO_REUSEPORT a Gateway could take a share of another program's connections.
@@ -119,23 +115,18 @@ struct HAProxyConfiguration: Sendable {
 
     private mutating func add(_ head: String, _ lines: [String]) { self.frontends.append(Self.section(head, lines)) }
 
-    /// Returns the `bind` arguments of an internal socket, which trusts its peer to name the client and the backend.
+    /// Returns the address of an internal socket, which trusts its peer to name the client and the backend.
     ///
-    /// It is a file in the jail, below a directory that only root can enter. An abstract socket would be open to every
-    /// process in the node's network namespace.
-    private func innerListener(_ name: String) -> String {
-        "unix@\(self.directory)/\(Self.jail)/\(name) user haproxy mode 600"
-    }
-
-    /// The address of an internal socket as the workers see it from inside the jail.
-    private static func innerAddress(_ name: String) -> String { "unix@/\(name)" }
+    /// It is a file in HAProxy's working directory, which other users cannot enter. An abstract socket would be open to
+    /// every process in the node's network namespace.
+    private static func innerAddress(_ name: String) -> String { "unix@inner-\(name).sock" }
 
     private mutating func add(_ port: RoutingTable.Port, keyPairs: [String: String]) {
         var addresses = ["0.0.0.0:\(port.number)"] + (self.host.hasIPv6 ? [":::\(port.number) v6only"] : [])
         let certificates = port.certificates.filter { keyPairs[$0.keyPair] != nil }
         if !port.passthrough.isEmpty {
             self.addPassthrough(port, terminating: certificates, at: addresses)
-            addresses = [self.innerListener("\(port.number)") + " accept-proxy"]
+            addresses = [Self.innerAddress("\(port.number)") + " accept-proxy"]
         }
         guard !port.isTCP, !port.isTLS || !certificates.isEmpty else { return }
         let options = port.isTLS ? self.tlsOptions(certificates, port: port, keyPairs: keyPairs) : ""

@@ -100,9 +100,8 @@ struct HAProxyDriver {
             }
             if try await self.updateServers(of: configuration, to: servers) { return self.note(running, has: servers) }
         }
-        if running != nil, configuration.settings.logsAccess, try await offloaded({ [process] in !process.hasLogPipe })
-        {
-            try await self.replace(because: "haproxy was started by a release without an access log")
+        if running != nil, self.applied == nil, try await offloaded({ [process] in process.runsAsRoot }) {
+            try await self.replace(because: "haproxy was started by an earlier release, as root")
             running = nil
         }
         if running != nil, try await self.reloadUnchecked(configuration, servers: servers) { return }

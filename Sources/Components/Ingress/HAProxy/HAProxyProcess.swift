@@ -1,4 +1,5 @@
 internal import Core
+internal import Jail
 package import Linux
 
 /// HAProxy in master-worker mode, as a daemon that outlives this process and is found again by its directory.
@@ -17,6 +18,9 @@ package struct HAProxyProcess: Sendable {
     private static let timeoutMilliseconds: Int32 = 30_000
     /// The number of commands per line, limited so that a line fits into HAProxy's buffer.
     private static let commandsPerLineMax = 50
+
+    /// The account that Debian's package makes. Network policies recognize the ingress by it.
+    package static let userName = "haproxy"
 
     let directory: String
     /// The name of HAProxy's cgroup; nil to use this process's.
@@ -88,19 +92,21 @@ package struct HAProxyProcess: Sendable {
         }
     }
 
-    /// True if the running HAProxy has inherited `logPipe`, which it has not if an earlier release started it.
-    var hasLogPipe: Bool {
-        self.processes.contains {
-            Files.linkTarget("/proc/\($0)/fd/\(AccessLog.descriptor)")?.hasSuffix(".pipe") == true
-        }
-    }
+    /// True if the running HAProxy has a master with root's privileges, as earlier releases started it.
+    var runsAsRoot: Bool { self.processes.contains { Self.user(of: $0) == 0 } }
 
-    /// True if the PID is this HAProxy's master or one of its workers.
+    /// True if the PID is this HAProxy's master or one of its workers. Anybody can choose a command line, and a pod can
+    /// choose its user, so neither is enough.
     func isOwn(_ pid: Int32) -> Bool {
         let words = ((try? Files.read("/proc/\(pid)/cmdline")) ?? []).split(separator: 0)
-        return words.first?.suffix(8).elementsEqual("/haproxy".utf8) == true
-            && words.contains { $0.elementsEqual(self.configurationPath.utf8) }
+        guard words.first?.suffix(8).elementsEqual("/haproxy".utf8) == true,
+            words.contains(where: { $0.elementsEqual(self.configurationPath.utf8) }), let user = Self.user(of: pid)
+        else { return false }
+        let isOnHost = Files.linkTarget("/proc/\(pid)/ns/pid") == Files.linkTarget("/proc/self/ns/pid")
+        return isOnHost && (user == 0 || user == ServiceUser(named: Self.userName)?.id)
     }
+
+    private static func user(of pid: Int32) -> UInt32? { try? FileStatus("/proc/\(pid)").user }
 
     /// Writes a configuration for the next start or reload, unless HAProxy rejects it.
     /// - Returns: HAProxy's error message; nil on success.
@@ -126,18 +132,29 @@ package struct HAProxyProcess: Sendable {
         do {
             try await trial()
         } catch  where !Task.isCancelled {
-            try await offloaded { try Files.replace(self.configurationPath, with: former, durable: false) }
+            try await offloaded { try self.write(former, to: self.configurationPath) }
             throw error
         }
         try await offloaded { try self.removeFiles(except: files) }
     }
 
     private func writeCandidate(_ text: String, files: [String: String]) throws {
-        try Files.makeRestricted(self.directory)
-        try Files.makeRestricted("\(self.directory)/\(HAProxyConfiguration.jail)", mode: 0o755)
-        for (name, content) in files.merging(["candidate.cfg": text], uniquingKeysWith: { $1 }) {
-            try Files.replace("\(self.directory)/\(name)", with: Array(content.utf8), durable: false)
+        guard let user = ServiceUser(named: Self.userName) else {
+            throw IngressError("haproxy is not installed, or has no user \(Self.userName) (Debian: haproxy)")
         }
+        try Files.makeDirectories(self.directory, mode: 0o700)
+        try Files.setOwner(self.directory, user: 0, group: user.group)
+        // HAProxy can read root's files, which get its group, and can add its sockets. It cannot replace the files.
+        try Files.setMode(self.directory, 0o3770)
+        for (name, content) in files.merging(["candidate.cfg": text], uniquingKeysWith: { $1 }) {
+            try self.write(Array(content.utf8), to: "\(self.directory)/\(name)")
+        }
+    }
+
+    private func write(_ bytes: [UInt8], to path: String) throws {
+        try Files.replace(path, with: bytes, mode: 0o640, durable: false)
+        // The umask may have taken the group's right away.
+        try Files.setMode(path, 0o640)
     }
 
     private func removeFiles(except files: [String: String]) throws {
@@ -155,6 +172,8 @@ package struct HAProxyProcess: Sendable {
             "-dMglobal",
         ]
         try await offloaded {
+            // They belong to root if an earlier release has left them.
+            for path in [self.pidPath, self.socketPath] { try Files.remove(path) }
             guard let complaint = try self.run(arguments, in: self.makeGroups()) else { return }
             throw IngressError("start haproxy: \(complaint)")
         }
@@ -224,8 +243,9 @@ package struct HAProxyProcess: Sendable {
             while [ "$1" != -- ]; do echo 0 > "$1/cgroup.procs"; shift; done; shift
             echo 0 > /proc/self/oom_score_adj; exec "$@" 2>&1
             """
-        let words = ["-c", script, "sh", self.logPipe] + groups + ["--", program] + arguments
-        let outcome = try Child(path: "/bin/sh", arguments: words, directory: "/", newSession: true)
+        let command = JailLauncher.command([program] + arguments, as: Self.userName, in: self.directory)
+        let words = ["-c", script, "sh", self.logPipe] + groups + ["--"] + command
+        let outcome = try Child(path: "/bin/sh", arguments: words, directory: self.directory, newSession: true)
             .run(silenceMilliseconds: 4 * Self.timeoutMilliseconds)
         guard outcome.status != 0 else { return nil }
         let lines = String(decoding: outcome.output, as: UTF8.self).split(separator: "\n")

@@ -1,5 +1,6 @@
 internal import Certificates
 internal import Core
+internal import Linux
 internal import NIOCore
 internal import NIOPosix
 internal import NIOSSL
@@ -76,13 +77,25 @@ struct ClientConnector: Sendable {
                 bootstrap.channelOption(.tcpOption(.tcp_nodelay), value: 1)
                     .connect(toHost: host, port: port, lookups: self.options.lookups)
             case .unix(let path):
-                bootstrap.connect(unixDomainSocketPath: path)
+                Self.connect(bootstrap, toSocketAt: path, on: eventLoop)
             }
         connected.whenFailure { error in
             let failure = TransportError(.connectFailed, "connect to \(first)", cause: error)
             promise.fail(self.options.proxy == nil ? failure : TransportError(proxy: failure.description))
         }
         return promise.futureResult
+    }
+
+    /// A process that has given up root may need its deputy to connect, which SwiftNIO cannot ask.
+    private static func connect(_ bootstrap: ClientBootstrap, toSocketAt path: String, on loop: any EventLoop)
+        -> EventLoopFuture<any Channel>
+    {
+        guard Deputy.current != nil else { return bootstrap.connect(unixDomainSocketPath: path) }
+        do {
+            return bootstrap.withConnectedSocket(try UnixSocket.connect(to: path).duplicate())
+        } catch {
+            return loop.makeFailedFuture(error)
+        }
     }
 
     /// Adds the handlers that speak with the endpoint itself.

@@ -17,7 +17,7 @@ struct FindingRecord: Sendable {
         static var running: [Topic] { Self.allCases.filter { $0 != .start } }
     }
 
-    private let path: String
+    let path: String
 
     init(_ layout: ClusterLayout, _ topic: Topic) {
         // A reboot mends no backup, and the next attempt may take hours to fail. So that record is with the data.

@@ -24,6 +24,7 @@ extension NodeStatus {
     private var sections: [(title: String, lines: [String])] {
         let components = self.components.map { "\($0.failure == nil ? "✓" : "✗") \($0.name)" }
         let grid = stride(from: 0, to: components.count, by: 4).map { Array(components[$0...].prefix(4)) }
+        let privileges = self.components.compactMap { process in process.privileges.map { [process.name, $0.summary] } }
         let nodes = self.nodes.prefix(Self.nodesMax).map {
             [$0.name, ([$0.isReady ? "Ready" : "NotReady"] + $0.pressures).joined(separator: ","), $0.version]
         }
@@ -38,6 +39,7 @@ extension NodeStatus {
         let isWorker = self.role == NodeRole.worker.rawValue
         return [
             ("components", TextColumns(rows: grid).lines),
+            ("privileges", TextColumns(rows: privileges).lines),
             ("API", self.process == nil ? [] : [self.apiFailure == nil ? "ready" : "does not serve"]),
             ("store", TextColumns(rows: self.store.map(Self.row)).lines),
             ("history", self.history.map { [self.text($0)] } ?? []),

@@ -8,6 +8,8 @@ struct NodeStatus: Codable, Sendable {
         var name: String
         /// The reason why it is unhealthy; nil if it is healthy.
         var failure: String?
+        /// Nil unless it is a process that runs.
+        var privileges: ProcessPrivileges?
     }
 
     /// A member of the store.

@@ -55,9 +55,9 @@ final class AuditFile: Sendable {
 
     /// Returns the open file if it is still the one at the path. Deleting the log thus frees space on a full disk.
     private func present(_ handle: Descriptor) -> Present? {
-        var (open, there) = (stat(), stat())
-        guard fstat(handle.number, &open) == 0, stat(self.path, &there) == 0, open.st_ino == there.st_ino,
-            open.st_dev == there.st_dev
+        var open = stat()
+        guard fstat(handle.number, &open) == 0, let there = Files.identity(of: self.path),
+            there == (UInt64(open.st_dev), UInt64(open.st_ino))
         else { return nil }
         return Present(handle: handle, status: open)
     }
@@ -65,19 +65,21 @@ final class AuditFile: Sendable {
     /// Opens the file. A new file is accessible only to its owner; an existing file keeps its mode.
     private func open() throws -> Present {
         try Files.makeDirectories(Files.parent(self.path), mode: 0o700)
-        let descriptor = Glibc.open(self.path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else {
-            throw AuditError(description: "open \(self.path): \(String(cString: strerror(errno)))")
+        let handle: Descriptor
+        do {
+            handle = try Descriptor(path: self.path, [.writeOnly, .create, .append])
+        } catch {
+            throw AuditError(description: "open \(self.path): \(String(cString: strerror(error.errno)))")
         }
         var status = stat()
-        fstat(descriptor, &status)
+        fstat(handle.number, &status)
         self.prune()
-        return Present(handle: Descriptor(takingOwnership: descriptor), status: status)
+        return Present(handle: handle, status: status)
     }
 
     /// Renames the file to a backup, and opens a new one with the same owner and mode.
     private func rotate(_ old: Present) throws -> Present {
-        let backup = self.backupPath()
+        let backup = AuditLogName(self.path).rotated(at: self.clock.now())
         guard Files.kind(of: backup) == nil else { throw AuditError(description: "rotate to \(backup): file exists") }
         try Files.rename(self.path, to: backup)
         let new = try self.open()
@@ -86,40 +88,16 @@ final class AuditFile: Sendable {
         return new
     }
 
-    /// Returns the path of the next backup, as Kubernetes names it: `audit-2024-01-02T03-04-05.678.log` for
-    /// `audit.log`.
-    private func backupPath() -> String {
-        let now = self.clock.now()
-        let millis = String(Int(now.nanosecondOfSecond) / 1_000_000 + 1_000).dropFirst()
-        let (stem, suffix) = self.name
-        return "\(Files.parent(self.path))/\(stem)-\(Self.text(now)).\(millis)\(suffix)"
-    }
-
-    private static func text(_ time: Instant) -> String {
-        String(TimeText.encode(seconds: time.secondsSinceEpoch).dropLast()).replacing(":", with: "-")
-    }
-
-    private var name: (stem: String, suffix: String) {
-        let name = self.path.split(separator: "/").last ?? ""
-        let dot = name.dropFirst().lastIndex(of: ".") ?? name.endIndex
-        return (String(name[..<dot]), String(name[dot...]))
-    }
-
-    /// Deletes the backups that are too many or too old. Other files, such as `audit-policy.log`, are left alone.
+    /// Deletes the rotated files that are too many or too old.
     private func prune() {
-        let directory = Files.parent(self.path)
-        let (stem, suffix) = self.name
-        let prefix = stem + "-"
-        let names = (try? Files.names(in: directory)) ?? []
-        let times = names.filter { $0.hasPrefix(prefix) && $0.hasSuffix(suffix) }
-            .map { $0.dropFirst(prefix.count).dropLast(suffix.count) }
-            .filter { String($0.map { $0.isWholeNumber ? "0" : $0 }) == "0000-00-00T00-00-00.000" }
-        let oldest = Self.text(self.clock.now() - .seconds(86_400 * self.rotation.ageDaysMax))
-        for (index, time) in times.sorted(by: >).enumerated() {
+        let name = AuditLogName(self.path)
+        let paths = ((try? Files.names(in: Files.parent(self.path))) ?? []).map { name.directory + $0 }
+        let rotated = paths.compactMap { path in name.time(ofRotated: path).map { (path: path, time: $0) } }
+        let oldest = AuditLogName.text(self.clock.now() - .seconds(86_400 * self.rotation.ageDaysMax))
+        for (index, file) in rotated.sorted(by: { $0.time > $1.time }).enumerated() {
             let isTooMany = self.rotation.backupsMax > 0 && index >= self.rotation.backupsMax
-            let isTooOld = self.rotation.ageDaysMax > 0 && time < oldest
-            guard isTooMany || isTooOld else { continue }
-            try? Files.remove("\(directory)/\(prefix)\(time)\(suffix)")
+            let isTooOld = self.rotation.ageDaysMax > 0 && file.time < oldest
+            if isTooMany || isTooOld { try? Files.remove(file.path) }
         }
     }
 }

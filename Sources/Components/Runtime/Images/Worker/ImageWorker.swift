@@ -1,5 +1,6 @@
 internal import CJail
 internal import Core
+internal import Jail
 internal import Linux
 
 /// A disposable child process that reads a part of an image, so that no image can exhaust or corrupt the node's own

@@ -1,3 +1,4 @@
+internal import Jail
 internal import Linux
 internal import Logging
 internal import Synchronization
@@ -18,7 +19,7 @@ final class ImageWorkers: Sendable {
     private let spare = Mutex<(process: ImageWorker.Process, input: ImageWorker.Input)?>(nil)
     private let hasReportedGaps = Atomic(false)
 
-    init(program: String = WorkerProgram.path, logger: Logger) {
+    init(program: String = JailLauncher.ownProgram, logger: Logger) {
         self.program = program
         self.logger = logger
     }

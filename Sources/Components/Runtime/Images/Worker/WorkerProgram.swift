@@ -1,23 +1,13 @@
 internal import Archives
+internal import Jail
 internal import Linux
-internal import Synchronization
 
 /// The child's side of an `ImageWorker`. It is the same program as the parent, started with one special argument.
 package enum WorkerProgram {
     static let argument = "image-worker"
-    private static let isPartOfThisProgram = Atomic(false)
-
-    /// The program to start as a worker. Tests and benchmarks use the `martlet` beside them.
-    static var path: String {
-        // This path also works after an upgrade has replaced the file, and never leads to another version.
-        let own = "/proc/self/exe"
-        guard !Self.isPartOfThisProgram.load(ordering: .relaxed) else { return own }
-        return Files.parent(Files.linkTarget(own) ?? own) + "/martlet"
-    }
 
     /// Does a worker's job and exits, if the command line asks for that. The process must have a single thread.
     package static func runIfAsked(by commandLine: [String]) {
-        Self.isPartOfThisProgram.store(true, ordering: .relaxed)
         guard Array(commandLine.dropFirst()) == [Self.argument] else { return }
         CurrentProcess.setName("martlet-image")
         let (input, output) = (Descriptor(takingOwnership: 0), Descriptor(takingOwnership: 1))

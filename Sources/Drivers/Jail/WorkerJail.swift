@@ -5,38 +5,28 @@ internal import Linux
 ///
 /// Landlock does not cover changes of mode, owner and attributes, which unpacking needs. So a worker that writes files
 /// also gets a root directory that has nothing else.
-struct WorkerJail {
+package struct WorkerJail {
     /// The limit on the heap. A layer's directories and the largest window of zstd fit into it.
-    static let memoryBytesMax: UInt64 = 1 << 30
+    package static let memoryBytesMax: UInt64 = 1 << 30
 
     /// The path under which the confined process finds its directory.
-    private(set) var root: String?
+    package private(set) var root: String?
     /// The measures that this machine does not allow, each with the reason.
-    private(set) var gaps: [String] = []
+    package private(set) var gaps: [String] = []
 
     /// Confines this process, which must have a single thread, as far as the kernel can.
     /// - Parameter directory: the absolute path of the only place where it may write; nil if it needs no files at all.
     /// - Throws: `SyscallError` if a step fails that every kernel supports.
-    init(directory: String?, time: Duration) throws {
+    package init(directory: String?, time: Duration) throws {
         self.root = directory
         OOMAdjustment.current = 1000
-        try Self.require("setrlimit", martlet_jail_limit(Self.memoryBytesMax, UInt64(time.components.seconds)))
-        if let directory, self.attempt("a separate root (Linux 5.12)", martlet_jail_enter(directory)) {
+        try require("setrlimit", martlet_jail_limit(Self.memoryBytesMax, UInt64(time.components.seconds)))
+        if let directory, self.gaps.attempt("a separate root (Linux 5.12)", martlet_jail_enter(directory)) {
             self.root = MARTLET_JAIL_TREE
         }
         let restriction = self.root.map { martlet_jail_restrict_files($0) } ?? martlet_jail_restrict_files(nil)
-        self.attempt("Landlock (Linux 5.19)", restriction)
-        try Self.require("capset", martlet_jail_drop_capabilities(directory != nil))
-        self.attempt("seccomp", martlet_jail_filter_calls(directory != nil))
-    }
-
-    private static func require(_ call: String, _ errno: Int32) throws {
-        guard errno == 0 else { throw SyscallError(call: call, errno: errno) }
-    }
-
-    @discardableResult
-    private mutating func attempt(_ measure: String, _ errno: Int32) -> Bool {
-        if errno != 0 { self.gaps.append("\(measure): \(ErrorNumber.text(errno))") }
-        return errno == 0
+        self.gaps.attempt("Landlock (Linux 5.19)", restriction)
+        try require("capset", martlet_jail_drop_capabilities(directory != nil))
+        self.gaps.attempt("seccomp", martlet_jail_filter_calls(directory != nil))
     }
 }

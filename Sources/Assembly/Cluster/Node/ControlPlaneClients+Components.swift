@@ -8,7 +8,7 @@ internal import Logging
 internal import Scheduler
 internal import Transport
 
-extension ControlPlaneNode {
+extension ControlPlaneClients {
     /// The components of the controllers' process, by name.
     var controllers: [NodeComponents.Component] {
         [("controller-manager", self.runControllerManager), ("scheduler", self.runScheduler)]
@@ -16,44 +16,28 @@ extension ControlPlaneNode {
             + self.options.addOns.all.flatMap { $0.components(on: self) }
     }
 
-    /// The components beside the store and the API server in their process, by name.
-    var maintenanceComponents: [NodeComponents.Component] {
-        var components: [NodeComponents.Component] = [
-            ("certificate-renewal", { await CertificateRenewal(self.identity).run(clock: self.clock) }),
-            ("default-objects", self.reconcileDefaultObjects),
-        ]
-        if self.options.isMultiNode { components.append(("membership", self.keepMembership)) }
-        if self.options.isMultiNode, self.options.externalStore != nil {
-            components.append(("leader-election", self.campaignForLease))
-        }
-        if let schedule = self.options.backupSchedule {
-            let logger = self.logger.of("backup")
-            let backups = BackupScheduler(schedule: schedule, options: self.options, clock: self.clock, logger: logger)
-            components.append(("backup", backups.run))
-        }
-        return components
-    }
-
-    var node: NodeComponents {
-        let registration = NodeRegistration(options: self.options, client: self.ownClient, logger: self.logger) {
+    /// Returns the components of the node's process.
+    func node() throws -> NodeComponents {
+        var registration = NodeRegistration(options: self.options, client: self.ownClient, logger: self.logger) {
             [
-                KeyRotation.bundleAnnotation: HashName.sha256(self.identity.authority.certificatePEM),
-                KeyRotation.generationAnnotation: "\(self.identity.generationInForce)",
+                KeyRotation.bundleAnnotation: HashName.sha256(self.authorityPEM),
+                KeyRotation.generationAnnotation: "\(self.generationInForce)",
             ]
         }
+        registration.appliesMarks = false
         return NodeComponents(
             options: self.options,
             registration: registration,
             supervisor: self.supervisor,
-            console: self.console,
-            nodeTLS: self.identity.clientConfiguration(.kubelet).tls,
+            console: self.process.console,
+            nodeTLS: try self.clientConfiguration(.kubelet).tls,
             client: self.client
         ) { configuration, logger in
-            configuration.serverCertificate = self.identity.certificate(.kubeletServer)
-            configuration.clientCAPEM = self.identity.authority.certificatePEM
+            configuration.serverCertificate = try self.certificate(.kubeletServer)
+            configuration.clientCAPEM = self.authorityPEM
             configuration.isOnlyControlPlane = self.isOnlyControlPlane
             configuration.sharesPodManifestPath = ManifestDirectory(self.options).hasStaticPods
-            let (client, certificate) = (try self.client(.kubelet), self.identity.certificate(.kubelet))
+            let (client, certificate) = (try self.client(.kubelet), try self.certificate(.kubelet))
             client.metrics.reportKubeletCertificate("client", clock: self.clock) { certificate.current.chainPEM }
             return try Kubelet(configuration: configuration, client: client, clock: self.clock, logger: logger)
         }
@@ -69,23 +53,12 @@ extension ControlPlaneNode {
         return { isBuiltIn && others.lines.isEmpty }
     }
 
-    /// Calls `run`, and calls it again whenever it loses the leader election, which does not count as a failure.
-    static func campaign(_ logger: Logger, _ run: () async throws -> Void) async throws {
-        while true {
-            do {
-                return try await run()
-            } catch is LeaderElector.LeadershipLost {
-                logger.warning("leadership lost")
-            }
-        }
-    }
-
     private func runControllerManager() async throws {
         let logger = self.logger.of("controller-manager")
-        let server = self.identity.clientConfiguration(.controllerManager)
+        let server = try self.clientConfiguration(.controllerManager)
         var configuration = ControllerManager.Configuration(
             client: try KubernetesClient(server, logger: logger),
-            rootCAPEM: self.identity.authority.certificatePEM,
+            rootCAPEM: self.authorityPEM,
             clock: self.clock,
             seed: .random(in: 0...UInt64.max),
             logger: logger
@@ -93,7 +66,7 @@ extension ControlPlaneNode {
         configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
         configuration.clusterCIDRs = self.options.podRanges
         configuration.features = self.options.features
-        configuration.signingAuthority = self.identity.authority
+        configuration.signingAuthority = try self.signingAuthority()
         try self.options.controllerFlags().apply(to: &configuration)
         configuration.terminatedPodThreshold = self.options.terminatedPodThreshold
         if self.options.isMultiNode {
@@ -110,16 +83,16 @@ extension ControlPlaneNode {
             clock: self.clock,
             logger: logger
         )
-        .serve(at: self.securePlace(port: ComponentServer.controllerManagerPort)) {
-            try await Self.campaign(logger, ControllerManager(configuration).run)
+        .serve(at: try self.securePlace(port: ComponentServer.controllerManagerPort)) {
+            try await ControlPlaneNode.campaign(logger, ControllerManager(configuration).run)
         }
     }
 
     /// Returns the address of a `ComponentServer`, with the certificate for the node's name and addresses.
-    private func securePlace(port: Int) -> (address: HTTPEndpoint, tls: TLSServerConfiguration)? {
+    private func securePlace(port: Int) throws -> (address: HTTPEndpoint, tls: TLSServerConfiguration)? {
         let tls = TLSServerConfiguration(
-            certificate: self.identity.certificate(.kubeletServer),
-            clientCAPEM: self.identity.authority.certificatePEM,
+            certificate: try self.certificate(.kubeletServer),
+            clientCAPEM: self.authorityPEM,
             clientCertificates: .optional
         )
         return self.options.metrics.address.map { (.tcp(host: $0, port: port), tls) }
@@ -154,8 +127,8 @@ extension ControlPlaneNode {
             clock: self.clock,
             logger: configuration.logger
         )
-        .serve(at: self.securePlace(port: ComponentServer.schedulerPort)) {
-            try await Self.campaign(configuration.logger) { try await Scheduler(configuration).run() }
+        .serve(at: try self.securePlace(port: ComponentServer.schedulerPort)) {
+            try await ControlPlaneNode.campaign(configuration.logger) { try await Scheduler(configuration).run() }
         }
     }
 }

@@ -1,0 +1,102 @@
+internal import APIServer
+internal import Documents
+internal import Linux
+
+/// The files that a deputy opens or changes for its process. All others stay closed to that process.
+struct FileGrants {
+    private static let configurationBytesMax = 4 << 20
+
+    /// The directories below which everything may be read.
+    private var trees: [String] = []
+    /// The files that may be read.
+    private var notes: [String] = []
+    /// The files that may be read, replaced and removed.
+    private var records: [String]
+    /// The files that the settings name.
+    private let configurations: [String]
+    /// The directories that may be made.
+    private var directories: [String]
+    private let log: String
+    private var auditLog: String?
+
+    init(_ options: ClusterOptions, role: ProcessRole) {
+        let layout = ClusterLayout(options)
+        let sections = role == .api ? ["apiServer.", "dashboard.", "store.etcd."] : ["scheduler."]
+        let settings = Setting.all.filter { $0.form == .path && sections.contains(where: $0.path.hasPrefix) }
+        let flags = options.flags
+        self.configurations = settings.compactMap { flags[$0.flag]?.nonEmpty }
+        self.log = layout.logFile
+        self.directories = [Files.parent(layout.logFile)]
+        self.records = [ComponentRecord(layout, role: role).path, FindingRecord(layout, .start).path]
+        guard role == .api else {
+            self.trees = [layout.manifests]
+            self.directories.append(layout.manifests)
+            self.records.append(layout.manifestRecord)
+            self.notes = [layout.otherMembers.path]
+            return
+        }
+        // These are the process's own, but for the files that an administrator has written there since it started.
+        self.trees = [layout.pki, layout.store]
+        self.notes = [layout.lastBackup.path] + [options.hostNames?.path].compactMap(\.self)
+        self.records += StoreRecord(layout).outerPaths
+        self.records += [FindingRecord.Topic.predecessors, .kubeconfig].map { FindingRecord(layout, $0).path }
+        self.records += [layout.otherMembers.path, SpareKeys(directory: layout.pki).file.path]
+        self.auditLog = options.audit?.path
+        if let auditLog { self.directories.append(Files.parent(auditLog)) }
+    }
+
+    /// True if a request about a file is to be granted.
+    func allows(_ request: Deputy.Request) -> Bool {
+        let (path, flags) = (request.path, OpenFlags(rawValue: request.flags))
+        switch request.action {
+        case .status: return true
+        case .open where flags == [.writeOnly, .create, .append]: return path == self.log || path == self.auditLog
+        case .open where flags == .directory && path == self.auditLog.map(Files.parent): return true
+        case .open: return flags.isSubset(of: [.directory, .nonblocking]) && self.allowsReading(path)
+        case .connect: return self.isConfigured(path)
+        case .replace: return self.records.contains(path)
+        case .remove: return self.records.contains(path) || self.isRotatedAuditLog(path)
+        case .rename:
+            return path == self.auditLog && self.isRotatedAuditLog(String(decoding: request.bytes, as: UTF8.self))
+        case .makeDirectories: return self.directories.contains(path)
+        case .task: return false
+        }
+    }
+
+    private func allowsReading(_ path: String) -> Bool {
+        let isInTree = self.trees.contains { tree in
+            (path + "/").hasPrefix(tree + "/") && !path.trimmingPrefix(tree).split(separator: "/").contains("..")
+        }
+        return isInTree || self.records.contains(path) || self.notes.contains(path) || self.isConfigured(path)
+    }
+
+    private func isRotatedAuditLog(_ path: String) -> Bool {
+        self.auditLog.flatMap { AuditLogName($0).time(ofRotated: path) } != nil
+    }
+
+    /// True for a file that the settings name, directly or through other files. An admission configuration, for
+    /// example, names a kubeconfig, which names a key.
+    private func isConfigured(_ path: String) -> Bool {
+        if self.configurations.contains(path) { return true }
+        guard let wanted = Files.identity(of: path), Files.kind(of: path + "/.") == nil else { return false }
+        var (next, seen) = (self.configurations, Set(self.configurations))
+        while let file = next.popLast() {
+            if Files.identity(of: file).map({ $0 == wanted }) == true { return true }
+            next += Self.paths(namedIn: file).filter { seen.insert($0).inserted }
+        }
+        return false
+    }
+
+    /// Returns the texts in a YAML or JSON file that are the paths of existing files.
+    private static func paths(namedIn file: String) -> [String] {
+        func texts(in value: JSONValue) -> [String] {
+            let parts = value.array ?? value.object?.map(\.value)
+            return parts?.flatMap(texts) ?? [value.string].compactMap(\.self)
+        }
+        guard (try? FileStamp(file)) != nil, let bytes = try? Files.read(file, upTo: Self.configurationBytesMax),
+            let document = try? YAMLReader.value(bytes), document.object != nil
+        else { return [] }
+        let names = texts(in: document).map { String($0.trimmingPrefix("unix://")) }
+        return names.map { $0.hasPrefix("/") ? $0 : "\(Files.parent(file))/\($0)" }.filter(Files.exists)
+    }
+}

@@ -1,0 +1,90 @@
+internal import CCrash
+internal import Core
+internal import Glibc
+internal import Jail
+internal import Linux
+internal import Logging
+
+/// Takes root away from the API server's process and from that of the controllers.
+struct ProcessJail: Sendable {
+    /// The facts about a directory whose change would cost the process its access.
+    private struct Access: Equatable {
+        var device: UInt64
+        var inode: UInt64
+        var user: UInt32
+        var group: UInt32
+        var isOpenToGroup: Bool
+
+        init?(_ path: String) {
+            guard let (device, inode) = Files.identity(of: path), let status = try? FileStatus(path + "/.") else {
+                return nil
+            }
+            (self.device, self.inode, self.user, self.group) = (device, inode, status.user, status.group)
+            self.isOpenToGroup = status.permissions & 0o010 != 0
+        }
+    }
+
+    /// The lowest port that needs no privilege.
+    static let firstFreePort = 1024
+
+    private var directories: [String: Access?] = [:]
+
+    /// Gives the process's directories to its user, and confines the process, which must have a single thread.
+    static func enter(as role: ProcessRole, options: ClusterOptions, logger: Logger) throws -> ProcessJail {
+        var result = ProcessJail()
+        guard options.dropsRoot, let numbers = role.fallbackUserIDs else { return result }
+        let user = ServiceUser(named: role.processName) ?? ServiceUser(amongUnused: numbers)
+        let (layout, supervisor) = (ClusterLayout(options), getppid())
+        var jail = ServerJail(user: user, directories: [])
+        if role == .api {
+            jail.directories = [layout.pki] + (options.runsStore ? [layout.store] : [])
+            jail.bindsLowPorts = options.runsStore && min(options.storePort, options.storePeerPort) < Self.firstFreePort
+            try Self.prepare(options, for: user)
+            for path in jail.directories { try Self.handOver(path + "/.", to: user) }
+            for path in jail.directories + [options.dataDirectory] { result.directories[path] = .some(Access(path)) }
+        }
+        DescriptorLimit.raise()
+        do {
+            for gap in try jail.enter() {
+                let metadata: Logger.Metadata = ["process": "\(role.processName)", "reason": "\(gap)"]
+                logger.notice("a process runs with less confinement", metadata: metadata)
+            }
+        } catch {
+            throw BootstrapError(.process, "cannot give up root (\(error)): to run without that, use --drop-root false")
+        }
+        // The kernel forgets this when a process changes its user.
+        martlet_end_with_parent()
+        guard getppid() == supervisor else { CurrentProcess.exit(EXIT_FAILURE) }
+        return result
+    }
+
+    /// Throws if a directory was replaced, or given to another user. Only a new process can be let into it.
+    func check() throws {
+        for (path, access) in self.directories where Access(path) != access {
+            throw BootstrapError(.file, "\(path) was replaced or has changed hands, so this process starts anew")
+        }
+    }
+
+    /// Makes the directories that the user cannot make, and lets it pass through the data directory.
+    private static func prepare(_ options: ClusterOptions, for user: ServiceUser) throws {
+        let layout = ClusterLayout(options)
+        try Files.makeDirectories(layout.pki, mode: 0o700)
+        // A store that is missing must stay so, since its directory may be about to be put back.
+        if options.runsStore, StoreRecord(layout).fault(of: options) == nil {
+            try Files.makeDirectories(layout.store, mode: 0o700)
+        }
+        let data = options.dataDirectory + "/."
+        let status = try FileStatus(data)
+        guard status.group != user.group || status.permissions & 0o070 != 0o010 else { return }
+        try Files.setOwner(data, user: status.user, group: user.group)
+        try Files.setMode(data, status.permissions & ~0o070 | 0o010)
+    }
+
+    /// Changes the owner of a tree, without following its links.
+    private static func handOver(_ path: String, to user: ServiceUser) throws {
+        guard let status = try? FileStatus(path), status.kind != .link else { return }
+        if status.user != user.id { try Files.setOwner(path, user: user.id, group: user.group) }
+        guard status.kind == .directory else { return }
+        for name in try Files.names(in: path) { try Self.handOver("\(path)/\(name)", to: user) }
+    }
+}

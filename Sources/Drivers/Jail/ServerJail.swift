@@ -1,0 +1,55 @@
+internal import CJail
+internal import Glibc
+internal import Linux
+
+/// The confinement of a server that reads strangers' bytes: a user of its own, no capabilities, `no_new_privs`, a
+/// seccomp filter, and Landlock rules that leave it the system's public files and its own directories.
+package struct ServerJail {
+    /// Libraries, time zones, CA certificates, name resolution, and facts about the machine and the process.
+    private static let systemPaths = ["/etc", "/usr", "/lib", "/lib64", "/nix/store", "/proc", "/sys", "/dev/urandom"]
+    /// These are often links to files that another program replaces.
+    private static let linkedFiles = ["/etc/resolv.conf", "/etc/hosts"]
+
+    package let user: ServiceUser
+    /// The only directories in which the server can write.
+    package var directories: [String]
+    /// True if it keeps `CAP_NET_BIND_SERVICE`.
+    package var bindsLowPorts = false
+    /// The program that the process is going to execute; nil if it can execute none.
+    package var program: String?
+
+    package init(user: ServiceUser, directories: [String]) { (self.user, self.directories) = (user, directories) }
+
+    /// Confines this process, which must have a single thread, as far as the kernel can.
+    /// - Returns: the measures that this machine does not allow, each with the reason.
+    /// - Throws: `SyscallError` if the process cannot give up root.
+    package func enter() throws -> [String] {
+        var gaps: [String] = []
+        let (present, executes) = (self.directories.filter(Files.exists), self.program != nil)
+        let rules = self.makeRules()
+        try require("setresuid", martlet_jail_become_user(self.user.id, self.user.group))
+        let hidden = present.first { access($0, X_OK) != 0 }
+        if let hidden { gaps.append("it keeps CAP_DAC_READ_SEARCH, since a directory above \(hidden) is closed to it") }
+        try require("capset", martlet_jail_keep_capabilities(hidden != nil, self.bindsLowPorts, executes))
+        gaps.attempt("Landlock (Linux 5.19)", rules < 0 ? -rules : martlet_jail_enforce_rules(rules))
+        gaps.attempt("seccomp", martlet_jail_filter_server_calls(executes))
+        return gaps
+    }
+
+    /// Returns the descriptor of the Landlock rules, or `-errno`. A path that does not exist needs no rule.
+    private func makeRules() -> Int32 {
+        let rules = martlet_jail_begin_rules()
+        guard rules >= 0 else { return rules }
+        let linked = Self.linkedFiles.compactMap(Self.realPath).map(Files.parent)
+        let certificates = ["SSL_CERT_FILE", "SSL_CERT_DIR"].flatMap { CurrentProcess.environment($0)?.parts(":") ?? [] }
+        // A program in PREFIX/sbin has its libraries in PREFIX/lib.
+        let installation = self.program.flatMap(Self.realPath).map { [$0, Files.parent(Files.parent($0)) + "/lib"] }
+        for path in Self.systemPaths + linked + certificates + (installation ?? []) {
+            martlet_jail_allow(rules, path, false, self.program != nil)
+        }
+        for path in self.directories + ["/dev/null"] { martlet_jail_allow(rules, path, true, false) }
+        return rules
+    }
+
+    private static func realPath(_ path: String) -> String? { (try? Descriptor(path: path, .pathOnly))?.path }
+}
