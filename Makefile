@@ -60,7 +60,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format chaos compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape bench-restore soak pause outage simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape bench-restore soak pause outage simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -215,6 +215,11 @@ chaos: build ## Take real clusters through the faults of SEED, of SEEDS=1-200 or
 	$(call install,e2fsprogs)
 	$(TEST_AS_ROOT) Tests/Chaos/chaos.py --martlet $(CURRENT_PROGRAM) $(if $(FORMER),--former '$(FORMER)') \
 	    $(if $(SHRINK),--shrink $(SHRINK)) $(or $(SCRIPT),$(if $(filter command,$(origin SEEDS)),$(SEEDS),$(SEED)))
+
+invariants: build ## Let a tenant, a token, a node and an anonymous client make the moves of SEED, of SEEDS=1-200 or MOVES=a,b against a victim; JOBS=2, WITHOUT=a,b.
+	$(call install,e2fsprogs openssl)
+	$(TEST_AS_ROOT) Tests/Invariants/invariants.py --martlet $(CURRENT_PROGRAM) $(if $(WITHOUT),--without $(WITHOUT)) \
+	    $(or $(MOVES),$(if $(filter command,$(origin SEEDS)),$(SEEDS),$(SEED)))
 
 compare-release: ## List what the running cluster's API lacks of a Kubernetes release, whose swagger.json is OPENAPI.
 	@[ -n "$(OPENAPI)" ] || { echo "name the release's api/openapi-spec/swagger.json with OPENAPI=FILE" >&2; exit 2; }

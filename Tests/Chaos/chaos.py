@@ -63,12 +63,16 @@ def play(script, evidence, options):
     shutil.rmtree(evidence, ignore_errors=True)
     evidence.mkdir(parents=True)
     (evidence / "script").write_text(str(script))
+    return verdict_of([HERE / "world.py", evidence.resolve(), *programs(options)], evidence)
+
+
+def verdict_of(command, evidence, errors=subprocess.STDOUT):
+    """Runs a command that calls `world.host` in new namespaces. Its output goes to the journal in `evidence`."""
     namespaces = ["unshare", "--mount", "--net", "--pid", "--fork", "--mount-proc"]
     with (evidence / "journal").open("w") as journal:
         # In a session of its own, the world outlives an interruption for long enough to remove itself.
         with subprocess.Popen(
-            [*namespaces, HERE / "world.py", evidence.resolve(), *programs(options)],
-            stdin=subprocess.PIPE, stdout=journal, stderr=journal, start_new_session=True,
+            [*namespaces, *command], stdin=subprocess.PIPE, stdout=journal, stderr=errors, start_new_session=True,
         ) as world:
             world.wait()
     if world.returncode or not (evidence / "verdict.json").exists():

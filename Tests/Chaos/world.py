@@ -46,17 +46,17 @@ def remove(cgroup):
     cgroup.remove()
 
 
-def main():
+def host(work, evidence, programs):
+    """Has a child call `work` with the name of the machines' cgroup, and writes the verdict that it returns."""
     if os.getpid() != 1:
         sys.exit("This must be the first process of a PID namespace: use chaos.py.")
-    evidence = pathlib.Path(sys.argv[1])
-    prepare(*sys.argv[2:])
+    prepare(*programs)
     cgroup = Cgroup(f"martlet-chaos-{secrets.token_hex(4)}")
     try:
         cgroup.make()
         if not (player := os.fork()):
             try:
-                verdict = play(Script.parse((evidence / "script").read_text()), cgroup.name, evidence)
+                verdict = work(cgroup.name)
                 (evidence / "verdict.json").write_text(json.dumps(verdict))
             finally:
                 os._exit(0)
@@ -66,6 +66,12 @@ def main():
         select.select([sys.stdin, end], [], [])
     finally:
         remove(cgroup)
+
+
+def main():
+    evidence = pathlib.Path(sys.argv[1])
+    script = Script.parse((evidence / "script").read_text())
+    host(lambda cgroup: play(script, cgroup, evidence), evidence, sys.argv[2:])
 
 
 if __name__ == "__main__":
