@@ -143,6 +143,19 @@ struct ConnectAdmissionTests {
         }
     }
 
+    /// A client might repeat its request elsewhere, with its credentials.
+    @Test func aKubeletsRedirectIsNeitherFollowedNorPassedOn() async throws {
+        try await FakeKubelet.run { server in
+            let pods = "/api/v1/namespaces/default/pods"
+            let pod = #"{"metadata":{"name":"moved"},"spec":{"nodeName":"n","containers":[{"name":"c","image":"i"}]}}"#
+            try await server.make(pods, pod)
+            let stream = try await Self.upgraded(server, pods + "/moved/exec?command=a")
+            #expect(stream.status == 502 && stream.headers.first("location") == nil)
+            let log = try await server.send("GET", pods + "/moved/log")
+            #expect(log.status == 500 && log.headers.first("location") == nil)
+        }
+    }
+
     /// Browsers have no other place for the token.
     @Test func webSocketsBringTheirToken() async throws {
         let tokens = try StaticTokens(csv: "sécret,jane,u1,system:masters\n")

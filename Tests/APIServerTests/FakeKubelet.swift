@@ -69,6 +69,10 @@ struct FakeKubelet: HTTPHandler {
                 try await response.respond(status: 400, body: text)
                 return
             }
+            if path.contains("/moved") {
+                try await response.respond(status: 307, headers: ["location": "https://elsewhere.invalid/"])
+                return
+            }
             if path.hasPrefix("/exec/") || path.hasPrefix("/portForward/") {
                 let told = request.head.headers.filter { name, value in
                     name == "authorization" || name.hasPrefix("impersonate-") || value.contains("bearer")

@@ -46,6 +46,17 @@ struct ObjectPrinterTests {
         )
     }
 
+    @Test func noCellControlsTheTerminal() throws {
+        let answer: JSONValue = [
+            "kind": "Table",
+            "columnDefinitions": [["name": "Name", "type": "string", "format": "name", "priority": 0]],
+            "rows": [["cells": ["a\u{1B}[0m\u{9B}0m"], "object": ["metadata": ["namespace": "n"]]]],
+        ]
+        var printer = ObjectPrinter(format: .table(isWide: false))
+        let maps = try self.resource("configmaps")
+        #expect(printer.text(ObjectTable(answer, now: Self.now), of: maps) == "NAME\na^[[0m\\u009b0m\n")
+    }
+
     @Test func aWatchsColumnsGetNoNarrower() throws {
         var table = ObjectTable(self.answer, now: Self.now)
         var printer = ObjectPrinter(format: .table(isWide: false))

@@ -117,6 +117,29 @@ struct StatefulSetTests {
         #expect(status.currentRevision == status.updateRevision)
     }
 
+    @Test func anEditedRevisionLeavesPodsInTheNamespaceOfTheirSet() throws {
+        var simulation = self.simulation(
+            self.set {
+                $0.spec.updateStrategy.rollingUpdate = AppsV1.RollingUpdateStatefulSetStrategy { $0.partition = 1 }
+            }
+        )
+        simulation.run()
+        let revision = try #require(simulation.world.list(AppsV1.ControllerRevision.self).first)
+        simulation.change(AppsV1.StatefulSet.self, self.key) { $0.spec.template.spec.containers[0].image = "db:2" }
+        simulation.run()
+        let data = """
+            {"metadata":{"namespace":"other"},"spec":{"template":{
+            "metadata":{"namespace":"other","labels":{"app":"db"}},"spec":{"containers":[{"image":"db:0"}]}}}}
+            """
+        simulation.change(AppsV1.ControllerRevision.self, ObjectKey(revision.metadata)) {
+            $0.data.raw = Array(data.utf8)
+        }
+        simulation.delete(CoreV1.Pod.resource, ObjectKey(namespace: "default", name: "db-0"))
+        simulation.run()
+        #expect(self.images(simulation) == ["db:0", "db:2", "db:2"])
+        #expect(simulation.world.list(CoreV1.Pod.self).map(\.metadata.namespace) == ["default", "default", "default"])
+    }
+
     @Test func everyPodHasVolumesOfItsOwnThatStay() {
         let claim = CoreV1.PersistentVolumeClaim { $0.metadata.name = "data" }
         var simulation = self.simulation(self.set { $0.spec.volumeClaimTemplates = [claim] })

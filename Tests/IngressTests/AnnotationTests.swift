@@ -59,6 +59,12 @@ struct AnnotationTests {
         #expect(scene.translate().whole.problems.values.joined().first?.message.contains("has no key auth") == true)
     }
 
+    @Test(arguments: ["other/a", "../a", "default/../other/a", "/a"])
+    func onlySecretsOfTheOwnNamespaceCanBeNamed(name: String) {
+        #expect(Self.read(["auth-type": "basic", "auth-secret": name]).isClosed)
+        for key in ["auth-tls-secret", "proxy-ssl-secret"] { #expect(Self.read([key: name]).isClosed, "\(key)") }
+    }
+
     @Test func theDetectionOfLoopsCannotBeSwitchedOff() {
         let snippet = "proxy_set_header CDN-Loop '';"
         let annotations = Self.read(["auth-url": "http://a.test", "auth-snippet": snippet, "server-snippet": snippet])

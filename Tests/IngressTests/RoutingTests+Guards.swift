@@ -116,6 +116,21 @@ extension RoutingTests {
         }
     }
 
+    /// The server of the error pages answers 200 to all but the check.
+    @Test func anErrorPageDoesNotTurnARefusalIntoConsent() async throws {
+        let server = """
+            bind 127.0.0.1:18030
+            http-request return status 401 if { path /auth }
+            http-request return status 200
+            """
+        try await Self.withServer(server) { proxy, _ in
+            let pages = ["custom-http-errors": "401,403", "default-backend": "b"]
+            try proxy.scene.serve("web.test", by: "c", pages.merging(["auth-url": "http://b.default.svc/auth"]) { $1 })
+            try await proxy.apply()
+            try proxy.expect(["web.test": "401"])
+        }
+    }
+
     @Test func aGuardedPathNeverFallsToAnOpenOne() async throws {
         try await LiveProxy.run { proxy in
             let closed = ["whitelist-source-range": "10.0.0.0/8"]

@@ -42,6 +42,12 @@ struct SecurityProfileTests {
         #expect(profile(true).profileType == .unconfined)
     }
 
+    @Test func powerMetersAndKernelMemoryAreMasked() {
+        let pod = makePod("c")
+        let masked = SecurityProfiles.container(pod.spec.containers[0], in: pod.spec).maskedPaths
+        #expect(masked.contains("/sys/devices/virtual/powercap") && masked.contains("/proc/kcore"))
+    }
+
     @Test func theRuntimeIsGivenTheFile() throws {
         var pod = makePod("c")
         pod.spec.securityContext = CoreV1.PodSecurityContext {

@@ -200,6 +200,24 @@ struct VolumeTests {
         }
     }
 
+    @Test func noRepositoryIsCloned() throws {
+        try Scratch.with { root in
+            var pod = makePod("c")
+            pod.spec.volumes = [
+                CoreV1.Volume {
+                    $0.name = "g"
+                    $0.volumeSource.gitRepo = CoreV1.GitRepoVolumeSource { $0.repository = "r" }
+                }
+            ]
+            var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
+            configuration.rootDirectory = root
+            let calls = RecordingSystemCalls()
+            let mounter = VolumeMounter(pod: pod, paths: PodPaths(configuration, pod.metadata), system: calls)
+            let text = "git-repo volume plugin has been disabled; clone into an emptyDir with an init container"
+            #expect(throws: OperationError(text)) { try mounter.mountAll(Self.builder([:])) }
+        }
+    }
+
     @Test func anEmptyDirKeepsTheModeThatThePodHasSet() throws {
         try Scratch.with { root in
             var pod = makePod("c").mounting("e", CoreV1.VolumeSource { $0.emptyDir = CoreV1.EmptyDirVolumeSource() })

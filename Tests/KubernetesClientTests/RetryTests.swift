@@ -79,4 +79,13 @@ struct RetryTests {
         dump(try ClientConfiguration(server: "https://127.0.0.1", token: "secret"), to: &text)
         #expect(text.contains("127.0.0.1") && !text.contains("secret"))
     }
+
+    @Test func anAnonymousConfigurationKeepsNoCredentials() throws {
+        var configuration = try ClientConfiguration(server: "https://127.0.0.1", token: "secret")
+        configuration.tokenPath = "/token"
+        configuration.tls?.privateKeyPEM = "key"
+        let anonymous = configuration.anonymous
+        #expect(anonymous.token == nil && anonymous.tokenPath == nil)
+        #expect(anonymous.tls?.privateKeyPEM == nil)
+    }
 }

@@ -72,6 +72,22 @@ import Wire
         }
     }
 
+    @Test func containersOfOneImageShareNoVariables() async throws {
+        try await RuntimeFixture.run { runtime in
+            try await runtime.importBusybox()
+            let first = try await self.run(runtime, "first", "echo $FROM $OWN") {
+                $0.envs = [
+                    CRI.KeyValue {
+                        $0.key = "OWN"
+                        $0.value = Array("mine".utf8)
+                    }
+                ]
+            }
+            let second = try await self.run(runtime, "second", "echo $FROM $OWN")
+            #expect(first.log == ["image mine"] && second.log == ["image"])
+        }
+    }
+
     @Test func theOutputOfAContainerWithoutALogReachesAttachedClients() async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()

@@ -80,6 +80,30 @@ import Wire
         }
     }
 
+    /// These files lie on the node's disk, outside of the container's layer.
+    @Test(arguments: ["/etc/hosts", "/dev/termination-log"])
+    func theKubeletsFilesCountTowardsThePodsLimit(_ path: String) async throws {
+        try await RuntimeFixture.run { runtime in
+            try await runtime.importBusybox()
+            try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
+                let pod = kubelet.pod("filler", "dd if=/dev/zero of=\(path) bs=1M count=3; echo full; sleep 600") {
+                    $0.spec.containers[0].resources.limits = [
+                        "ephemeral-storage": Resource.Quantity { $0.string = "2Mi" }
+                    ]
+                }
+                kubelet.pods.update(pod)
+                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                try await eventually { try await kubelet.log(pod).contains("full") }
+                let manager = try Self.manager(kubelet)
+                var state = manager.begin()
+                await manager.look(&state)
+                let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
+                #expect(status.reason == "Evicted")
+                try await kubelet.delete(pod)
+            }
+        }
+    }
+
     @Test func reservedMemoryIsNotAvailableToPods() async throws {
         let reserved = Quantity(MachineFacts.read().memoryBytes - (32 << 20))
         let thresholds = try EvictionThreshold.parse(

@@ -165,6 +165,28 @@ private struct TarPart {
         }
     }
 
+    @Test func onlyAFewIndexesAreFollowed() async throws {
+        try await self.withScene { scene in
+            let index = try JSONFile.decode(
+                ImageManifest.self,
+                from: try Files.read(scene.outside + "/index.json"),
+                "index.json"
+            )
+            var image = try #require(index.manifests?.first)
+            for _ in 0...ImageLimits.indexesMax {
+                image.platform = .current
+                image = try self.store([image, image], in: scene)
+            }
+            image.annotations = ["org.opencontainers.image.ref.name": "example.test/a:1"]
+            let top = ImageManifest(schemaVersion: 2, manifests: [image])
+            try Files.write(try JSONFile.encode(top), to: scene.outside + "/index.json")
+            let error = await #expect(throws: RuntimeError.self) {
+                _ = try await scene.store.importImages(from: scene.outside)
+            }
+            #expect(error?.message.contains("is nested too deeply") == true)
+        }
+    }
+
     private func store(_ manifests: [ImageDescriptor], in scene: Scene) throws -> ImageDescriptor {
         let bytes = try JSONFile.encode(ImageManifest(schemaVersion: 2, manifests: manifests))
         let digest = ImageDigest(of: bytes)

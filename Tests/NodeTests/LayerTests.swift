@@ -186,7 +186,7 @@ import Testing
         // An opaque marker that climbs out through a directory that is not there yet.
         "touch m; tar -P --transform 's,^m,x/../../outside/evil/.wh..wh..opq,' -cf ../layer m",
         // A hard link to a file of the host.
-        "echo evil >evil; tar -P --transform 's,^host,$OUT/host,' -cf ../layer evil",
+        "echo evil >f; ln f g; tar -P --transform \"flags=h;s,^f$,$OUT/../layer,\" -cf ../layer f g",
     ])
     func nothingIsWrittenOutside(_ script: String) throws {
         try self.withScratch { path in
@@ -195,7 +195,23 @@ import Testing
             _ = try? self.extract(archive: path + "/layer", to: path + "/out")
             #expect(try Files.names(in: path + "/outside").isEmpty)
             #expect(!Files.exists(path + "/evil"))
+            #expect(Files.identity(of: path + "/out/g")?.inode != Files.identity(of: path + "/layer")?.inode)
             #expect(try Files.names(in: path) == ["in", "layer", "out", "outside"])
+        }
+    }
+
+    /// The layer is unpacked without a worker, whose confinement would hide a mistake.
+    @Test(arguments: [
+        "ln -s $OUT way; ln -P way twin; tar -cf ../layer way twin",
+        "ln -s $OUT way; tar -cf ../layer way; rm way; mkdir -m 755 way; tar -rf ../layer way",
+    ])
+    func noModeIsChangedThroughALink(_ script: String) throws {
+        try self.withScratch { path in
+            try Files.makeDirectories(path + "/outside")
+            try Files.setMode(path + "/outside", 0o700)
+            try self.shell("OUT=\(path)/outside; cd \(path)/in; \(script)")
+            _ = try? LayerExtractor.extract(archive: path + "/layer", to: path + "/out")
+            #expect(try FileStatus(path + "/outside").permissions == 0o700)
         }
     }
 

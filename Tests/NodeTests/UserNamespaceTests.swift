@@ -67,6 +67,22 @@ import Wire
         }
     }
 
+    @Test func limitsHoldAsInOtherPods() async throws {
+        try await RuntimeFixture.run { runtime in
+            _ = try await runtime.importBusybox()
+            var pod = runtime.sandboxConfig("pod")
+            pod.linux.securityContext.namespaceOptions = Self.options(.container)
+            let sandbox = try await runtime.runSandbox(pod)
+            var config = runtime.containerConfig("c", "dd if=/dev/zero of=/dev/null bs=64M count=1")
+            config.linux.securityContext.namespaceOptions = Self.options(.container)
+            config.linux.resources = CRI.LinuxContainerResources { $0.memoryLimitInBytes = 16 << 20 }
+            let id = try await runtime.createContainer(sandbox, pod, config)
+            try await runtime.startContainer(id)
+            #expect(try await runtime.waitForExit(id).reason == "OOMKilled")
+            try await runtime.removeSandbox(sandbox)
+        }
+    }
+
     /// As volumes of tokens are: what the host forbids on them may not be allowed again inside.
     @Test func volumesInMemoryAreMountedForReading() async throws {
         try await RuntimeFixture.run { runtime in

@@ -147,6 +147,28 @@ struct NftKernelTests {
         #expect(output == "p3\nrefused\n")
     }
 
+    /// The first probe shows that the kernel alone would let the neighbour through.
+    @Test(.isolatedRoot, needsTools)
+    func aNeighbourDoesNotReachTheNodesLoopback() throws {
+        let net = Network(family: .ipv4)
+        var (maps, known) = (ServiceMaps(.dualStack()), NftTable?.none)
+        maps.set(ServicePort("web", at: net.service(7), to: [net.pod(3)]))
+        let output = try Self.run(
+            """
+            \(Self.setUp(net, isBridgeFiltered: true))
+            python3 $work/serve.py host >/dev/null
+            ip netns exec out sysctl -qw net.ipv4.conf.all.route_localnet=1
+            ip -n out route add 127.0.0.0/8 via \(net.outer(1))
+            probe out 127.0.0.1 8080
+            \(Self.sync(&maps, from: &known))
+            probe host 127.0.0.1 8080
+            export CLIENT_TIMEOUT=0.3
+            probe out 127.0.0.1 8080
+            """
+        )
+        #expect(output == "host\nhost\nlost\n")
+    }
+
     /// The machine outside is a second node. One pod admits the ingress; the other nobody, and then its node's address.
     @Test(.isolatedRoot, needsTools, arguments: IPFamily.allCases)
     func policiesTellTheIngressFromItsNode(family: IPFamily) throws {

@@ -30,6 +30,20 @@ import Testing
         }
     }
 
+    @Test func aManifestIsSmallAndHasValidDigests() {
+        let padded = #"{"schemaVersion":2}"# + String(repeating: " ", count: ImageLimits.documentBytesMax)
+        for text in [padded, #"{"schemaVersion":2,"config":{"size":1,"digest":"sha256:12"}}"#] {
+            #expect(throws: RuntimeError.self) { try ImageManifest(checking: Array(text.utf8), "it") }
+        }
+    }
+
+    /// A scanner and a node could otherwise take one digest for two images.
+    @Test func noDocumentIsBothAnIndexAndAManifest() {
+        let part = #"{"size":1,"digest":"\#(ImageDigest(of: []))"}"#
+        let text = #"{"schemaVersion":2,"manifests":[\#(part)],"config":\#(part),"layers":[\#(part)]}"#
+        #expect(throws: RuntimeError.self) { try ImageManifest(checking: Array(text.utf8), "it") }
+    }
+
     @Test(arguments: [
         ("amd64", "amd64/v4 amd64/v1", "amd64/v1"), ("amd64", "386 amd64/v2 x86_64", "x86_64"),
         ("amd64", "amd64/v3 386", "386"), ("amd64", "amd64/v2 arm64", nil),

@@ -46,4 +46,26 @@ import Testing
         #expect(String(decoding: output.bytes, as: UTF8.self) == "first last")
         withExtendedLifetime(writer) {}
     }
+
+    @Test func aPumpEndsWithItsCallThoughADescendantKeepsThePipe() async throws {
+        let path = "/tmp/martlet-pump-\(RandomID.make().prefix(12))"
+        try Files.makeFIFO(path)
+        defer { try? Files.remove(path) }
+        let output = CollectedOutput()
+        let pump = try OutputPump(path: path, clock: SystemWallClock()) { output.append($0) }
+        let writer = try Descriptor(path: path, .writeOnly)
+        try writer.writeAll(Array("first".utf8))
+        let call = Task { await pump.run() }
+        try await eventually { !output.bytes.isEmpty }
+        call.cancel()
+        await call.value
+        withExtendedLifetime(writer) {}
+    }
+
+    @Test func theOutputOfACommandIsKeptUpToALimit() {
+        let output = CollectedOutput()
+        for _ in 0..<17 { output.append(ByteBuffer(repeating: 0, count: 1 << 20)) }
+        let count = output.bytes.count
+        #expect(count == 16 << 20)
+    }
 }

@@ -106,6 +106,37 @@ import Transport
         )
     }
 
+    /// Asks for a token of its own, and notes the credentials of each request.
+    private final class BlobStore: HTTPHandler {
+        let shown = Mutex<[String]>([])
+
+        func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
+            let credentials = request.head.headers.first("authorization") ?? "none"
+            self.shown.withLock { $0.append(credentials) }
+            let challenge = "Bearer realm=\"http://\(request.head.authority)/token\""
+            try? await response.respond(status: 401, headers: ["www-authenticate": challenge, "content-length": "0"])
+        }
+    }
+
+    @Test func aHostThatTheRegistryRedirectsToGetsNoCredentials() async throws {
+        let store = BlobStore()
+        let server = try HTTPServer(
+            addresses: [.tcp(host: "127.0.0.1", port: 0)],
+            tls: nil,
+            logger: Self.logger,
+            handler: store
+        )
+        guard case .tcp(_, let port)? = try await server.bind().first else {
+            throw RuntimeError(.internal, "no address")
+        }
+        let running = Task { try await server.run() }
+        defer { running.cancel() }
+        let redirect = Answer(status: 307, headers: ["location": "http://127.0.0.1:\(port)/elsewhere"])
+        _ = try await self.message(redirect, credentials: .basic(user: "ann", password: "secret"))
+        let shown = store.shown.withLock { $0 }
+        #expect(Set(shown) == ["none"])
+    }
+
     @Test func whatIsMissingIsNamed() async throws {
         let tag = Answer(status: 404, body: #"{"errors":[{"code":"MANIFEST_UNKNOWN","message":"x","detail":{}}]}"#)
         #expect(try await self.message(tag) == "HOST/app:v1: not found: HOST has no tag v1")

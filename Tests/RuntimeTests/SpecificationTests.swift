@@ -27,6 +27,12 @@ import Wire
         #expect(throws: RuntimeError.self) { try self.capabilities(["NO_SUCH"], []) }
     }
 
+    @Test(arguments: [false, true]) func noCapabilityIsInheritable(isPrivileged: Bool) throws {
+        let wanted = CRI.Capability { $0.addCapabilities = ["NET_ADMIN"] }
+        let sets = try CapabilityNames.sets(wanted, isPrivileged: isPrivileged, known: CapabilityNames.all)
+        #expect(sets.inheritable == nil && sets.ambient == nil)
+    }
+
     @Test func capabilitiesThatTheHostWithholdsAreNotHad() throws {
         let known = CapabilityNames.held(status: "Name:\tx\nCapBnd:\t0000000000000005\nCapAmb:\t0\n")
         #expect(known == ["CHOWN", "DAC_READ_SEARCH"])

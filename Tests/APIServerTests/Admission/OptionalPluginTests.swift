@@ -157,6 +157,31 @@ struct OptionalPluginTests {
         }
     }
 
+    /// The node could otherwise read the claim, and use its devices.
+    @Test func aNodesMirrorPodReferencesNoClaim() async throws {
+        try await TestServer.run {
+            $0.enabledAdmissionPlugins = ["NodeRestriction"]
+        } _: { server in
+            let made = try await server.send("POST", "/api/v1/nodes", #"{"metadata":{"name":"n"}}"#)
+            let uid = try #require(made["metadata.uid"]?.string)
+            let pod = """
+                {"metadata":{"name":"p","annotations":{"kubernetes.io/config.mirror":"x"},"ownerReferences":[
+                {"apiVersion":"v1","kind":"Node","name":"n","uid":"\(uid)","controller":true}]},
+                "spec":{"nodeName":"n","containers":[{"name":"c","image":"i"}],
+                "resourceClaims":[{"name":"a","resourceClaimName":"b"}]}}
+                """
+            let node = try TestServer.client(
+                server.port,
+                server.authority,
+                user: "system:node:n",
+                groups: ["system:nodes"]
+            )
+            let refused = try await TestServer.send(node, "POST", Self.core + "/pods", Array(pod.utf8))
+            #expect(refused.status == 403 && refused.text.contains("reference resourceclaims"), "\(refused.text)")
+            await node.shutdown()
+        }
+    }
+
     @Test func eventsBeyondTheLimitAreRefused() async throws {
         let configuration = try AdmissionConfiguration(
             yaml: """

@@ -76,6 +76,26 @@ struct PartAdmissionTests {
         }
     }
 
+    @Test func hooksSeeThePatchedNodeAndTheStoredOne() async throws {
+        try await AskedHooks.run { hooks in
+            try await TestServer.run { server in
+                let node = #"{"metadata":{"name":"n","labels":{"a":"old"}},"spec":{"unschedulable":true}}"#
+                try await server.make("/api/v1/nodes", node)
+                let entry = hooks.entry("/all", resources: #""nodes""#)
+                try await server.install("validatingwebhookconfigurations", "h", [entry])
+                try await server.wait(for: hooks) {
+                    _ = try await server.send("POST", "/api/v1/nodes?dryRun=All", #"{"metadata":{"name":"probe"}}"#)
+                }
+                let patch = #"{"metadata":{"labels":{"a":"new"}},"spec":{"unschedulable":null}}"#
+                #expect(try await server.mergePatch("/api/v1/nodes/n", patch).status == 200)
+                let request = try #require(hooks.take().last?.request)
+                #expect(request["object"]?["metadata"]?["labels"]?["a"] == "new")
+                #expect(request["oldObject"]?["metadata"]?["labels"]?["a"] == "old")
+                #expect(request["oldObject"]?["spec"]?["unschedulable"] == true)
+            }
+        }
+    }
+
     @Test func scalesAreWhatIsChanged() async throws {
         let answers: [String: AskedHooks.Answer] = [
             "/cap": { _ in AskedHooks.patch([["op": "replace", "path": "/spec/replicas", "value": 3]]) }

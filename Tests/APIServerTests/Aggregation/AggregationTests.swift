@@ -68,6 +68,14 @@ struct AggregationTests {
         }
     }
 
+    /// A client would repeat its request elsewhere, with its token.
+    @Test func redirectsAreNotPassedOn() async throws {
+        try await self.run { server, _ in
+            let answer = try await server.send("GET", FlunderServer.flunders + "/moved")
+            #expect(answer.status == 502 && answer.headers.first("location") == nil)
+        }
+    }
+
     @Test func objectsAreWrittenReadAndWatched() async throws {
         try await self.run { server, _ in
             func flunder(_ name: String) -> String {

@@ -148,6 +148,11 @@ final class FlunderServer: Sendable {
                     return self.say({"paths": {"apis/wardle.example.com/v1alpha1": {
                         "serverRelativeURL": "/openapi/v3/apis/wardle.example.com/v1alpha1?hash=F1"}}})
                 if path == "/openapi/v3/apis/wardle.example.com/v1alpha1": return self.say(DOCUMENT)
+                if path.endswith("/moved"):
+                    self.send_response(307)
+                    self.send_header("Location", "https://elsewhere.invalid/")
+                    self.send_header("Content-Length", "0")
+                    return self.end_headers()
                 if path.endswith("/headers"):
                     return self.say({"subject": str(self.connection.getpeercert()["subject"]), "path": self.path,
                         "headers": [[name.lower(), value] for name, value in self.headers.items()]})

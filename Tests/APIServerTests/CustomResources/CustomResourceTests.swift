@@ -122,6 +122,21 @@ struct CustomResourceTests {
         }
     }
 
+    @Test(arguments: ["Namespaced", "Cluster"]) func isReachedInItsOwnScopeOnly(scope: String) async throws {
+        try await TestServer.run { server in
+            try await server.define(CustomDefinition.cronTab().replacing("Namespaced", with: scope))
+            let global = "/apis/stable.example.com/v1/crontabs"
+            let (own, other) = scope == "Cluster" ? (global, self.tabs) : (self.tabs, global)
+            try await server.make(own, CustomDefinition.object("a", spec: #"{"image":"private"}"#))
+            for method in ["GET", "DELETE"] {
+                #expect(try await server.send(method, other + "/a").status == 404, "\(method)")
+            }
+            let dotted = try await server.send("GET", "/apis/stable.example.com/v1/namespaces/../crontabs")
+            #expect(!dotted.text.contains("private"))
+            #expect(try await server.send("GET", own + "/a")["spec.image"] == "private")
+        }
+    }
+
     @Test func keepsStatusAndSpecApart() async throws {
         try await TestServer.run { server in
             try await server.define(CustomDefinition.cronTab())

@@ -28,7 +28,8 @@ struct PodBridge {
             if if_nametoindex(self.name) == 0 {
                 try await Self.ip("link", "add", "name", self.name, "address", self.mac, "type", "bridge")
             }
-            if range.family == .ipv6 { try IPv6Settings.prepare(bridge: self.name) }
+            // The bridge has IPv6 even if the cluster does not, unless the kernel lacks it.
+            if range.family == .ipv6 || IPv6Settings.problem == nil { try IPv6Settings.prepare(bridge: self.name) }
             guard !found.isSuperset(of: [range] + routes) else { continue }
             let address = ["address", "replace", "\(gateway)/\(range.prefixLength)", "dev", self.name]
             try await Program.required("ip").run(address + (gateway.isIPv4 ? [] : ["nodad"]))

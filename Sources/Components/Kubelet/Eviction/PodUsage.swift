@@ -12,11 +12,14 @@ struct PodUsage: Hashable, Sendable {
     /// The sizes of the pod's disk-backed emptyDir volumes, by name.
     var emptyDirBytes: [String: Int64] = [:]
     var logBytes: Int64 = 0
+    /// The size of the hosts file and the termination messages, which containers can write to.
+    var fileBytes: Int64 = 0
     var inodes: Int64 = 0
     var processes: Int64 = 0
 
     var memoryBytes: Int64 { self.containers.reduce(0) { $0 + $1.memoryBytes } }
     var diskBytes: Int64 {
-        self.containers.reduce(self.logBytes + self.emptyDirBytes.values.reduce(0, +)) { $0 + $1.diskBytes }
+        let shared = self.emptyDirBytes.values.reduce(self.logBytes + self.fileBytes, +)
+        return self.containers.reduce(shared) { $0 + $1.diskBytes }
     }
 }

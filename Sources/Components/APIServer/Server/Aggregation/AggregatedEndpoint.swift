@@ -74,7 +74,8 @@ struct AggregatedEndpoint: Sendable {
                     RemoteUserHeaders.set(user, in: &headers, proxy: self.proxy)
                     if !auditID.isEmpty { headers.set("audit-id", auditID) }
                     Self.addForwarded(request, to: &headers)
-                }
+                },
+                edit: { PodStreamEndpoint.refuseRedirect(&$0) }
             )
         } catch let error as TransportError {
             let answer = Self.unavailable("error trying to reach service: \(error)")

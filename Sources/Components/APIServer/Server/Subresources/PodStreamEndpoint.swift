@@ -10,6 +10,13 @@ struct PodStreamEndpoint: Sendable {
         WebSocketToken.remove(from: &headers)
     }
 
+    /// Turns a redirect into a failure, because a client would repeat its request elsewhere with its credentials.
+    static func refuseRedirect(_ head: inout HTTPResponseHead) {
+        guard (300...399).contains(head.status), head.headers.first("location") != nil else { return }
+        head.status = 502
+        head.headers.remove("location")
+    }
+
     let stored: StoredObjects
     let admission: AdmissionChain
     let kubelets: KubeletConnections
@@ -40,7 +47,8 @@ struct PodStreamEndpoint: Sendable {
                         to: client,
                         method: request.head.method,
                         path: path,
-                        prepare: Self.removeCredentials
+                        prepare: Self.removeCredentials,
+                        edit: { Self.refuseRedirect(&$0) }
                     )
                 } catch let error as TransportError {
                     throw StatusError.internalError("error dialing backend: \(error)")

@@ -19,6 +19,10 @@ package struct ImageManifest: ImageDocument {
 
     package func checkLimits() throws {
         let (manifests, layers) = (self.manifests ?? [], self.layers ?? [])
+        // Other programs could take the same digest for another image.
+        guard manifests.isEmpty || self.config == nil && layers.isEmpty else {
+            throw RuntimeError(.corrupt, "the fields of both an index and a manifest")
+        }
         try ImageLimits.check(manifests.count, atMost: ImageLimits.manifestsMax, of: "manifests")
         try ImageLimits.check(layers.count, atMost: ImageLimits.layersMax, of: "layers")
         try ImageLimits.check(line: self.mediaType, in: "its media type")

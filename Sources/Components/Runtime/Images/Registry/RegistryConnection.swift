@@ -88,7 +88,8 @@ final class RegistryConnection: BlobSource {
         headers.append("accept", accept.joined(separator: ", "))
         if let range { headers.append("range", range) }
         var (response, source) = try await self.follow(url, plain: headers, timeout: timeout)
-        if response.status == 401 {
+        // A host that the registry redirects to must not choose the token service, which gets the credentials.
+        if response.status == 401, source.origin == url.origin {
             try await self.authenticate(response.headers.all("www-authenticate"), on: url)
             (response, source) = try await self.follow(url, plain: headers, timeout: timeout)
         }
