@@ -207,6 +207,13 @@ critest: build ## Run the CRI validation suite of cri-tools, whose program is CR
 	$(call install,jq)
 	$(SUDO) env FOCUS='$(FOCUS)' MIRROR='$(MIRROR)' LOGS='$(LOGS)' Tests/Release/critest.sh $(CURRENT_PROGRAM) '$(CRITEST)'
 
+test-webhooks: build ## Run the OPERATOR that was built from Tests/Release/operator.go, with the cert-manager in CERT_MANAGER=directory.
+	$(SUDO) env MARTLET=$(dir $(CURRENT_PROGRAM)) OPERATOR='$(OPERATOR)' CERT_MANAGER='$(CERT_MANAGER)' Tests/Release/webhooks.sh
+
+compare-x509: test-build ## Compare the verdicts on COUNT new certificate chains, and on the x509-limbo vectors in LIMBO, with those of Go.
+	cd Tests/CertificatesTests/Oracle && { go run . chains $$$$ $(or $(COUNT),5000) $(if $(LIMBO),&& go run . limbo '$(abspath $(LIMBO))'); } > $(CURDIR)/.build/x509.jsonl
+	MARTLET_X509_CASES=$(CURDIR)/.build/x509.jsonl Tests/run.py CertificatesTests
+
 compare-node: test-deps build ## Disturb generated pods on Martlet and on the kubelet in KUBERNETES=directory, and print the differences; SEEDS=0-149.
 	$(SUDO) Tests/NodeComparison/compare.py --martlet $(CURRENT_PROGRAM) $(if $(KUBERNETES),--kubernetes '$(KUBERNETES)') \
 	    $(if $(filter command,$(origin SEEDS)),$(SEEDS),0-149)

@@ -53,6 +53,31 @@ struct BalancerAddressTests {
         return words.filter { !$0.isEmpty }.joined(separator: " ")
     }
 
+    @Test mutating func aPortOfTheIngressIsNotGivenOutWhileNothingListensThere() {
+        let key = ObjectKey(namespace: "kube-system", name: "record")
+        self.cluster = Simulation([BalancerAddressController(.nodes, ingressRecord: key)])
+        self.cluster.create(
+            CoreV1.ConfigMap {
+                ($0.metadata.namespace, $0.metadata.name) = (key.namespace, key.name)
+                $0.data = ["ports": "80/TCP,443/TCP"]
+            }
+        )
+        self.addNode(1, ports: ["80/TCP": true])
+        self.add("web")
+        #expect(self.state("web") == "port 80/TCP is in use by the ingress")
+        self.cluster.change(CoreV1.ConfigMap.self, key) { $0.data = [:] }
+        #expect(self.state("web") == "192.0.2.1")
+    }
+
+    @Test mutating func aNewerNodeCannotDeclareTheAddressOfAnOlderOneFree() {
+        self.addNode(2, ports: ["22/TCP": false])
+        self.cluster.advance(by: .seconds(1))
+        self.addNode(1, ports: ["22/TCP": true])
+        self.cluster.change(CoreV1.Node.self, ObjectKey(name: "n1")) { $0.status.addresses[0].address = "192.0.2.2" }
+        self.add("git", port: 22)
+        #expect(!self.state("git").contains("192.0.2.2"))
+    }
+
     @Test mutating func onlyNodesThatSayAPortIsFreeAreListed() {
         self.addNode(1, ports: ["80/TCP": true])
         self.addNode(2, ports: ["80/TCP": false])

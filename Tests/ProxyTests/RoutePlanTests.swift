@@ -18,6 +18,10 @@ struct RoutePlanTests {
         node.metadata.annotations[PodRouter.publicKeyAnnotation] = key
         node.spec.podCIDR = podCIDR
         node.status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", address) }]
+        return try self.plan(backend, for: [node])
+    }
+
+    private func plan(_ backend: PodRouter.Backend, for nodes: [CoreV1.Node]) throws -> RoutePlan {
         let configuration = PodRouter.Configuration(
             backend: backend,
             nodeAddresses: [try #require(IPAddress("192.0.2.1"))],
@@ -25,7 +29,7 @@ struct RoutePlanTests {
             nodePodRanges: [try #require(CIDR("10.244.0.0/24"))],
             tunnel: "vx"
         )
-        return RoutePlan(nodes: [node], connected: [try #require(CIDR("192.0.2.0/24"))], configuration: configuration)
+        return RoutePlan(nodes: nodes, connected: [try #require(CIDR("192.0.2.0/24"))], configuration: configuration)
     }
 
     /// The plan of a node at 2001:db8::1/64 and 192.0.2.1/24, for one other node.
@@ -76,6 +80,17 @@ struct RoutePlanTests {
     @Test(arguments: ["", "0.0.0.0/0", "203.0.113.0/24", "10.244.0.0/24", "10.244.0.128/25", "fd00::/64"])
     func aNodeCannotClaimForeignAddresses(podCIDR: String) throws {
         #expect(try self.plan(.auto, podCIDR: podCIDR, at: "192.0.2.2") == RoutePlan())
+    }
+
+    @Test func theOlderOfTwoNodesWithOneRangeGetsItsTraffic() throws {
+        let nodes = [("new", 2, "192.0.2.3"), ("old", 1, "192.0.2.2")].map { name, created, address in
+            var node = CoreV1.Node()
+            (node.metadata.name, node.metadata.creationTimestamp.seconds) = (name, Int64(created))
+            node.spec.podCIDR = "10.244.1.0/24"
+            node.status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", address) }]
+            return node
+        }
+        #expect(try self.plan(.auto, for: nodes).routes.values.map(\.gateway.description) == ["192.0.2.2"])
     }
 
     @Test func nothingLeavesUnencryptedForANodeWithoutAKey() throws {

@@ -71,6 +71,43 @@ struct CustomConversionTests {
         }
     }
 
+    @Test func anAdmissionWebhookSeesTheVersionThatItAsksFor() async throws {
+        try await TestServer.run { server in
+            try await WebhookServer.run(server.authority) { path, body in
+                path.hasPrefix("/convert") ? Self.convert(body, version: "v1") : Self.addTag(body)
+            } _: { url in
+                let authority = server.authority.certificatePEM
+                try await server.define(Self.definition(url + "/convert", authority))
+                try await server.make(
+                    "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
+                    """
+                    {"metadata":{"name":"tag"},"webhooks":[{"name":"tag.example.com","sideEffects":"None",
+                     "admissionReviewVersions":["v1"],"rules":[{"operations":["CREATE"],"resources":["crontabs"],
+                     "apiGroups":["stable.example.com"],"apiVersions":["v1"]}],
+                     "clientConfig":{"url":"\(url)/tag","caBundle":"\(Base64.encode(Array(authority.utf8)))"}}]}
+                    """
+                )
+                let sent = CustomDefinition.object("a", spec: #"{"picture":"p"}"#).replacing("/v1", with: "/v2")
+                try await eventually {
+                    try await server.send("POST", self.other + "?dryRun=All", sent)["spec"] == ["picture": "p:1"]
+                }
+            }
+        }
+    }
+
+    /// Answers an admission review with a patch that adds a tag to `spec.image`, which only v1 has.
+    private static func addTag(_ review: JSONValue) -> JSONValue {
+        let image = review["request"]?["object"]?["spec"]?["image"]?.string ?? ""
+        let patch: JSONValue = [["op": "add", "path": "/spec/image", "value": .string(image + ":1")]]
+        return [
+            "kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1",
+            "response": [
+                "uid": review["request"]?["uid"] ?? "", "allowed": true, "patchType": "JSONPatch",
+                "patch": .string(Base64.encode(patch.encoded)),
+            ],
+        ]
+    }
+
     /// A write that changes nothing stores the object again only if the storage version has changed.
     private func changeStorageVersion(_ server: TestServer) async throws {
         let (path, version) = (self.other + "/a", "metadata.resourceVersion")

@@ -48,27 +48,11 @@ struct AdmissionAttributes: Sendable {
     /// The namespace of the object that is written, or whose subresource is called.
     var namespace: String { self.isOnPart ? self.call.namespace : self.object.objectMeta.namespace }
 
-    /// Converts an object to the version of `definition`. A subresource's own kind is returned unchanged.
-    func shown(_ object: Message, as definition: ResourceDefinition) -> Message {
-        self.isOnPart ? object : VersionConversion.convert(object, to: definition.schema)
-    }
-
-    /// Takes the JSON that a policy or webhook made of the object in the version of `definition`, and adds defaults.
-    /// - Returns: the paths of the fields that a built-in kind does not have. A custom resource is just pruned.
-    @discardableResult
-    mutating func replaceObject(by value: JSONValue, as definition: ResourceDefinition) throws(JSONError) -> [String] {
+    /// Takes the object that a policy or webhook has made.
+    mutating func replaceObject(by changed: Message) {
         let managers = self.isOnPart ? nil : self.object.objectMeta.managedFields
-        defer { if let managers { self.restoreIfDamaged(managers) } }
-        if let custom = self.call.definition.custom, self.object.unstructured != nil {
-            var pruned: [String] = []
-            self.object = try custom.read(value, unknownFields: &pruned)
-            return []
-        }
-        var decoder = MessageJSONDecoder()
-        var changed = try decoder.decode(value, as: self.isOnPart ? self.object.schema : definition.schema)
-        ObjectRules.setDefaults(&changed)
-        self.object = VersionConversion.convert(changed, to: self.object.schema)
-        return decoder.unknownFields
+        self.object = changed
+        if let managers { self.restoreIfDamaged(managers) }
     }
 
     /// Undoes a mutation that made the managed fields unreadable, since every later apply would fail.

@@ -52,3 +52,26 @@ writes_within() {
 next_certificate() {
     until_true eval '! cmp -s $KUBECONFIG last-kubeconfig' && cp $KUBECONFIG last-kubeconfig
 }
+
+# promised_privileges: prints the page's table of processes, without the column that describes them.
+promised_privileges() { guide | tr -d '`' | awk -F ' *[|] *' '$7 ~ /^(filter|none)$/ { print $2, $4, $5, $6, $7 }' | sort; }
+
+# privileges: prints the same about the processes that run.
+privileges() {
+    local supervisor pid
+    supervisor=$(cat $D/state/martlet.pid)
+    for pid in $supervisor $(pgrep --parent $supervisor,$(pgrep -d , --parent $supervisor) '^martlet-') \
+        $(pgrep --full "haproxy .*$D/state/ingress"); do
+        awk -v user="$(ps -o user:20= -p $pid)" -v all="$(awk '/^CapEff/ { print $2 }' /proc/self/status)" '
+            { field[$1] = $2 }
+            END {
+                name["60900"] = "martlet-api"; name["60950"] = "martlet-ctrl"; name[all] = "all"
+                name["0000000000000000"] = "none"; name["0000000000000400"] = "CAP_NET_BIND_SERVICE"
+                print field["Name:"], (user in name ? name[user] : user), name[field["CapEff:"]],
+                    (field["NoNewPrivs:"] ? "yes" : "no"), (field["Seccomp:"] == 2 ? "filter" : "none")
+            }' /proc/$pid/status
+    done | sort -u
+}
+
+# process NAME: prints the PID of one of the node's processes.
+process() { pgrep --exact --parent "$(cat $D/state/martlet.pid)" "$1"; }

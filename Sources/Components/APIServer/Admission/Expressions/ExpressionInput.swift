@@ -10,13 +10,11 @@ struct ExpressionInput: Sendable {
     /// - Parameter namespace: the object's namespace; nil for objects outside of namespaces.
     init(
         _ attributes: AdmissionAttributes,
-        as definition: ResourceDefinition,
+        in view: AdmissionView,
         namespace: CoreV1.Namespace?,
         checks: AuthorizationChecks
     ) {
-        func shown(_ object: Message?) -> CELValue {
-            object.map { CELValue(attributes.shown($0, as: definition)) } ?? .null
-        }
+        let definition = view.definition
         var request = AuthorizationRequest(user: attributes.user, verb: "")
         let authorizer = AuthorizerValue(
             checks: checks,
@@ -32,8 +30,8 @@ struct ExpressionInput: Sendable {
         )
         self.checks = checks
         self.values = [
-            "object": attributes.operation == .delete ? .null : shown(attributes.object),
-            "oldObject": shown(attributes.old),
+            "object": attributes.operation == .delete ? .null : CELValue(view.object),
+            "oldObject": view.old.map { CELValue($0) } ?? .null,
             "request": CELValue(AdmissionRequestMaker.request(attributes, as: definition).underlying),
             "namespaceObject": namespace.map { CELValue(Self.visible($0).underlying) } ?? .null,
             "authorizer": .object(authorizer),

@@ -38,7 +38,8 @@ struct MutatingPolicies: AdmissionStep {
         guard !invocations.isEmpty else { return }
         var inputs = ExpressionInputCache(
             namespace: try await self.policies.namespace(of: attributes),
-            authorizer: self.authorizer
+            authorizer: self.authorizer,
+            stored: self.policies.stored
         )
         var (misconfigured, failed): ([Policies.Failure], [Policies.Failure]) = ([], [])
         var hasApplied = false
@@ -77,7 +78,8 @@ struct MutatingPolicies: AdmissionStep {
         let (policy, definition) = (invocation.policy, invocation.definition)
         let names = [policy.name, invocation.binding.metadata.name]
         let key = names + [invocation.params?.objectMeta.name ?? ""]
-        switch try await policy.conditions.evaluate(invocation.input(inputs.of(attributes, as: definition))) {
+        let first = try await inputs.of(attributes, as: definition).input
+        switch try await policy.conditions.evaluate(invocation.input(first)) {
         case .failed(let text): return [text]
         case .matches where attributes.reinvocation.policies.admits(key): break
         case .matches, .doesNotMatch: return []
@@ -92,9 +94,10 @@ struct MutatingPolicies: AdmissionStep {
                 self.durations.record(SystemWallClock().steady() - start, for: [errorType] + names)
             }
             // The variables are computed anew, because they may depend on the previous mutation.
-            var run = PolicyRun(policy: policy, input: invocation.input(inputs.of(attributes, as: definition)))
+            let (view, input) = try await inputs.of(attributes, as: definition)
+            var run = PolicyRun(policy: policy, input: invocation.input(input))
             do {
-                try Self.apply(try await run.value(mutation).get(), to: &attributes, as: definition)
+                try await Self.apply(run.value(mutation).get(), to: &attributes, in: view)
                 errorType = "no_error"
                 faults.append(nil)
             } catch let fault as PolicyRun.Fault {
@@ -119,16 +122,16 @@ struct MutatingPolicies: AdmissionStep {
     private static func apply(
         _ value: CELValue,
         to attributes: inout AdmissionAttributes,
-        as definition: ResourceDefinition
-    ) throws {
-        let shown = attributes.shown(attributes.object, as: definition)
+        in view: AdmissionView
+    ) async throws {
+        let shown = view.object
         if case .list = value {
             let patched = try PolicyPatch.apply(value, to: shown.jsonValue)
             // As for webhooks, the failure policy does not cover a patch whose result is not of the kind.
             let unknown: [String]
-            do throws(JSONError) {
-                unknown = try attributes.replaceObject(by: patched, as: definition)
-            } catch {
+            do {
+                unknown = try await view.replaceObject(of: &attributes, by: patched)
+            } catch let error as JSONError {
                 throw StatusError.internalError(error.message)
             }
             guard !unknown.isEmpty else { return }
@@ -136,14 +139,14 @@ struct MutatingPolicies: AdmissionStep {
             throw StatusError.internalError("strict decoding error: \(fields.joined(separator: ", "))")
         }
         let merged: JSONValue
-        if let custom = attributes.call.definition.custom, shown.unstructured != nil {
+        if let custom = view.definition.custom, shown.unstructured != nil {
             merged = try PolicyPatch.merge(value, into: JSONTree(shown.jsonValue, StructuralOwnership(custom.schema)))
         } else {
             merged = try PolicyPatch.merge(value, into: JSONTree(shown.jsonValue, MessageOwnership(shown.schema)))
         }
-        do throws(JSONError) {
-            try attributes.replaceObject(by: merged, as: definition)
-        } catch {
+        do {
+            try await view.replaceObject(of: &attributes, by: merged)
+        } catch let error as JSONError {
             throw PolicyRun.Fault(text: error.message)
         }
     }

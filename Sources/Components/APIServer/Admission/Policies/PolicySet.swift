@@ -28,7 +28,7 @@ final class PolicySet<Policy: AdmissionPolicy>: Sendable {
 
     private let policies: ObjectMirror<Policy>
     private let bindings: ObjectMirror<Policy.Binding>
-    private let stored: StoredObjects
+    let stored: StoredObjects
     /// The compiled policies by their UIDs, each kept until the policy changes.
     private let cache = Mutex<[String: CompiledPolicy<Policy>]>([:])
     private let programs = ProgramCache()

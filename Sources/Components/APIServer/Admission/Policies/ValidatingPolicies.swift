@@ -19,7 +19,8 @@ struct ValidatingPolicies: AdmissionStep {
         guard !invocations.isEmpty else { return }
         var inputs = ExpressionInputCache(
             namespace: try await self.policies.namespace(of: attributes),
-            authorizer: self.authorizer
+            authorizer: self.authorizer,
+            stored: self.policies.stored
         )
         var refusal: StatusError?
         var annotations: [String: [String]] = [:]
@@ -29,7 +30,7 @@ struct ValidatingPolicies: AdmissionStep {
                 let refused = PolicyRefusal(message: failure.text)
                 refusal = refusal ?? refused.error(failure.policy, binding: failure.binding, attributes)
             case .success(let invocation):
-                let input = invocation.input(inputs.of(attributes, as: invocation.definition))
+                let input = invocation.input(try await inputs.of(attributes, as: invocation.definition).input)
                 let outcome = try await PolicyEvaluation(policy: invocation.policy).evaluate(input)
                 let policy = invocation.policy.name
                 let refused = Self.act(on: outcome, policy: policy, binding: invocation.binding, attributes: attributes)

@@ -25,9 +25,9 @@ struct MutatingWebhooks: AdmissionStep {
 
     /// Returns true if the webhook was called.
     private func ask(_ hook: WebhookHook, _ attributes: inout AdmissionAttributes) async throws -> Bool {
-        guard let definition = try await self.matcher.match(hook, attributes) else { return false }
+        guard let view = try await self.matcher.match(hook, attributes) else { return false }
         let response = try await attributes.notes.excusing { [attributes] in
-            try await self.dispatcher.ask(hook, attributes, as: definition)
+            try await self.dispatcher.ask(hook, attributes, in: view)
         }
         guard let response, !response.patch.isEmpty else { return true }
         do {
@@ -39,7 +39,8 @@ struct MutatingWebhooks: AdmissionStep {
                         + "supported for this operation"
                 )
             }
-            try Self.apply(patch, to: &attributes, as: definition)
+            let original = try JSONParser.parse(MessageJSONEncoder.encode(view.object))
+            try await view.replaceObject(of: &attributes, by: try Patch.json(patch, to: original))
         } catch let error as StatusError where error.reason == .internalError {
             throw error
         } catch {
@@ -47,15 +48,5 @@ struct MutatingWebhooks: AdmissionStep {
             throw StatusError.internalError((error as? StatusError)?.status.message ?? "\(error)")
         }
         return true
-    }
-
-    private static func apply(
-        _ patch: JSONValue,
-        to attributes: inout AdmissionAttributes,
-        as definition: ResourceDefinition
-    ) throws {
-        let asked = attributes.shown(attributes.object, as: definition)
-        let original = try JSONParser.parse(MessageJSONEncoder.encode(asked))
-        try attributes.replaceObject(by: try Patch.json(patch, to: original), as: definition)
     }
 }

@@ -14,10 +14,10 @@ struct ValidatingWebhooks: AdmissionStep {
         let seen = attributes
         let refusals = try await withThrowingTaskGroup(of: (Int, StatusError?).self) { group in
             for (index, hook) in hooks.enumerated() {
-                guard let definition = try await self.matcher.match(hook, seen) else { continue }
+                guard let view = try await self.matcher.match(hook, seen) else { continue }
                 group.addTask {
                     do {
-                        _ = try await self.dispatcher.ask(hook, seen, as: definition)
+                        _ = try await self.dispatcher.ask(hook, seen, in: view)
                         return (index, nil)
                     } catch let error as StatusError {
                         return (index, error)

@@ -14,17 +14,16 @@ struct WebhookDispatcher: Sendable {
 
     /// Calls a webhook, and returns its response if it allows the write; nil if the call failed and failures are
     /// ignored.
-    /// - Parameter definition: the version of the object that the hook wants.
     /// - Throws: the webhook's denial, or the failure of the call.
     func ask(
         _ hook: WebhookHook,
         _ attributes: AdmissionAttributes,
-        as definition: ResourceDefinition
+        in view: AdmissionView
     ) async throws -> AdmissionV1.AdmissionResponse? {
         if attributes.isDryRun, hook.hasSideEffects { throw WebhookError.noDryRun(hook) }
         let response: AdmissionV1.AdmissionResponse
         do {
-            response = try await self.call(hook, attributes: attributes, definition: definition)
+            response = try await self.call(hook, attributes: attributes, view: view)
         } catch {
             try Task.checkCancellation()
             guard !hook.ignoresFailures else { return nil }
@@ -39,9 +38,9 @@ struct WebhookDispatcher: Sendable {
     private func call(
         _ hook: WebhookHook,
         attributes: AdmissionAttributes,
-        definition: ResourceDefinition
+        view: AdmissionView
     ) async throws -> AdmissionV1.AdmissionResponse {
-        let request = self.request(attributes, definition)
+        let request = self.request(attributes, in: view)
         let review = AdmissionV1.AdmissionReview { $0.request = request }
         let answer: RemoteServers.Answer
         do {
@@ -108,17 +107,11 @@ struct WebhookDispatcher: Sendable {
         return response
     }
 
-    private func request(
-        _ attributes: AdmissionAttributes,
-        _ definition: ResourceDefinition
-    ) -> AdmissionV1.AdmissionRequest {
-        func raw(_ object: Message) -> [UInt8] {
-            MessageJSONEncoder.encode(attributes.shown(object, as: definition))
-        }
-        var request = AdmissionRequestMaker.request(attributes, as: definition)
+    private func request(_ attributes: AdmissionAttributes, in view: AdmissionView) -> AdmissionV1.AdmissionRequest {
+        var request = AdmissionRequestMaker.request(attributes, as: view.definition)
         request.uid = self.makeUID()
-        if attributes.operation != .delete { request.object.raw = raw(attributes.object) }
-        if let old = attributes.old { request.oldObject.raw = raw(old) }
+        if attributes.operation != .delete { request.object.raw = MessageJSONEncoder.encode(view.object) }
+        if let old = view.old { request.oldObject.raw = MessageJSONEncoder.encode(old) }
         return request
     }
 }

@@ -11,11 +11,12 @@ struct WebhookMatcher: Sendable {
         self.authorizer = authorizer
     }
 
-    /// Returns the resource in the version that the hook's rules name; nil if the write does not match.
+    /// Returns the write in the version that the hook's rules name; nil if the write does not match.
     /// - Throws: an error that rejects the write if the hook's match conditions cannot be evaluated.
-    func match(_ hook: WebhookHook, _ attributes: AdmissionAttributes) async throws -> ResourceDefinition? {
+    func match(_ hook: WebhookHook, _ attributes: AdmissionAttributes) async throws -> AdmissionView? {
         guard let definition = try await self.matcher.match(hook.criteria, attributes) else { return nil }
-        guard !hook.conditions.isEmpty else { return definition }
+        let view = try await AdmissionView(attributes, as: definition, stored: self.matcher.stored)
+        guard !hook.conditions.isEmpty else { return view }
         let conditions = MatchConditions(
             conditions: hook.conditions,
             hasParams: false,
@@ -23,9 +24,9 @@ struct WebhookMatcher: Sendable {
             programs: self.programs
         )
         let checks = AuthorizationChecks(self.authorizer)
-        let input = ExpressionInput(attributes, as: definition, namespace: nil, checks: checks)
+        let input = ExpressionInput(attributes, in: view, namespace: nil, checks: checks)
         switch try await conditions.evaluate(input) {
-        case .matches: return definition
+        case .matches: return view
         case .doesNotMatch: return nil
         case .failed(let text): throw attributes.forbidden(text)
         }

@@ -43,6 +43,12 @@ struct CustomConverter: Sendable {
         return values
     }
 
+    /// Converts an object to the resource's version.
+    func convert(_ object: Message) async throws -> Message {
+        let bytes = try await self.convert([object.jsonValue], to: self.definition.apiVersion)[0]
+        return try bytes.map { try Message(object.schema, json: $0) } ?? object
+    }
+
     /// Converts an object to the storage version.
     func write(_ bytes: [UInt8]) async throws -> [UInt8] {
         try await self.convert([try JSONParser.parse(bytes)], to: self.definition.storageVersion)[0] ?? bytes

@@ -62,15 +62,28 @@ struct StoredObjects: Sendable {
 
     /// The store of a resource's objects, in the requested version.
     private func converting(_ store: any KeyValueStore, for codec: StorageCodec) -> any KeyValueStore {
-        guard let custom = codec.definition.custom, let webhook = custom.converter else { return store }
-        let converter = CustomConverter(
-            definition: codec.definition,
+        self.converter(to: codec.definition).map { ConvertedStore(base: store, converter: $0) } ?? store
+    }
+
+    /// Returns nil unless the resource has a conversion webhook.
+    private func converter(to definition: ResourceDefinition) -> CustomConverter? {
+        guard let custom = definition.custom, let webhook = custom.converter else { return nil }
+        return CustomConverter(
+            definition: definition,
             custom: custom,
             webhook: webhook,
             servers: self.servers,
             services: WebhookServices(stored: self)
         )
-        return ConvertedStore(base: store, converter: converter)
+    }
+
+    /// Returns an object in another version of its resource.
+    func convert(_ object: Message, to definition: ResourceDefinition) async throws -> Message {
+        guard var custom = object.unstructured else { return VersionConversion.convert(object, to: definition.schema) }
+        guard custom.apiVersion != definition.apiVersion else { return object }
+        if let converter = self.converter(to: definition) { return try await converter.convert(object) }
+        custom.apiVersion = definition.apiVersion
+        return custom.underlying
     }
 
     /// The objects of a kind.
