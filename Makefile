@@ -208,7 +208,7 @@ critest: build ## Run the CRI validation suite of cri-tools, whose program is CR
 	$(SUDO) env FOCUS='$(FOCUS)' MIRROR='$(MIRROR)' LOGS='$(LOGS)' Tests/Release/critest.sh $(CURRENT_PROGRAM) '$(CRITEST)'
 
 test-webhooks: build ## Run the OPERATOR that was built from Tests/Release/operator.go, with the cert-manager in CERT_MANAGER=directory.
-	$(SUDO) env MARTLET=$(dir $(CURRENT_PROGRAM)) OPERATOR='$(OPERATOR)' CERT_MANAGER='$(CERT_MANAGER)' Tests/Release/webhooks.sh
+	$(SUDO) env MARTLET=$$(realpath $$(dirname $(CURRENT_PROGRAM))) OPERATOR='$(OPERATOR)' CERT_MANAGER='$(CERT_MANAGER)' Tests/Release/webhooks.sh
 
 compare-x509: test-build ## Compare the verdicts on COUNT new certificate chains, and on the x509-limbo vectors in LIMBO, with those of Go.
 	cd Tests/CertificatesTests/Oracle && { go run . chains $$$$ $(or $(COUNT),5000) $(if $(LIMBO),&& go run . limbo '$(abspath $(LIMBO))'); } > $(CURDIR)/.build/x509.jsonl

@@ -421,7 +421,7 @@ let package = Package(
         tests("StreamsTests", ["Core", "Streams", "TestSupport", nio], exclude: ["Transcripts"]),
         tests("RaftTests", ["Core", "Raft", "TestSupport"], exclude: ["Transcripts"]),
         tests("MVCCTests", ["Core", "MVCC", "TestSupport"], exclude: ["Transcripts"]),
-        tests("CertificatesTests", ["Certificates", "TestSupport"], exclude: ["Oracle", "chains.jsonl.xz"]),
+        tests("CertificatesTests", ["Certificates"], exclude: ["Oracle", "chains.jsonl.xz"]),
         tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"], exclude: ["Transcripts"]),
         tests("LinuxTests", ["CLinux", "Linux"]),
         tests("BlockingTests", ["Linux", "Blocking"]),

@@ -58,7 +58,7 @@ struct CertificateAuthorityTests {
     func brokenCertificateIsRefused(length: Int) {
         // A sequence that claims to be longer than it is, and sequences nested to the end.
         let claim: [UInt8] = [0x30, 0x84, 0xff, 0xff, 0xff, 0xff]
-        #expect(throws: IdentityError.self) { try X509Certificate(der: Array(claim.prefix(length))) }
-        #expect(throws: IdentityError.self) { try X509Certificate(der: Array(repeating: 0x30, count: length)) }
+        #expect(throws: CertificateError.self) { try X509Certificate(der: Array(claim.prefix(length))) }
+        #expect(throws: CertificateError.self) { try X509Certificate(der: Array(repeating: 0x30, count: length)) }
     }
 }

@@ -1,6 +1,8 @@
+import Core
 import Documents
 import Identity
 import KubernetesAPI
+import KubernetesClient
 import Testing
 import Wire
 
@@ -160,6 +162,7 @@ struct IngressTranslationTests {
 
     @Test func aCertificateWithoutHostsTakesNoHostFromAnother() throws {
         var scene = try Scene()
+        scene.world.insert(try IngressCertificates.makeSelfSigned(now: SystemWallClock().now()))
         scene.secret("web", try Scene.keyPair("web"))
         scene.secret(
             "tenant",
@@ -173,7 +176,21 @@ struct IngressTranslationTests {
             HAProxyConfiguration.file(ofKeyPair: "default/web"), HAProxyConfiguration.file(ofKeyPair: "other/tenant")
         )
         let named = ["\(web) *.wild.test web.test\n", "\(tenant) *.free.test\n"]
-        #expect(files["443.list"] == "\(tenant) !*\n" + named.sorted().joined())
+        let standard = HAProxyConfiguration.file(ofKeyPair: "\(IngressCertificates.selfSigned)")
+        let lines = (named + ["\(standard) ingress.local\n"]).sorted()
+        #expect(files["443.list"] == "\(standard) !*\n" + lines.joined())
+    }
+
+    @Test func noOtherNamespaceDisplacesTheDefaultCertificateOfAHost() throws {
+        var scene = try Scene()
+        scene.secret("wildcard", in: "other", try Scene.keyPair("wildcard", for: ["*.shop.test"]))
+        scene.settings.defaultCertificate = ObjectKey(namespace: "other", name: "wildcard")
+        scene.secret("tenant", in: "other", try Scene.keyPair("tenant", for: ["web.shop.test"]))
+        try scene.ingress("web", "rules: [\(Scene.rule("web.shop.test", Scene.path("/", to: "a")))]")
+        try scene.ingress("tenant", in: "other", "tls: [{secretName: tenant}]")
+        let files = HAProxyConfiguration(scene.translate().table, host: .init(directory: "/", hasIPv6: false)).files
+        let standard = HAProxyConfiguration.file(ofKeyPair: "other/wildcard")
+        #expect(files["443.list"] == "\(standard) !*\n\(standard) *.shop.test\n")
     }
 
     @Test func terminatingEndpointsServeOnlyWhileNoneIsReady() throws {

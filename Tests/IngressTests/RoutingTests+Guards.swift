@@ -125,7 +125,8 @@ extension RoutingTests {
             """
         try await Self.withServer(server) { proxy, _ in
             let pages = ["custom-http-errors": "401,403", "default-backend": "b"]
-            try proxy.scene.serve("web.test", by: "c", pages.merging(["auth-url": "http://b.default.svc/auth"]) { $1 })
+            try proxy.scene.serve("web.test", by: "c", pages.merging(["auth-url": "http://$host/auth"]) { $1 })
+            try proxy.scene.serve("web.test/auth", by: "b")
             try await proxy.apply()
             try proxy.expect(["web.test": "401"])
         }

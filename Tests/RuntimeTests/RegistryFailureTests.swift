@@ -84,8 +84,8 @@ import Transport
         )
         #expect(
             try await self.message(Answer(), tls: tls, callsSecurely: true) == """
-                HOST/app:v1: the certificate of HOST is not trusted (unknown authority, expired, or for another name); \
-                set its CA in /etc/martlet/certs.d/HOST/hosts.toml: ca = "FILE.pem"
+                HOST/app:v1: the certificate of HOST is not trusted: x509: certificate signed by unknown authority \
+                (subject "r", issuer "own"); set its CA in /etc/martlet/certs.d/HOST/hosts.toml: ca = "FILE.pem"
                 """
         )
     }

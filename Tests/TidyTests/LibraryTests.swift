@@ -9,7 +9,8 @@ struct LibraryTests {
         "KubernetesAPI": ["CDescriptors", "CMessages", "CProtobufC", "CYAML", "Core", "Documents", "Wire"],
         "KubernetesClient": [
             "CLinux", "CNGHTTP2", "CZlib", "Credentials", "HTTP2", "Linux", "Logs", "Streams", "Transport", "Crypto",
-            "HashTreeCollections", "Logging", "NIOCore", "NIOHTTP1", "NIOPosix", "NIOSSL", "NIOTLS",
+            "HashTreeCollections", "Logging", "NIOCore", "NIOHTTP1", "NIOPosix", "NIOSSL", "NIOTLS", "Certificates",
+            "CryptoExtras", "SwiftASN1",
         ],
         "ControllerRuntime": ["ServiceLifecycle"],
         "ControllerTesting": [],

@@ -68,7 +68,7 @@ int martlet_jail_enter(const char *directory) {
 }
 
 /* All rights up to the one without which no hard link or rename can lead to another directory. Later ones are for
- * calls that the seccomp filters refuse. */
+ * calls that the seccomp filters refuse, or that a file's permissions decide on. */
 #define ALL_RIGHTS ((LANDLOCK_ACCESS_FS_REFER << 1) - 1)
 
 int martlet_jail_begin_rules(void) {
@@ -82,8 +82,8 @@ static int allow_below(int rules, const char *path, uint64_t access) {
     rule.parent_fd = open(path, O_PATH | O_CLOEXEC);
     if (rule.parent_fd < 0) return errno;
     struct stat status;
-    if (fstat(rule.parent_fd, &status) == 0 && !S_ISDIR(status.st_mode))
-        rule.allowed_access &= LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE | LANDLOCK_ACCESS_FS_EXECUTE;
+    const uint64_t of_files = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE | LANDLOCK_ACCESS_FS_EXECUTE;
+    if (fstat(rule.parent_fd, &status) == 0 && !S_ISDIR(status.st_mode)) rule.allowed_access &= of_files;
     int result = syscall(SYS_landlock_add_rule, rules, LANDLOCK_RULE_PATH_BENEATH, &rule, 0) == 0 ? 0 : errno;
     close(rule.parent_fd);
     return result;
@@ -91,8 +91,8 @@ static int allow_below(int rules, const char *path, uint64_t access) {
 
 int martlet_jail_allow(int rules, const char *path, bool writes, bool executes) {
     const uint64_t writing = LANDLOCK_ACCESS_FS_WRITE_FILE | LANDLOCK_ACCESS_FS_REMOVE_DIR |
-                             LANDLOCK_ACCESS_FS_REMOVE_FILE | LANDLOCK_ACCESS_FS_MAKE_DIR | LANDLOCK_ACCESS_FS_MAKE_REG |
-                             LANDLOCK_ACCESS_FS_MAKE_SOCK | LANDLOCK_ACCESS_FS_REFER;
+                             LANDLOCK_ACCESS_FS_REMOVE_FILE | LANDLOCK_ACCESS_FS_MAKE_DIR |
+                             LANDLOCK_ACCESS_FS_MAKE_REG | LANDLOCK_ACCESS_FS_MAKE_SOCK | LANDLOCK_ACCESS_FS_REFER;
     const uint64_t reading = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_READ_DIR;
     return allow_below(rules, path, reading | (writes ? writing : 0) | (executes ? LANDLOCK_ACCESS_FS_EXECUTE : 0));
 }

@@ -18,14 +18,16 @@ int martlet_jail_become_user(uint32_t user, uint32_t group) {
         if (capability == CAP_DAC_READ_SEARCH || capability == CAP_NET_BIND_SERVICE) continue;
         if (prctl(PR_CAPBSET_DROP, capability, 0L, 0L, 0L) != 0) break;
     }
-    if (setgroups(0, NULL) != 0 || setresgid(group, group, group) != 0 || setresuid(user, user, user) != 0) return errno;
+    if (setgroups(0, NULL) != 0 || setresgid(group, group, group) != 0) return errno;
+    if (setresuid(user, user, user) != 0) return errno;
     return prctl(PR_SET_KEEPCAPS, 0L, 0L, 0L, 0L) == 0 ? 0 : errno;
 }
 
 int martlet_jail_keep_capabilities(bool searches, bool binds, bool executes) {
     const uint32_t kept = (searches ? 1u << CAP_DAC_READ_SEARCH : 0) | (binds ? 1u << CAP_NET_BIND_SERVICE : 0);
     struct __user_cap_header_struct header = {.version = _LINUX_CAPABILITY_VERSION_3};
-    struct __user_cap_data_struct sets[2] = {{.effective = kept, .permitted = kept, .inheritable = executes ? kept : 0}};
+    struct __user_cap_data_struct sets[2] = {{.effective = kept, .permitted = kept}};
+    if (executes) sets[0].inheritable = kept;
     if (syscall(SYS_capset, &header, sets) != 0) return errno;
     for (unsigned long capability = 0; executes && capability < 32; capability++) {
         if ((kept >> capability & 1) == 0) continue;
@@ -88,11 +90,11 @@ int martlet_jail_filter_server_calls(bool executes) {
 
         BPF_JUMP(BPF_JMP | BPF_JA, executes ? 1 : 0, 0, 0), PRETEND_TO_LACK,
 
-        /* HAProxy's master forks, and replaces itself and its sockets at each reload. */
+        /* Starting programs and waiting for them. HAProxy's master also replaces its sockets at each reload. */
         ALLOW(execve), ALLOW(wait4), ALLOW(setsid), ALLOW(setuid), ALLOW(setgid), ALLOW(chdir), ALLOW(linkat),
-        ALLOW(sched_setaffinity),
+        ALLOW(sched_setaffinity), ALLOW(close_range), ALLOW(waitid), ALLOW(pidfd_open), ALLOW(pidfd_send_signal),
 #ifdef __x86_64__
-        ALLOW(link),
+        ALLOW(link), ALLOW(vfork),
 #endif
         PRETEND_TO_LACK,
     };

@@ -9,7 +9,6 @@ package struct IdentityError: Error, Sendable, CustomStringConvertible {
         case invalidName
         case invalidKubeconfig
         case invalidToken
-        case wrongSignature
         case expired
         case wrongAudience
         case unknownKey

@@ -34,7 +34,7 @@ package enum KeyFile {
                 try deputy.ask(.init(.replace, path, flags: 1, mode: mode, bytes: Array(text.utf8)))
                 return
             } catch {
-                throw Self.failure("write", path, error.errno)
+                throw Self.failure("write", path, errno: error.errno)
             }
         }
         do throws(IdentityError) {
@@ -64,7 +64,7 @@ package enum KeyFile {
             bytes = try Files.read(path, upTo: Self.sizeBytesMax)
         } catch {
             if error.isNotFound { return nil }
-            guard error.errno == EFBIG else { throw Self.failure(error.call, path, error.errno) }
+            guard error.errno == EFBIG else { throw Self.failure(error.call, path, errno: error.errno) }
             throw IdentityError(.file, "read \(path): larger than \(Self.sizeBytesMax) bytes")
         }
         guard let text = String(validating: bytes, as: UTF8.self) else {
@@ -97,7 +97,7 @@ package enum KeyFile {
         guard mkdir(path, 0o755) == 0 || errno == EEXIST else { throw Self.failure("create directory", path) }
     }
 
-    private static func failure(_ operation: String, _ path: String, _ number: Int32 = errno) -> IdentityError {
+    private static func failure(_ operation: String, _ path: String, errno number: Int32 = errno) -> IdentityError {
         IdentityError(.file, "\(operation) \(path): \(String(cString: strerror(number)))")
     }
 }

@@ -21,7 +21,11 @@ extension CertificateAuthority {
                 usage == .server ? .serverAuth : .clientAuth
             }
             let names = try request.request.names.der.map {
-                let value = Certificate.Extension(oid: .X509ExtensionID.subjectAlternativeName, critical: false, value: $0)
+                let value = Certificate.Extension(
+                    oid: .X509ExtensionID.subjectAlternativeName,
+                    critical: false,
+                    value: $0
+                )
                 return try SubjectAlternativeNames(value)
             }
             let extensions = try Certificate.Extensions {

@@ -10,8 +10,7 @@ package enum JailLauncher {
 
     /// The path of `martlet`. Tests and benchmarks use the one beside them.
     package static var ownProgram: String {
-        // This path also works after an upgrade has replaced the file, and never leads to another version.
-        let own = "/proc/\(getpid())/exe"
+        let own = Program.ownPath
         guard !Self.isPartOfThisProgram.load(ordering: .relaxed) else { return own }
         return Files.parent(Files.linkTarget(own) ?? own) + "/martlet"
     }

@@ -7,8 +7,8 @@ internal import Linux
 package struct ServerJail {
     /// Libraries, time zones, CA certificates, name resolution, and facts about the machine and the process.
     private static let systemPaths = ["/etc", "/usr", "/lib", "/lib64", "/nix/store", "/proc", "/sys", "/dev/urandom"]
-    /// These are often links to files that another program replaces.
-    private static let linkedFiles = ["/etc/resolv.conf", "/etc/hosts"]
+    /// These are often links into other directories, to files that another program replaces.
+    private static let linkedFiles = ["/etc/resolv.conf", "/etc/hosts", "/etc/ssl/certs", "/etc/ssl/ca-bundle.pem"]
 
     package let user: ServiceUser
     /// The only directories in which the server can write.
@@ -30,6 +30,8 @@ package struct ServerJail {
         try require("setresuid", martlet_jail_become_user(self.user.id, self.user.group))
         let hidden = present.first { access($0, X_OK) != 0 }
         if let hidden { gaps.append("it keeps CAP_DAC_READ_SEARCH, since a directory above \(hidden) is closed to it") }
+        // The resolver's files may appear there later. Without the capability, the files of others stay closed.
+        if hidden == nil, rules >= 0 { martlet_jail_allow(rules, "/run", false, false) }
         try require("capset", martlet_jail_keep_capabilities(hidden != nil, self.bindsLowPorts, executes))
         gaps.attempt("Landlock (Linux 5.19)", rules < 0 ? -rules : martlet_jail_enforce_rules(rules))
         gaps.attempt("seccomp", martlet_jail_filter_server_calls(executes))
@@ -40,16 +42,21 @@ package struct ServerJail {
     private func makeRules() -> Int32 {
         let rules = martlet_jail_begin_rules()
         guard rules >= 0 else { return rules }
-        let linked = Self.linkedFiles.compactMap(Self.realPath).map(Files.parent)
-        let certificates = ["SSL_CERT_FILE", "SSL_CERT_DIR"].flatMap { CurrentProcess.environment($0)?.parts(":") ?? [] }
-        // A program in PREFIX/sbin has its libraries in PREFIX/lib.
-        let installation = self.program.flatMap(Self.realPath).map { [$0, Files.parent(Files.parent($0)) + "/lib"] }
-        for path in Self.systemPaths + linked + certificates + (installation ?? []) {
+        let linked = Self.linkedFiles.compactMap(Files.realPath).map(Files.parent).filter { $0 != "/" }
+        let certificates = ["SSL_CERT_FILE", "SSL_CERT_DIR"].flatMap {
+            CurrentProcess.environment($0)?.parts(":") ?? []
+        }
+        for path in Self.systemPaths + linked + certificates + (self.program.map(Self.files(of:)) ?? []) {
             martlet_jail_allow(rules, path, false, self.program != nil)
         }
         for path in self.directories + ["/dev/null"] { martlet_jail_allow(rules, path, true, false) }
         return rules
     }
 
-    private static func realPath(_ path: String) -> String? { (try? Descriptor(path: path, .pathOnly))?.path }
+    /// Returns a program with the places where its libraries may be: beside its directory, or among this program's.
+    private static func files(of program: String) -> [String] {
+        let mappings = (Files.line("/proc/self/maps") ?? "").split(separator: "\n")
+        let mapped = mappings.map { String($0.drop { $0 != "/" }) }.filter { $0.contains(".so") }
+        return [program, Files.parent(Files.parent(Files.realPath(program) ?? program)) + "/lib"] + mapped.distinct
+    }
 }

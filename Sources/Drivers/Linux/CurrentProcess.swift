@@ -66,3 +66,8 @@ package enum CurrentProcess {
     /// Exits the process without running exit handlers.
     package static func exit(_ status: Int32) -> Never { _exit(status) }
 }
+
+extension Program {
+    /// The path of this program, which stays valid when its file is replaced.
+    package static var ownPath: String { "/proc/\(getpid())/exe" }
+}

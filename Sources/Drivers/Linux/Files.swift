@@ -221,6 +221,9 @@ package enum Files {
         throw SyscallError(call: "chmod", object: path, errno: Glibc.errno)
     }
 
+    /// Returns a path without symbolic links; nil if there is no such file.
+    package static func realPath(_ path: String) -> String? { (try? Descriptor(path: path, .pathOnly))?.path }
+
     /// Returns a path that leads to the same place from any working directory.
     package static func absolute(_ path: String) -> String {
         path.hasPrefix("/") ? path : "\(CurrentProcess.directory ?? "")/\(path)"

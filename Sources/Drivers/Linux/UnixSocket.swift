@@ -10,9 +10,19 @@ package enum UnixSocket {
 
     /// Connects and returns a blocking socket.
     package static func connect(to path: String) throws(SyscallError) -> Descriptor {
-        let result = martlet_connect_unix(path)
-        guard result < 0 else { return Descriptor(takingOwnership: result) }
-        return try SyscallError(call: "connect", object: path, errno: -result).appeal(forFile: .init(.connect, path))
+        Descriptor(takingOwnership: try checked(martlet_connect_unix(path), call: "connect", object: path))
+    }
+
+    /// Returns a connected, non-blocking socket. Throws instead of waiting if the listener's queue is full.
+    package static func connectAtOnce(to path: String) throws(SyscallError) -> Descriptor {
+        let number = socket(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue), 0)
+        let socket = Descriptor(takingOwnership: try checked(number < 0 ? -errno : number, call: "socket"))
+        let address = Netlink.bytes(sa_family_t(AF_UNIX)) + path.utf8
+        let result = address.withUnsafeBytes {
+            Glibc.connect(number, $0.baseAddress?.assumingMemoryBound(to: sockaddr.self), socklen_t($0.count))
+        }
+        guard result != 0 else { return socket }
+        return try SyscallError(call: "connect", object: path, errno: errno).appeal(forFile: .init(.connect, path))
     }
 
     /// Returns two blocking sockets that are connected to each other.

@@ -15,20 +15,27 @@ struct FileGrantsTests {
         ]
         for (name, text) in files { try Files.write(Array(text.utf8), to: "\(root)/\(name)") }
         options.givenFlags["--admission-control-config-file"] = "\(root)/admission.yaml"
-        let (api, controllers) = (FileGrants(options, role: .api), FileGrants(options, role: .controllers))
+        // The API server can write this file, so what it names counts for nothing.
+        try Files.makeDirectories(layout.pki)
+        try Files.write(Array("key: \(root)/other.key".utf8), to: "\(layout.pki)/own.yaml")
+        options.givenFlags["--audit-policy-file"] = "\(layout.pki)/own.yaml"
+        func allows(_ role: ProcessRole, _ request: Deputy.Request) -> Bool {
+            var grants = FileGrants(options, role: role)
+            return grants.allows(request)
+        }
         func reading(_ path: String) -> Deputy.Request { Deputy.Request(.open, path) }
 
-        #expect(api.allows(reading("\(root)/hook.key")))
-        #expect(api.allows(reading("\(layout.pki)/ca.key")))
-        #expect(api.allows(Deputy.Request(.replace, layout.otherMembers.path)))
-        #expect(controllers.allows(reading("\(layout.manifests)/a.yaml")))
+        #expect(allows(.api, reading("\(root)/hook.key")))
+        #expect(allows(.api, reading("\(layout.pki)/ca.key")))
+        #expect(allows(.api, Deputy.Request(.replace, layout.otherMembers.path)))
+        #expect(allows(.controllers, reading("\(layout.manifests)/a.yaml")))
         for path in ["\(root)/other.key", root, "\(layout.pki)/../volumes", layout.volumes, layout.pki + "x"] {
-            #expect(!api.allows(reading(path)), "\(path)")
+            #expect(!allows(.api, reading(path)), "\(path)")
         }
-        #expect(!api.allows(Deputy.Request(.open, "\(root)/hook.key", flags: OpenFlags.writeOnly.rawValue)))
-        #expect(!api.allows(Deputy.Request(.replace, "\(layout.manifests)/a.yaml")))
-        #expect(!api.allows(Deputy.Request(.connect, layout.runtimeSocket)))
-        #expect(!controllers.allows(reading("\(layout.pki)/ca.key")))
-        #expect(!controllers.allows(Deputy.Request(.replace, layout.otherMembers.path)))
+        #expect(!allows(.api, Deputy.Request(.open, "\(root)/hook.key", flags: OpenFlags.writeOnly.rawValue)))
+        #expect(!allows(.api, Deputy.Request(.replace, "\(layout.manifests)/a.yaml")))
+        #expect(!allows(.api, Deputy.Request(.connect, layout.runtimeSocket)))
+        #expect(!allows(.controllers, reading("\(layout.pki)/ca.key")))
+        #expect(!allows(.controllers, Deputy.Request(.replace, layout.otherMembers.path)))
     }
 }

@@ -117,7 +117,7 @@ import Wire
             // What an earlier kubelet got is what the next one starts with.
             let next = try await self.credentials(options, server)
             let kept = try X509Certificate(pem: next.manager?.current?.certificatePEM ?? "")
-            #expect(try kept == X509Certificate(pem: after.certificatePEM))
+            #expect(try kept.der == X509Certificate(pem: after.certificatePEM).der)
         }
     }
 

@@ -132,7 +132,7 @@ struct IngressAddOn: AddOn {
             ]
         )
 
-    /// The nodes that get the TLS keys by default. The holder of a join token can make any other.
+    /// The nodes that get the TLS keys by default. The holder of a join token can register any other node.
     static let defaultNodes = [NodeRegistration.controlPlaneLabel, NodeRegistration.trustedLabel].compactMap {
         try? LabelSelector($0)
     }

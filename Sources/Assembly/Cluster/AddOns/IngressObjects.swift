@@ -62,9 +62,13 @@ enum IngressObjects {
         caches: [Informer<CoreV1.Node>]?
     ) async throws -> [RBACV1.Subject] {
         guard settings.nodes != [.everything] else { return [Self.allNodes] }
-        var nodes = caches.map { $0.flatMap { $0.list() } }
-        if nodes == nil { nodes = try await client.list(CoreV1.Node.self).items.filter(settings.chooses) }
-        let names = Set((nodes ?? []).map(\.metadata.name))
+        let nodes: [CoreV1.Node] =
+            if let caches {
+                caches.flatMap { $0.list() }
+            } else {
+                try await client.list(CoreV1.Node.self).items.filter(settings.chooses)
+            }
+        let names = Set(nodes.map(\.metadata.name))
         return names.sorted().map { RBACV1.Subject(kind: "User", name: "system:node:\($0)") }
     }
 

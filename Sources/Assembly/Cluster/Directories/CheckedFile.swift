@@ -15,7 +15,7 @@ struct CheckedFile: Sendable {
     /// The lines of the `text`; none if there is no text.
     var lines: [String] { (self.text ?? "").split(separator: "\n").map(String.init) }
 
-    /// Writes the file for root alone, unless it has this text already.
+    /// Writes the file for its owner alone, unless it has this text already.
     func write(_ text: String) throws {
         guard text != self.text else { return }
         try KeyFile.write(Self.framed(text), to: self.path, mode: 0o600)

@@ -67,9 +67,14 @@ struct OwnedDirectory: Sendable {
     func claim(flags: [String: String]) throws {
         try self.checkCanClaim()
         var marker = DirectoryMarker(wasMade: Files.kind(of: self.path) == nil, flags: flags)
-        if case .cluster(let known, _) = try self.content() { marker.wasMade = known.wasMade }
+        var mode = self.mode
+        if case .cluster(let known, _) = try self.content() {
+            marker.wasMade = known.wasMade
+            // The API servers of local nodes may be running, and pass through by their group: see `ProcessJail`.
+            mode |= try FileStatus(self.path + "/.").permissions & 0o010
+        }
         try Files.makeDirectories(Files.parent(self.path))
-        try Files.makeRestricted(self.path, mode: self.mode)
+        try Files.makeRestricted(self.path, mode: mode)
         try marker.write(in: self.path)
     }
 
@@ -100,7 +105,7 @@ struct OwnedDirectory: Sendable {
 }
 
 extension OwnedDirectory {
-    /// Returns the cluster's data directory, which only root may access.
+    /// Returns the cluster's data directory, which only root may list or change.
     static func data(_ options: ClusterOptions) -> OwnedDirectory {
         OwnedDirectory(
             flag: "--data-dir",

@@ -65,7 +65,7 @@ struct HostPaths: Sendable {
     func hasRunningPods() throws -> Bool {
         let mounts = try LinuxSystemCalls().mountTable().entries
         let places = ["\(self.layout.kubelet)/pods", "\(self.options.stateDirectory)/containers"].compactMap(
-            Self.realPath
+            Files.realPath
         )
         return mounts.contains { mount in places.contains { mount.target.hasPrefix($0 + "/") } }
     }
@@ -174,7 +174,7 @@ struct HostPaths: Sendable {
     /// Removes what only a node with running pods needs.
     func release() throws {
         let system = LinuxSystemCalls()
-        if self.hasKubelet, let place = Self.realPath(self.kubelet) {
+        if self.hasKubelet, let place = Files.realPath(self.kubelet) {
             try system.unmount(below: place, includingIt: self.record.has(.mount, self.kubelet))
         }
         let namespaces = (try? Files.names(in: self.networkNamespaces)) ?? []
@@ -210,12 +210,10 @@ struct HostPaths: Sendable {
 
     private func mounts(at path: String) -> [MountTable.Entry] {
         // The path of a deleted directory cannot be asked for, so only its parent is resolved.
-        guard let parent = Self.realPath(Files.parent(path)) else { return [] }
+        guard let parent = Files.realPath(Files.parent(path)) else { return [] }
         let place = parent + path.dropFirst(Files.parent(path).count)
         return (try? LinuxSystemCalls().mountTable())?.entries.filter { $0.target == place } ?? []
     }
-
-    private static func realPath(_ path: String) -> String? { (try? Descriptor(path: path, [.pathOnly]))?.path }
 }
 
 extension ClusterOptions {

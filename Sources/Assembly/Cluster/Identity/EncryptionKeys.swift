@@ -36,10 +36,15 @@ package enum EncryptionKeys {
             return !isCovered || !known.contains(sealed.origin.last ?? "")
         }
         if let unreadable, let provider = unreadable.origin.first, let name = unreadable.origin.last {
+            // The API server can write the cluster's own file, which therefore must not lead it to a plugin's socket.
+            let remedy =
+                provider == "kms" && userPath == nil
+                ? "first put that file's aesgcm provider before the others there, and write all Secrets anew"
+                : "copy its \(provider) provider into that file, after the others"
             throw BootstrapError(
                 .badOption,
                 "\(unreadable.key) is encrypted with the key \(name), which \(active) does not have for it: keep "
-                    + "\(former), or copy its \(provider) provider into that file, after the others"
+                    + "\(former), or \(remedy)"
             )
         }
         try record.write([userPath].compactMap(\.self))

@@ -7,8 +7,8 @@ package struct LogQuery: Sendable {
     /// The names of a node's components in its log.
     package static let components = [
         "apiserver", "backup", "balancer", "certificate-renewal", NodeLog.consoleComponent, "control-plane",
-        "controller-manager", "dashboard", "default-objects", "dns", "firewall", "images", "ingress-controller",
-        "ingress-proxy",
+        "controller-manager", "dashboard", "default-objects", "deputy", "dns", "firewall", "images",
+        "ingress-controller", "ingress-proxy",
         "kubelet", "leader-election", "load-balancers", "local-volumes", "manifests", "membership", "network",
         "network-policy", "node", "pod-router", "proxy", "published-ports", "runtime", "scheduler", "shared-keys",
         "store", "supervisor", "virtual-ip",

@@ -19,7 +19,7 @@ package struct ClusterLayout: Hashable, Sendable {
 
     /// Keys and certificates.
     package var pki: String { Self.pki(in: self.dataDirectory) }
-    /// The store's EncryptionConfiguration, including the keys; readable by root only.
+    /// The store's EncryptionConfiguration, including the keys; readable by its owner only.
     package var encryption: String { "\(self.pki)/encryption.yaml" }
     /// The store's log and state.
     package var store: String { "\(self.dataDirectory)/store" }

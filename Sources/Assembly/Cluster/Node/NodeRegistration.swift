@@ -23,7 +23,8 @@ struct NodeRegistration: Sendable {
     let client: KubernetesClient
     let logger: Logger
     let clock: any WallClock = CoalescingClock.system
-    /// False in the node's process of a control plane, which lacks the right to. Its API server's process does it.
+    /// False in the node's process of a control plane, which may not set all labels and taints. The API server's
+    /// process sets them instead.
     var appliesMarks = true
     /// The annotations that the Node should have now.
     let annotations: @Sendable () -> [String: String]

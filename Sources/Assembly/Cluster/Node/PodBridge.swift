@@ -83,7 +83,4 @@ extension Program {
         if let program = Program(name) { return program }
         throw BootstrapError(.process, "\(name) is not installed (Debian: \(name == "ip" ? "iproute2" : "util-linux"))")
     }
-
-    /// The path of this program, which stays valid when its file is replaced.
-    static var ownPath: String { "/proc/\(getpid())/exe" }
 }

@@ -10,6 +10,8 @@ internal import Transport
 /// The backend of the dashboard that the API server serves. It has no rights of its own: each request goes to the API
 /// server with the user's token.
 struct ServedDashboard: DashboardBackend {
+    /// The path of this program for `why`. The child of a confined process may not follow its parent's link in /proc.
+    static let program = "/proc/self/exe"
     private static let explanationBytesMax = 8 << 20
 
     private let connections: HTTPAPITransport
@@ -40,7 +42,7 @@ struct ServedDashboard: DashboardBackend {
             "users": [["name": "own", "user": ["token": .string(token)]]],
             "contexts": [["name": "own", "context": ["cluster": "own", "user": "own"]]], "current-context": "own",
         ]
-        let outcome = try await Program(path: Program.ownPath).outcome(
+        let outcome = try await Program(path: Self.program).outcome(
             ["mctl", "why", "--kubeconfig=/dev/stdin"] + arguments,
             input: kubeconfig.text,
             outputBytesMax: Self.explanationBytesMax

@@ -1,4 +1,5 @@
 internal import Linux
+internal import Synchronization
 
 /// The work that a process without privileges asks of its `ProcessDeputy`, beside access to files.
 enum DeputyTask: String, Sendable {
@@ -15,7 +16,10 @@ enum DeputyTask: String, Sendable {
     /// - Returns: the descriptor that the task gives, if any.
     @discardableResult
     func run(with texts: [String] = []) throws -> Descriptor? {
-        guard let deputy = Deputy.current else { throw BootstrapError(.process, "this process has no deputy") }
+        let isAboutAddress = self == .holdVirtualIP || self == .releaseVirtualIP
+        guard let deputy = isAboutAddress ? ProcessDeputy.ofVirtualIP.withLock(\.self) : Deputy.current else {
+            throw BootstrapError(.process, "this process has no deputy")
+        }
         let bytes = Array(texts.joined(separator: "\0").utf8)
         let reply = try deputy.ask(Deputy.Request(.task, self.rawValue, bytes: bytes))
         guard reply.bytes.isEmpty else { throw BootstrapError(.process, String(decoding: reply.bytes, as: UTF8.self)) }

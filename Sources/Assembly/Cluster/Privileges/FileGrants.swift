@@ -1,5 +1,6 @@
 internal import APIServer
 internal import Documents
+internal import KubernetesClient
 internal import Linux
 
 /// The files that a deputy opens or changes for its process. All others stay closed to that process.
@@ -12,8 +13,8 @@ struct FileGrants {
     private var notes: [String] = []
     /// The files that may be read, replaced and removed.
     private var records: [String]
-    /// The files that the settings name.
-    private let configurations: [String]
+    /// The files that the settings name, and those that these have named when the process asked for them.
+    private var configurations: [String]
     /// The directories that may be made.
     private var directories: [String]
     private let log: String
@@ -24,7 +25,7 @@ struct FileGrants {
         let sections = role == .api ? ["apiServer.", "dashboard.", "store.etcd."] : ["scheduler."]
         let settings = Setting.all.filter { $0.form == .path && sections.contains(where: $0.path.hasPrefix) }
         let flags = options.flags
-        self.configurations = settings.compactMap { flags[$0.flag]?.nonEmpty }
+        self.configurations = settings.filter { $0.flag != "--audit-log-path" }.compactMap { flags[$0.flag]?.nonEmpty }
         self.log = layout.logFile
         self.directories = [Files.parent(layout.logFile)]
         self.records = [ComponentRecord(layout, role: role).path, FindingRecord(layout, .start).path]
@@ -35,9 +36,12 @@ struct FileGrants {
             self.notes = [layout.otherMembers.path]
             return
         }
-        // These are the process's own, but for the files that an administrator has written there since it started.
+        // The process owns these directories, but not the files that root has put there since it started.
         self.trees = [layout.pki, layout.store]
-        self.notes = [layout.lastBackup.path] + [options.hostNames?.path].compactMap(\.self)
+        self.notes = [layout.lastBackup.path]
+        if let host = options.hostDirectory {
+            self.notes += ["\(host)/\(DirectoryMarker.fileName)", ClusterLayout.hostNames(in: host).path]
+        }
         self.records += StoreRecord(layout).outerPaths
         self.records += [FindingRecord.Topic.predecessors, .kubeconfig].map { FindingRecord(layout, $0).path }
         self.records += [layout.otherMembers.path, SpareKeys(directory: layout.pki).file.path]
@@ -46,7 +50,7 @@ struct FileGrants {
     }
 
     /// True if a request about a file is to be granted.
-    func allows(_ request: Deputy.Request) -> Bool {
+    mutating func allows(_ request: Deputy.Request) -> Bool {
         let (path, flags) = (request.path, OpenFlags(rawValue: request.flags))
         switch request.action {
         case .status: return true
@@ -63,11 +67,14 @@ struct FileGrants {
         }
     }
 
-    private func allowsReading(_ path: String) -> Bool {
-        let isInTree = self.trees.contains { tree in
+    private mutating func allowsReading(_ path: String) -> Bool {
+        self.isInTree(path) || self.records.contains(path) || self.notes.contains(path) || self.isConfigured(path)
+    }
+
+    private func isInTree(_ path: String) -> Bool {
+        self.trees.contains { tree in
             (path + "/").hasPrefix(tree + "/") && !path.trimmingPrefix(tree).split(separator: "/").contains("..")
         }
-        return isInTree || self.records.contains(path) || self.notes.contains(path) || self.isConfigured(path)
     }
 
     private func isRotatedAuditLog(_ path: String) -> Bool {
@@ -76,15 +83,28 @@ struct FileGrants {
 
     /// True for a file that the settings name, directly or through other files. An admission configuration, for
     /// example, names a kubeconfig, which names a key.
-    private func isConfigured(_ path: String) -> Bool {
+    private mutating func isConfigured(_ path: String) -> Bool {
         if self.configurations.contains(path) { return true }
-        guard let wanted = Files.identity(of: path), Files.kind(of: path + "/.") == nil else { return false }
+        let isDirectory = Files.exists(path + "/.")
+        guard let wanted = Files.identity(of: path), !isDirectory else { return false }
         var (next, seen) = (self.configurations, Set(self.configurations))
         while let file = next.popLast() {
-            if Files.identity(of: file).map({ $0 == wanted }) == true { return true }
+            if Files.identity(of: file).map({ $0 == wanted }) == true {
+                // A plugin must stay reachable while the file that has named it is faulty.
+                if file == path { self.configurations.append(path) }
+                return true
+            }
+            guard !self.isWritableByProcess(file) else { continue }
             next += Self.paths(namedIn: file).filter { seen.insert($0).inserted }
         }
         return false
+    }
+
+    /// The process could name any file in one that it can write.
+    private func isWritableByProcess(_ file: String) -> Bool {
+        guard let place = Files.realPath(file) else { return true }
+        let own = self.trees + self.records + [self.log, self.auditLog].compactMap(\.self)
+        return own.compactMap(Files.realPath).contains { (place + "/").hasPrefix($0 + "/") }
     }
 
     /// Returns the texts in a YAML or JSON file that are the paths of existing files.
@@ -96,7 +116,7 @@ struct FileGrants {
         guard (try? FileStamp(file)) != nil, let bytes = try? Files.read(file, upTo: Self.configurationBytesMax),
             let document = try? YAMLReader.value(bytes), document.object != nil
         else { return [] }
-        let names = texts(in: document).map { String($0.trimmingPrefix("unix://")) }
+        let names = texts(in: document).map { String($0.trimmingPrefix("unix://").trimmingPrefix("unix:")) }
         return names.map { $0.hasPrefix("/") ? $0 : "\(Files.parent(file))/\($0)" }.filter(Files.exists)
     }
 }

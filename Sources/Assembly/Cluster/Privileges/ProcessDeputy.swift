@@ -3,6 +3,7 @@ internal import Glibc
 internal import Identity
 internal import Linux
 internal import Logging
+internal import Synchronization
 
 /// The privileged half of a process that has given up root. It does what `FileGrants` and `DeputyTask` list, has no
 /// port, and ends with that process. The supervisor does not do this itself, since it must never wait for a disk.
@@ -15,16 +16,22 @@ struct ProcessDeputy {
     private let options: ClusterOptions
     private let role: ProcessRole
     private let supervisor: Int32
-    private let grants: FileGrants
+    private var grants: FileGrants
     private let log: LogRotation
     private let logger: Logger
     private var virtualIP: VirtualIPHolder?
     private var refusals = 0
 
-    /// Forks the deputy of this process, which must have a single thread, and makes it `Deputy.current`.
-    /// - Parameter listener: the API server's socket, if it has inherited one, which the deputy must not keep open.
+    /// The deputy that holds the virtual IP, which would lapse while the usual one waits for a disk.
+    static let ofVirtualIP = Mutex<Deputy?>(nil)
+
+    /// True if one of this process's deputies has ended.
+    static var isAnyGone: Bool { [Deputy.current, Self.ofVirtualIP.withLock(\.self)].contains { $0?.isGone == true } }
+
+    /// Forks the deputies of this process, which must have a single thread.
+    /// - Parameter listener: the API server's socket, if it has inherited one, which a deputy must not keep open.
     static func start(for process: NodeProcess, options: ClusterOptions, log: LogRotation, listener: Int32?) throws {
-        var deputy = ProcessDeputy(
+        let deputy = ProcessDeputy(
             options: options,
             role: process.role,
             supervisor: getppid(),
@@ -33,16 +40,23 @@ struct ProcessDeputy {
             logger: process.logger.of("deputy"),
             virtualIP: options.virtualIP.map { VirtualIPHolder(address: $0, nodeAddress: options.nodeAddress) }
         )
+        if process.role == .api, options.virtualIP != nil {
+            let holder = try deputy.fork(as: "martlet-vip", closing: listener)
+            Self.ofVirtualIP.withLock { $0 = holder }
+        }
+        Deputy.current = try deputy.fork(as: process.role.deputyName, closing: listener)
+    }
+
+    private func fork(as name: String, closing listener: Int32?) throws -> Deputy {
         let (own, other) = try UnixSocket.pair()
-        guard try CurrentProcess.fork() == nil else { return Deputy.current = Deputy(own) }
-        CurrentProcess.setName(process.role.deputyName)
+        guard try CurrentProcess.fork() == nil else { return Deputy(own) }
+        CurrentProcess.setName(name)
         // A terminal signals all processes, and the other one needs its deputy until it has stopped.
         for number in [SIGINT, SIGTERM, SIGPIPE] { signal(number, SIG_IGN) }
         for number in [own.number] + [listener].compactMap(\.self) { close(number) }
-        withExtendedLifetime(own) {
-            Deputy.serve(other) { try deputy.answer($0) }
-            CurrentProcess.exit(EXIT_SUCCESS)
-        }
+        var deputy = self
+        withExtendedLifetime(own) { Deputy.serve(other) { try deputy.answer($0) } }
+        CurrentProcess.exit(EXIT_SUCCESS)
     }
 
     private mutating func answer(_ request: Deputy.Request) throws -> Deputy.Reply {
@@ -67,7 +81,7 @@ struct ProcessDeputy {
         let mode = request.mode & 0o750
         switch request.action {
         case .status: return Deputy.Reply(bytes: try Files.statusBytes(of: path, flags: request.flags))
-        case .connect: return Deputy.Reply(file: try UnixSocket.connect(to: path))
+        case .connect: return Deputy.Reply(file: try UnixSocket.connectAtOnce(to: path))
         case .open:
             // Opening a named pipe would wait for its writer.
             let safe = flags.contains(.append) ? flags : flags.union(.nonblocking)
@@ -77,7 +91,7 @@ struct ProcessDeputy {
         case .makeDirectories: try Files.makeDirectories(path, mode: mode)
         case .rename:
             // The next audit log gets the owner and mode of this one, which its writer could not give it.
-            let old = try FileStatus(path)
+            let old = try FileStatus(of: Descriptor(path: path, .pathOnly))
             try Files.rename(path, to: String(decoding: request.bytes, as: UTF8.self))
             try Files.write([], to: path, mode: 0o600)
             try Files.setOwner(path, user: old.user, group: old.group)

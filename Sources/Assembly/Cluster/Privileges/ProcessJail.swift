@@ -11,37 +11,33 @@ struct ProcessJail: Sendable {
     private struct Access: Equatable {
         var device: UInt64
         var inode: UInt64
-        var user: UInt32
-        var group: UInt32
-        var isOpenToGroup: Bool
+        var isReachable: Bool
 
         init?(_ path: String) {
-            guard let (device, inode) = Files.identity(of: path), let status = try? FileStatus(path + "/.") else {
-                return nil
-            }
-            (self.device, self.inode, self.user, self.group) = (device, inode, status.user, status.group)
-            self.isOpenToGroup = status.permissions & 0o010 != 0
+            guard let (device, inode) = Files.identity(of: path) else { return nil }
+            (self.device, self.inode) = (device, inode)
+            self.isReachable = access(path, W_OK | X_OK) == 0
         }
     }
 
     /// The lowest port that needs no privilege.
     static let firstFreePort = 1024
 
-    private var directories: [String: Access?] = [:]
+    /// The process's own directories, as they were when it gave up root.
+    private let directories: [(path: String, access: Access?)]
 
     /// Gives the process's directories to its user, and confines the process, which must have a single thread.
     static func enter(as role: ProcessRole, options: ClusterOptions, logger: Logger) throws -> ProcessJail {
-        var result = ProcessJail()
-        guard options.dropsRoot, let numbers = role.fallbackUserIDs else { return result }
+        guard options.dropsRoot, let numbers = role.fallbackUserIDs else { return ProcessJail(directories: []) }
         let user = ServiceUser(named: role.processName) ?? ServiceUser(amongUnused: numbers)
         let (layout, supervisor) = (ClusterLayout(options), getppid())
         var jail = ServerJail(user: user, directories: [])
         if role == .api {
             jail.directories = [layout.pki] + (options.runsStore ? [layout.store] : [])
             jail.bindsLowPorts = options.runsStore && min(options.storePort, options.storePeerPort) < Self.firstFreePort
+            if options.servesDashboard { jail.program = ServedDashboard.program }
             try Self.prepare(options, for: user)
             for path in jail.directories { try Self.handOver(path + "/.", to: user) }
-            for path in jail.directories + [options.dataDirectory] { result.directories[path] = .some(Access(path)) }
         }
         DescriptorLimit.raise()
         do {
@@ -55,13 +51,13 @@ struct ProcessJail: Sendable {
         // The kernel forgets this when a process changes its user.
         martlet_end_with_parent()
         guard getppid() == supervisor else { CurrentProcess.exit(EXIT_FAILURE) }
-        return result
+        return ProcessJail(directories: jail.directories.map { ($0, Access($0)) })
     }
 
-    /// Throws if a directory was replaced, or given to another user. Only a new process can be let into it.
+    /// Throws if a directory was replaced, or closed to the process. Only a new process can be let into it.
     func check() throws {
         for (path, access) in self.directories where Access(path) != access {
-            throw BootstrapError(.file, "\(path) was replaced or has changed hands, so this process starts anew")
+            throw BootstrapError(.file, "\(path) was replaced or has other permissions, so this process starts anew")
         }
     }
 
@@ -73,11 +69,16 @@ struct ProcessJail: Sendable {
         if options.runsStore, StoreRecord(layout).fault(of: options) == nil {
             try Files.makeDirectories(layout.store, mode: 0o700)
         }
-        let data = options.dataDirectory + "/."
-        let status = try FileStatus(data)
-        guard status.group != user.group || status.permissions & 0o070 != 0o010 else { return }
-        try Files.setOwner(data, user: status.user, group: user.group)
-        try Files.setMode(data, status.permissions & ~0o070 | 0o010)
+        let above = options.hostDirectory.map { [$0, Files.parent(options.dataDirectory)] } ?? []
+        // It then needs no deputy to see that the audit log is still the file that it has open.
+        let below = options.audit?.path == layout.auditLog ? [Files.parent(layout.auditLog)] : []
+        for path in below { try? Files.makeDirectories(path, mode: 0o700) }
+        for path in (above + [options.dataDirectory] + below.filter(Files.exists)).map({ $0 + "/." }) {
+            let status = try FileStatus(path)
+            guard status.group != user.group || status.permissions & 0o070 != 0o010 else { continue }
+            try Files.setOwner(path, user: status.user, group: user.group)
+            try Files.setMode(path, status.permissions & ~0o070 | 0o010)
+        }
     }
 
     /// Changes the owner of a tree, without following its links.

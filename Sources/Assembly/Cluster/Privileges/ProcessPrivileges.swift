@@ -22,6 +22,8 @@ struct ProcessPrivileges: Codable, Hashable, Sendable {
         guard self.userID != 0 else { return "root" }
         let kept = Self.capabilityNames.filter { self.capabilities & $0.0 != 0 }.map(\.1)
         let filter = self.hasSeccompFilter ? "seccomp" : "no seccomp"
-        return (["user \(self.userID)"] + (kept.isEmpty ? ["no capabilities"] : kept) + [filter]).joined(separator: ", ")
+        return (["user \(self.userID)"] + (kept.isEmpty ? ["no capabilities"] : kept) + [filter]).joined(
+            separator: ", "
+        )
     }
 }

@@ -49,7 +49,9 @@ struct ForegroundCluster {
             if let listener { InheritedListeners.add(descriptor: listener, port: options.securePort) }
             let process = NodeProcess(role: role, board: board, console: self.console, logger: self.logger)
             let jail = try process.prepare(options, log: self.rotation, listener: listener)
-            AsyncMain.run { [options, rotation] in try await process.run(options, in: jail, log: rotation, clock: clock) }
+            AsyncMain.run { [options, rotation] in
+                try await process.run(options, in: jail, log: rotation, clock: clock)
+            }
         } didFork: { _ in
             // The listener and --force-new-cluster apply only to the first API server process, which is forked first.
             if let number = listener.take() { close(number) }

@@ -36,7 +36,7 @@ struct NodeProcess: Sendable {
                     while true {
                         self.board[self.role].heartbeat.write(["\(clock.steady().nanosecondsSinceEpoch)"])
                         try await clock.tick(every: Watchdog.interval)
-                        if Deputy.current?.isGone == true { throw BootstrapError(.process, "its deputy has ended") }
+                        if ProcessDeputy.isAnyGone { throw BootstrapError(.process, "its deputy has ended") }
                         try jail.check()
                     }
                 }

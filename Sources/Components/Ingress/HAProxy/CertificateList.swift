@@ -53,17 +53,8 @@ struct CertificateList {
                 if other == nil || isOwnWildcard { self.assigned[host] = certificate }
             }
         }
-        // No other namespace displaces the administrator's certificate for a host that has an owner.
         if let standard = self.standard, standard.scopes == [] {
-            let listed = Set(names(in: standard))
-            for owner in owners where asked[owner.host] == nil && owner.host == .exact(owner.host.domain) {
-                let filters = [owner.host] + owner.host.wildcards.prefix(1)
-                let serving = self.assigned[owner.host] ?? self.assigned[filters[filters.count - 1]]
-                guard !listed.isDisjoint(with: filters), serving?.scopes?.contains(owner.scope) == false else {
-                    continue
-                }
-                self.assigned[owner.host] = standard
-            }
+            self.keep(standard, listing: Set(names(in: standard)), for: owners.filter { asked[$0.host] == nil })
         }
         self.resolveWildcards()
     }
@@ -117,6 +108,21 @@ struct CertificateList {
         }
         let revoked = self.keyPairs[clients.authority]?.contains("X509 CRL") == true ? " crl-file \(authority)" : ""
         return "\(file) [verify \(clients.isRequired ? "required" : "optional") ca-file \(authority)\(revoked)]"
+    }
+
+    /// Gives the administrator's certificate back to the owned hosts that it lists, where that of another namespace
+    /// would serve them.
+    private mutating func keep(
+        _ standard: RoutingTable.Certificate,
+        listing listed: Set<HostPattern>,
+        for owners: [RoutingTable.OwnedHost]
+    ) {
+        for owner in owners where owner.host == .exact(owner.host.domain) {
+            let wildcard = owner.host.wildcards.first ?? owner.host
+            let serving = self.assigned[owner.host] ?? self.assigned[wildcard]
+            let isForeign = serving?.scopes?.contains(owner.scope) == false
+            if isForeign, !listed.isDisjoint(with: [owner.host, wildcard]) { self.assigned[owner.host] = standard }
+        }
     }
 
     /// Gives each wildcard its exclusions, and drops the names that it serves anyway.

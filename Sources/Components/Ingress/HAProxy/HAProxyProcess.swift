@@ -144,17 +144,21 @@ package struct HAProxyProcess: Sendable {
         }
         try Files.makeDirectories(self.directory, mode: 0o700)
         try Files.setOwner(self.directory, user: 0, group: user.group)
-        // HAProxy can read root's files, which get its group, and can add its sockets. It cannot replace the files.
-        try Files.setMode(self.directory, 0o3770)
+        // HAProxy can read root's files, and can add its sockets. It cannot replace the files.
+        try Files.setMode(self.directory, 0o1770)
         for (name, content) in files.merging(["candidate.cfg": text], uniquingKeysWith: { $1 }) {
             try self.write(Array(content.utf8), to: "\(self.directory)/\(name)")
         }
     }
 
+    /// The file is made outside of the directory, where HAProxy cannot have put one of its own in its place.
     private func write(_ bytes: [UInt8], to path: String) throws {
-        try Files.replace(path, with: bytes, mode: 0o640, durable: false)
-        // The umask may have taken the group's right away.
-        try Files.setMode(path, 0o640)
+        let temporary = self.directory + ".next"
+        defer { try? Files.remove(temporary) }
+        try Files.write(bytes, to: temporary, mode: 0o600)
+        try Files.setOwner(temporary, user: 0, group: try FileStatus(self.directory).group)
+        try Files.setMode(temporary, 0o640)
+        try Files.rename(temporary, to: path)
     }
 
     private func removeFiles(except files: [String: String]) throws {

@@ -13,7 +13,7 @@ struct ClientConnector: Sendable {
     private let serverName: String?
     /// Nil if any server is trusted.
     private let verifier: CertificateVerifier?
-    /// The same for the connection to an `https://` proxy.
+    /// The context and the verifier for the connection to an `https://` proxy.
     private let proxyTLS: (context: NIOSSLContext, verifier: CertificateVerifier?)?
 
     init(endpoint: HTTPEndpoint, tls: TLSClientConfiguration?, options: HTTPClientOptions) throws {
@@ -92,7 +92,7 @@ struct ClientConnector: Sendable {
     {
         guard Deputy.current != nil else { return bootstrap.connect(unixDomainSocketPath: path) }
         do {
-            return bootstrap.withConnectedSocket(try UnixSocket.connect(to: path).duplicate())
+            return bootstrap.withConnectedSocket(try UnixSocket.connectAtOnce(to: path).duplicate())
         } catch {
             return loop.makeFailedFuture(error)
         }

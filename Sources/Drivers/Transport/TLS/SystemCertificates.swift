@@ -1,5 +1,4 @@
 internal import Certificates
-internal import Glibc
 internal import Linux
 internal import Synchronization
 
@@ -40,6 +39,6 @@ enum SystemCertificates {
     }
 
     private static func variable(_ name: String) -> String? {
-        getenv(name).map { String(cString: $0) }.flatMap { $0.isEmpty ? nil : $0 }
+        CurrentProcess.environment(name).flatMap { $0.isEmpty ? nil : $0 }
     }
 }

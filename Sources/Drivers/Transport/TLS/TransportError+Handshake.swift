@@ -19,12 +19,13 @@ extension TransportError {
 
     /// The cause of a failed TLS handshake, if it is a known one; otherwise nil.
     package var handshakeProblem: HandshakeProblem? {
+        guard self.code != .badCredentials else { return nil }
         if let error = self.cause as? CertificateError { return .untrustedCertificate(error) }
         return self.libraryReason == "wrong version number" ? .plainText : nil
     }
 
     /// True if the server's certificate is not trusted.
-    package var isDistrust: Bool { self.cause is CertificateError && self.code == .connectFailed }
+    package var isDistrust: Bool { self.handshakeProblem != nil && self.handshakeProblem != .plainText }
 
     /// A failure of TLS in the wording of Go's clients; nil for any other failure.
     package var tlsFailure: String? {

@@ -68,7 +68,8 @@ struct PathSearch {
                 failure = error
             }
         }
-        throw failure ?? CertificateError(.unknownAuthority, "certificate signed by unknown authority\(hint)", in: child)
+        throw failure
+            ?? CertificateError(.unknownAuthority, "certificate signed by unknown authority\(hint)", in: child)
     }
 
     private mutating func countAttempt(for leaf: X509Certificate) throws(CertificateError) {

@@ -1,6 +1,6 @@
 internal import SwiftASN1
 
-/// What a certificate says about certificate policies (RFC 5280 §4.2.1.4, 5, 11 and 14).
+/// The extensions about certificate policies (RFC 5280 §4.2.1.4, 5, 11 and 14).
 struct Policies: Sendable {
     /// The content of an OBJECT IDENTIFIER. Those of policies may have arcs of any size.
     private typealias Identifier = ArraySlice<UInt8>

@@ -54,7 +54,9 @@ next_certificate() {
 }
 
 # promised_privileges: prints the page's table of processes, without the column that describes them.
-promised_privileges() { guide | tr -d '`' | awk -F ' *[|] *' '$7 ~ /^(filter|none)$/ { print $2, $4, $5, $6, $7 }' | sort; }
+promised_privileges() {
+    guide | tr -d '`' | awk -F ' *[|] *' '$7 ~ /^(filter|none)$/ { print $2, $4, $5, $6, $7 }' | sort
+}
 
 # privileges: prints the same about the processes that run.
 privileges() {

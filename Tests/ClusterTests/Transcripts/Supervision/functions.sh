@@ -1,13 +1,14 @@
 # shellcheck shell=bash
 # Functions for the transcripts about crashes.
 
-# kill_alone NAME: kills one of the node's processes, and waits for its successor. Fails if another one has changed.
+# kill_alone NAME: kills one of the node's processes, and waits for its successor. Fails if another one than its
+# deputy has changed.
 kill_alone() {
     local old=$(pgrep -x $1)
-    local others=$(node_processes | grep -vx $old)
+    local others=$(node_processes | grep -vxF "$(pgrep -x "$1(-su)?")")
     kill -KILL $old &&
         until_true eval "pgrep -x $1 | grep -vx $old" &&
-        node_processes | grep -vx "$(pgrep -x $1)" | diff - <(echo "$others") &&
+        node_processes | grep -vxF "$(pgrep -x "$1(-su)?")" | diff - <(echo "$others") &&
         until_true kubectl get --raw /livez
 }
 

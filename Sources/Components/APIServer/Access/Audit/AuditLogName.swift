@@ -25,7 +25,10 @@ package struct AuditLogName: Sendable {
     /// Returns the time in the path of a rotated file; nil for any other file, such as `audit-policy.log`.
     package func time(ofRotated path: String) -> String? {
         guard path.hasPrefix(self.prefix), path.hasSuffix(self.suffix) else { return nil }
-        let time = String(decoding: path.utf8.dropFirst(self.prefix.utf8.count).dropLast(self.suffix.utf8.count), as: UTF8.self)
+        let time = String(
+            decoding: path.utf8.dropFirst(self.prefix.utf8.count).dropLast(self.suffix.utf8.count),
+            as: UTF8.self
+        )
         let shape = time.utf8.map { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) ? UInt8(ascii: "0") : $0 }
         return shape.elementsEqual("0000-00-00T00-00-00.000".utf8) ? time : nil
     }

@@ -5,7 +5,7 @@ package enum ImageSharing: String, CaseIterable, Sendable {
     case auto
     /// Every node's tag comes before the registry.
     case trusting
-    /// As `auto`, but of the workers only the trusted ones count, and only for the tags that are their own.
+    /// As `auto`, but a worker counts only if it is trusted, and has imported the tag or pulled it from its registry.
     case strict
     /// Images are neither served nor fetched.
     case disabled = "none"
