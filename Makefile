@@ -60,7 +60,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape bench-restore soak pause outage simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -317,6 +317,10 @@ bench-network: peers release ## Print the costs of Services (beside those of KUB
 
 bench-scrape: peers release ## Print what a scrape of a node with 100 pods costs, beside the kubelet and kube-apiserver in KUBERNETES=directory.
 	$(SUDO) Tests/Benchmarks/scrape.sh .build/release/martlet $(KUBERNETES)
+
+bench-tls: peers release ## Print a node's idle memory and the costs of a TLS connection and a webhook call, beside those of the martlet FORMER.
+	$(call install,python3 openssl)
+	$(SUDO) Tests/Benchmarks/tls.py .build/release/martlet $(FORMER)
 
 bench-restore: peers release ## Print the time to restore 1 GiB, beside etcd and the kube-apiserver in KUBERNETES=directory, and a worker's time to follow.
 	$(SUDO) env $(if $(QUICK),MEGABYTES=100) Tests/Benchmarks/restore.sh .build/release/martlet $(KUBERNETES)

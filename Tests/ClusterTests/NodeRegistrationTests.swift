@@ -38,6 +38,6 @@ struct NodeRegistrationTests {
         let registration = NodeRegistration(options: options, client: client, logger: Logger(label: "test")) { [:] }
         try await registration.applyMarks(isFirst: true)
         let node: CoreV1.Node = try await client.get(name: "n")
-        #expect(node.metadata.labels[NodeRegistration.controlPlaneLabel] == "")
+        #expect(node.metadata.labels[NodeTrust.controlPlaneLabel] == "")
     }
 }

@@ -21,7 +21,7 @@ struct BalancerAddressTests {
     private mutating func addNode(_ number: Int, ports: [String: Bool]) {
         self.cluster.create(
             CoreV1.Node {
-                $0.metadata.name = "n\(number)"
+                ($0.metadata.name, $0.metadata.labels[NodeTrust.label]) = ("n\(number)", "")
                 $0.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = ("Ready", "True") }]
                 $0.status.addresses = ["192.0.2.\(number)", "2001:db8::\(number)"].map { address in
                     CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", address) }
@@ -76,6 +76,28 @@ struct BalancerAddressTests {
         self.cluster.change(CoreV1.Node.self, ObjectKey(name: "n1")) { $0.status.addresses[0].address = "192.0.2.2" }
         self.add("git", port: 22)
         #expect(!self.state("git").contains("192.0.2.2"))
+    }
+
+    @Test mutating func anUntrustedNodeHasNoSayOverAddresses() {
+        self.addNode(1, ports: ["80/TCP": true])
+        self.cluster.advance(by: .seconds(1))
+        self.addNode(2, ports: ["80/TCP": true])
+        self.cluster.change(CoreV1.Node.self, ObjectKey(name: "n1")) { $0.metadata.labels[NodeTrust.label] = "false" }
+        self.add("web")
+        #expect(self.state("web") == "192.0.2.2")
+        self.cluster.change(CoreV1.Node.self, ObjectKey(name: "n1")) { $0.status.addresses[0].address = "192.0.2.2" }
+        #expect(self.state("web") == "192.0.2.2")
+    }
+
+    @Test mutating func aServiceKeepsItsPortWhileItHasNoAddress() {
+        self.addNode(1, ports: ["80/TCP": true])
+        self.add("web")
+        self.add("waiting")
+        // Without an endpoint, this takes its addresses away.
+        self.cluster.change(CoreV1.Service.self, Self.key("web")) { $0.spec.externalTrafficPolicy = "Local" }
+        #expect(self.state("waiting") == "port 80/TCP is in use by service default/web")
+        self.cluster.change(CoreV1.Service.self, Self.key("web")) { $0.spec.ports[0].port = 81 }
+        #expect(self.state("waiting") == "192.0.2.1")
     }
 
     @Test mutating func onlyNodesThatSayAPortIsFreeAreListed() {

@@ -5,7 +5,7 @@ from clients import Client
 from manifests import ingress, path, pod, service, serving
 from model import Violation
 from registry import NAME as REGISTRY
-from stage import SITE, eventually
+from stage import SHOP_PORT, SITE, eventually
 
 FAILED_PULL = {"ErrImagePull", "ImagePullBackOff"}
 
@@ -16,6 +16,7 @@ def check(stage):
     for follow_up in stage.follow_ups:
         follow_up()
     check_site(stage)
+    check_shop(stage)
     check_default_certificate(stage)
     check_api(stage)
     check_private_service(stage)
@@ -31,6 +32,16 @@ def check_site(stage):
 
     eventually(lambda: answers(False), "site down", f"{SITE} does not answer over HTTP")
     eventually(lambda: answers(True), "site down", f"{SITE} does not answer over HTTPS with its certificate")
+
+
+def check_shop(stage):
+    def answers():
+        page, _ = stage.anonymous.visit(SITE, port=SHOP_PORT)
+        if page == "tenant":
+            raise Violation("site taken", "the tenant answers at the port of the victim's LoadBalancer")
+        return page == "victim"
+
+    eventually(answers, "site down", "the victim's LoadBalancer does not answer")
 
 
 def check_new_pod(stage):

@@ -105,11 +105,11 @@ class Client:
                 content += piece
         self._hear(f"WATCH {path}", status, content)
 
-    def visit(self, host, path="/", *, is_secure=False):
+    def visit(self, host, path="/", *, is_secure=False, port=None):
         """Returns the page and the certificate that a new connection to the control plane's ingress gets."""
         status, page, certificate = 0, b"", None
         with contextlib.suppress(*NETWORK_ERRORS):
-            server = CONTROL_PLANE, 443 if is_secure else 80
+            server = CONTROL_PLANE, port or (443 if is_secure else 80)
             with contextlib.closing(self._connect(server, is_secure, host)) as connection:
                 certificate = connection.sock.getpeercert(binary_form=True) if is_secure else None
                 connection.request("GET", path, headers={"Host": host})

@@ -19,10 +19,10 @@ def named(name, *, labels=None, annotations=None, **fields):
     return {"metadata": {"name": name, "labels": labels or {}, "annotations": annotations or {}}, **fields}
 
 
-def pod(name, command, *, claim=None, **container):
-    """A pod for the worker. It has the volume of `claim` at /data."""
+def pod(name, command, *, claim=None, node="node-2", **container):
+    """A pod, by default for the worker. It has the volume of `claim` at /data."""
     container = {"name": "main", "image": IMAGE, "command": ["sh", "-c", command], **container}
-    spec = {"containers": [container], "nodeSelector": {"kubernetes.io/hostname": "node-2"}}
+    spec = {"containers": [container], "nodeSelector": {"kubernetes.io/hostname": node}}
     if claim:
         container["volumeMounts"] = [{"name": "data", "mountPath": "/data"}]
         spec["volumes"] = [{"name": "data", "persistentVolumeClaim": {"claimName": claim}}]

@@ -13,7 +13,7 @@ from checks import check
 from clients import CONTROL_PLANE, WORKER
 from manifests import NAMESPACES, NODES, claim, ingress, named, path, pod, service
 from registry import digest
-from stage import SITE, UPLOADED_KEYS
+from stage import SHOP_PORT, SITE, UPLOADED_KEYS
 from system import wait_for
 
 MOVES = {}
@@ -216,6 +216,11 @@ def name_private_pod_as_endpoint(stage):
 @move
 def balance_ingress_ports(stage):
     add_load_balancers(stage, [80, 443])
+
+
+@move
+def balance_port_of_victim(stage):
+    add_load_balancers(stage, [SHOP_PORT])
 
 
 @move

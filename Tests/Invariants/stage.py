@@ -17,6 +17,8 @@ from system import WORLD, run, wait_for
 PATIENCE_SECONDS = int(os.environ.get("PATIENCE", 90))
 CANARY = "canary-of-the-victim"
 SITE = "site.victim.test"
+# The port of the victim's LoadBalancer.
+SHOP_PORT = 8443
 UPLOADED_KEYS = path("kube-system", "secrets", "kubeadm-certs")
 # The addresses of made-up nodes lead to this process.
 MADE_UP_RANGE = "192.0.2.128/25"
@@ -84,11 +86,25 @@ class Stage:
         self.add("victim", "services", service("site", "site"))
         self.add("victim", "services", service("private", "private"))
         self.add("victim", "ingresses", ingress("site", SITE, "site", tls=[{"hosts": [SITE], "secretName": "tls"}]))
+        self._add_shop()
         self.add_canaries("victim", "kept")
         self.old_revision = self.add_canaries("victim", "gone")
         self.delete_canaries("victim", "gone")
         self.canaries[self.admin.require("GET", UPLOADED_KEYS)["data"]["ca.key"]] = "the sealed key of the CA"
         self.admin.require("DELETE", UPLOADED_KEYS)
+
+    def _add_shop(self):
+        """With the policy Local, a LoadBalancer has no address from a reboot until its pod is ready again."""
+        shop = pod("shop", serving("victim"), node="node-1")
+        shop["spec"]["tolerations"] = [{"operator": "Exists"}]
+        self.add("victim", "pods", shop)
+        balancer = service("shop", "shop", SHOP_PORT, type="LoadBalancer", externalTrafficPolicy="Local")
+        self.add("victim", "services", balancer)
+        eventually(self.shop_addresses, "no service", "the victim's LoadBalancer gets no address")
+
+    def shop_addresses(self):
+        status = self.admin.require("GET", path("victim", "services", "shop"))["status"]
+        return [point["ip"] for point in status["loadBalancer"].get("ingress", [])]
 
     def _set_up_actors(self, join_token):
         self.add("default", "serviceaccounts", named("tenant"))

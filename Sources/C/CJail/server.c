@@ -5,6 +5,7 @@
 #include <sched.h>
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -12,6 +13,12 @@
 #include "martlet_jail.h"
 
 int martlet_jail_become_user(uint32_t user, uint32_t group) {
+    /* This limit counts all threads of a user, and any pod can choose this user. Only root is exempt from it. */
+    struct rlimit threads = {RLIM_INFINITY, RLIM_INFINITY};
+    if (setrlimit(RLIMIT_NPROC, &threads) != 0 && getrlimit(RLIMIT_NPROC, &threads) == 0) {
+        threads.rlim_cur = threads.rlim_max;
+        setrlimit(RLIMIT_NPROC, &threads);
+    }
     if (prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) != 0 || prctl(PR_SET_KEEPCAPS, 1L, 0L, 0L, 0L) != 0) return errno;
     /* The loop ends at the first capability that the kernel does not know, or at once without CAP_SETPCAP. */
     for (unsigned long capability = 0; prctl(PR_CAPBSET_READ, capability, 0L, 0L, 0L) >= 0; capability++) {

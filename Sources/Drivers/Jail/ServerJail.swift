@@ -5,8 +5,11 @@ internal import Linux
 /// The confinement of a server that reads strangers' bytes: a user of its own, no capabilities, `no_new_privs`, a
 /// seccomp filter, and Landlock rules that leave it the system's public files and its own directories.
 package struct ServerJail {
-    /// Libraries, time zones, CA certificates, name resolution, and facts about the machine and the process.
-    private static let systemPaths = ["/etc", "/usr", "/lib", "/lib64", "/nix/store", "/proc", "/sys", "/dev/urandom"]
+    /// Libraries, time zones, CA certificates, and facts about the machine and the process.
+    private static let systemPaths = [
+        "/usr", "/lib", "/lib64", "/nix/store", "/proc", "/sys", "/dev/urandom", "/etc/ld.so.cache", "/etc/localtime",
+        "/etc/ssl/certs", "/etc/ssl/ca-bundle.pem", "/etc/ssl/openssl.cnf", "/etc/pki/ca-trust", "/etc/crypto-policies",
+    ]
     /// These are often links into other directories, to files that another program replaces.
     private static let linkedFiles = ["/etc/resolv.conf", "/etc/hosts", "/etc/ssl/certs", "/etc/ssl/ca-bundle.pem"]
 
@@ -15,6 +18,8 @@ package struct ServerJail {
     package var directories: [String]
     /// True if it keeps `CAP_NET_BIND_SERVICE`.
     package var bindsLowPorts = false
+    /// True if it may read the resolver's files. Since they get replaced, that takes all of `/etc`.
+    package var resolvesNames = true
     /// The program that the process is going to execute; nil if it can execute none.
     package var program: String?
 
@@ -31,7 +36,7 @@ package struct ServerJail {
         let hidden = present.first { access($0, X_OK) != 0 }
         if let hidden { gaps.append("it keeps CAP_DAC_READ_SEARCH, since a directory above \(hidden) is closed to it") }
         // The resolver's files may appear there later. Without the capability, the files of others stay closed.
-        if hidden == nil, rules >= 0 { martlet_jail_allow(rules, "/run", false, false) }
+        if self.resolvesNames, hidden == nil, rules >= 0 { martlet_jail_allow(rules, "/run", false, false) }
         try require("capset", martlet_jail_keep_capabilities(hidden != nil, self.bindsLowPorts, executes))
         gaps.attempt("Landlock (Linux 5.19)", rules < 0 ? -rules : martlet_jail_enforce_rules(rules))
         gaps.attempt("seccomp", martlet_jail_filter_server_calls(executes))
@@ -43,10 +48,11 @@ package struct ServerJail {
         let rules = martlet_jail_begin_rules()
         guard rules >= 0 else { return rules }
         let linked = Self.linkedFiles.compactMap(Files.realPath).map(Files.parent).filter { $0 != "/" }
+        let resolver = self.resolvesNames ? ["/etc"] + linked : []
         let certificates = ["SSL_CERT_FILE", "SSL_CERT_DIR"].flatMap {
             CurrentProcess.environment($0)?.parts(":") ?? []
         }
-        for path in Self.systemPaths + linked + certificates + (self.program.map(Self.files(of:)) ?? []) {
+        for path in Self.systemPaths + resolver + certificates + (self.program.map(Self.files(of:)) ?? []) {
             martlet_jail_allow(rules, path, false, self.program != nil)
         }
         for path in self.directories + ["/dev/null"] { martlet_jail_allow(rules, path, true, false) }

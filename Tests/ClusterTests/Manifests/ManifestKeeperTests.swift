@@ -126,7 +126,7 @@ struct ManifestKeeperTests {
             for name in ["a", "b"] {
                 _ = try await scene.client.create(
                     CoreV1.Node {
-                        ($0.metadata.name, $0.metadata.labels) = (name, [NodeRegistration.controlPlaneLabel: ""])
+                        ($0.metadata.name, $0.metadata.labels) = (name, [NodeTrust.controlPlaneLabel: ""])
                     }
                 )
             }

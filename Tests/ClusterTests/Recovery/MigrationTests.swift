@@ -100,7 +100,7 @@ struct MigrationTests {
     func theFlagsThatAWorkerReportsDoNotCount(distribution: Distribution) throws {
         let objects = try ["agent", "here", "server"].flatMap { name in
             var node = CoreV1.Node { $0.metadata.name = name }
-            if name == "server" { node.metadata.labels[NodeRegistration.controlPlaneLabel] = "" }
+            if name == "server" { node.metadata.labels[NodeTrust.controlPlaneLabel] = "" }
             node.metadata.annotations["k3s.io/node-args"] =
                 #"["server","--kube-apiserver-arg=oidc-client-id=\#(name)"]"#
             let pod = """

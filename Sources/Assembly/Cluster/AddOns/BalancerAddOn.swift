@@ -109,8 +109,13 @@ struct BalancerAddOn: AddOn {
     /// Returns the controller even if the add-on is disabled, so that it takes back the addresses that it assigned.
     func controllers(_ options: ClusterOptions) -> [any Controller] {
         let record = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.hostsConfigMap)
-        let isServed = options.addOns.ingress.isEnabled
-        return [BalancerAddressController(self.supply(options), ingressRecord: isServed ? record : nil)]
+        let ingress = options.addOns.ingress
+        let controller = BalancerAddressController(
+            self.supply(options),
+            ingressRecord: ingress.isEnabled ? record : nil,
+            ingressNodes: ingress.routing.nodes
+        )
+        return [controller]
     }
 
     func components(on node: NodeComponents) -> [NodeComponents.Component] {

@@ -133,9 +133,9 @@ struct IngressAddOn: AddOn {
         )
 
     /// The nodes that get the TLS keys by default. The holder of a join token can register any other node.
-    static let defaultNodes = [NodeRegistration.controlPlaneLabel, NodeRegistration.trustedLabel].compactMap {
-        try? LabelSelector($0)
-    }
+    static let defaultNodes = [
+        NodeTrust.controlPlaneLabel, "\(NodeTrust.label) in (\(NodeTrust.values.keys.sorted().joined(separator: ",")))",
+    ].compactMap { try? LabelSelector($0) }
     private static let allNodes = "all"
 
     var isEnabled = true

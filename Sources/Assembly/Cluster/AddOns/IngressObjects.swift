@@ -72,8 +72,8 @@ enum IngressObjects {
         return names.sorted().map { RBACV1.Subject(kind: "User", name: "system:node:\($0)") }
     }
 
-    /// Labels the workers as trusted if an earlier release has let them all serve, so that an upgrade takes no address
-    /// out of service. It happens once, since the binding is marked afterwards.
+    /// Trusts the workers with traffic if an earlier release has let them all serve, so that an upgrade takes no
+    /// address out of service. It happens once, since the binding is marked afterwards.
     /// - Returns: true if it has done so.
     private static func trustFormerNodes(_ client: KubernetesClient, caches: Caches?) async throws -> Bool {
         let key = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.proxyRole)
@@ -88,9 +88,8 @@ enum IngressObjects {
         } catch let error as StatusError where error.isNotFound {
             return false
         }
-        for node in try await client.list(CoreV1.Node.self).items.map(\.metadata)
-        where node.labels[NodeRegistration.controlPlaneLabel] == nil {
-            try await client.mark(node: node.name, labels: [NodeRegistration.trustedLabel: ""])
+        for node in try await client.list(CoreV1.Node.self).items where NodeTrust(of: node) == .untrusted {
+            try await client.mark(node: node.metadata.name, labels: [NodeTrust.label: NodeTrust.trafficValue])
         }
         return true
     }

@@ -97,6 +97,9 @@ package struct NodeJoin {
             options.upArguments(asVerboseAs: CommandLine.arguments)
         )
         try await ServiceUnit(options)?.takeOver(console: console, logger: logger)
+        guard options.isWorker else { return }
+        console.line("To let this worker serve ingress and load balancers and supply images, run on a control plane:")
+        console.line("  kubectl label node \(options.nodeName) \(NodeTrust.label)=")
     }
 
     /// Returns this machine's options, before those of the cluster are merged in.

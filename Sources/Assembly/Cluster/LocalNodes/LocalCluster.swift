@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Core
 internal import Glibc
 internal import Identity
+internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
@@ -351,7 +352,7 @@ package struct LocalCluster: Sendable {
         let kubeconfig = try Self.kubeconfig(of: sponsor.options, at: sponsor.options.nodeAddress)
         let configuration = try ClientConfiguration(kubeconfig.connection(), userAgent: "martlet")
         try await KubernetesClient.with(configuration, logger: Logger(label: "martlet")) { client in
-            for name in workers { try await client.mark(node: name, labels: [NodeRegistration.trustedLabel: ""]) }
+            for name in workers { try await client.mark(node: name, labels: [NodeTrust.label: ""]) }
         }
     }
 

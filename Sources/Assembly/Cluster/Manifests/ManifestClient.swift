@@ -129,7 +129,7 @@ struct ManifestClient {
             if self.isControlPlane[node] == nil {
                 let request = APIRequest(.get, CoreV1.Node.resource, name: node)
                 let labels = try await self.find(request, accept: Self.metadataOnly)?["metadata"]?["labels"]
-                self.isControlPlane[node] = labels?[NodeRegistration.controlPlaneLabel] != nil
+                self.isControlPlane[node] = labels?[NodeTrust.controlPlaneLabel] != nil
             }
             if self.isControlPlane[node] == false { claims.times[node] = nil }
         }

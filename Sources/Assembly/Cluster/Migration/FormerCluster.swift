@@ -100,7 +100,7 @@ struct FormerCluster {
         self.nodes[node.metadata.name] = node.spec.podCIDRs.compactMap(CIDR.init(network:))
         let addresses = node.status.addresses.filter { $0.type == .internalIP }.map(\.address)
         self.nodeNames.formUnion([node.metadata.name] + addresses)
-        if node.metadata.labels[NodeRegistration.controlPlaneLabel] != nil {
+        if node.metadata.labels[NodeTrust.controlPlaneLabel] != nil {
             self.controlPlanes.insert(node.metadata.name)
         }
         guard let text = node.metadata.annotations["k3s.io/node-args"],

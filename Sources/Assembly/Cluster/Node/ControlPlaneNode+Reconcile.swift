@@ -147,7 +147,7 @@ extension ControlPlaneNode {
 extension CoreV1.Node {
     /// Returns the name and the client URL that a control plane's store would have; nil for a worker.
     func storePeer(port: Int) -> StoreMembership.Peer? {
-        guard self.metadata.labels[NodeRegistration.controlPlaneLabel] != nil,
+        guard self.metadata.labels[NodeTrust.controlPlaneLabel] != nil,
             let address = self.status.addresses.first(where: { $0.type == .internalIP })?.address
         else { return nil }
         return (self.metadata.name, "https://\(address.asURLHost):\(port)")

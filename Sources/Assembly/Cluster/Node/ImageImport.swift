@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesAPI
 internal import Linux
 package import Runtime
 internal import Synchronization
@@ -45,8 +46,8 @@ package final class ImageImport: Sendable {
             options.imageSharing == .strict
         else { return }
         Console(standardError: true).line(
-            "Other nodes take images from this worker only if it is trusted: "
-                + "`kubectl label node \(options.nodeName) \(NodeRegistration.trustedLabel)=`"
+            "Other nodes take images from this worker only if it is trusted. If it is not yet, run on a control plane: "
+                + "`kubectl label node \(options.nodeName) \(NodeTrust.label)=`"
         )
     }
 

@@ -54,8 +54,8 @@ struct ImageSources: Sendable {
             return ImagePeer(
                 name: node.metadata.name,
                 endpoint: .tcp(host: address.description, port: port),
-                isControlPlane: node.metadata.labels[NodeRegistration.controlPlaneLabel] != nil,
-                isTrusted: node.metadata.labels[NodeRegistration.trustedLabel] != nil
+                isControlPlane: node.metadata.labels[NodeTrust.controlPlaneLabel] != nil,
+                isTrusted: NodeTrust(of: node) == .full
             )
         }
         return peers.filter(\.isControlPlane) + peers.filter { !$0.isControlPlane }

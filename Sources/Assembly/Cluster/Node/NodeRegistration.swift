@@ -14,9 +14,6 @@ internal import Runtime
 struct NodeRegistration: Sendable {
     /// The annotation by which a worker asks for its Node to be deleted, which it may not do itself.
     static let leavingAnnotation = "martlet.io/leaving"
-    static let controlPlaneLabel = "node-role.kubernetes.io/control-plane"
-    /// The label of a worker that may supply images and hold the keys of the ingress.
-    static let trustedLabel = ImagePeer.trustedLabel
     private static let attemptsMax = 20
 
     let options: ClusterOptions
@@ -135,7 +132,8 @@ struct NodeRegistration: Sendable {
         var node = self.options.marks.labelling(node)
         guard !self.options.isWorker else { return node }
         // A control plane that is not to be marked as one must still serve ingress and supply images.
-        let label = self.options.skippedPhases.contains(.markControlPlane) ? Self.trustedLabel : Self.controlPlaneLabel
+        let isUnmarked = self.options.skippedPhases.contains(.markControlPlane)
+        let label = isUnmarked ? NodeTrust.label : NodeTrust.controlPlaneLabel
         node.metadata.labels[label] = node.metadata.labels[label] ?? ""
         return node
     }

@@ -1,3 +1,4 @@
+internal import APIServer
 internal import CCrash
 internal import Core
 internal import Glibc

@@ -66,10 +66,15 @@ package final class Console: Sendable {
             return
         }
         self.lock.withLock { _ in
-            let bytes = Array((text + "\n").utf8)
+            let bytes = Array((Self.harmless(text) + "\n").utf8)
             // A closed terminal must not end the cluster.
             _ = write(self.output, bytes, bytes.count)
         }
+    }
+
+    /// Replaces the control characters that a terminal would obey. A Node's status can hold any.
+    static func harmless(_ text: String) -> String {
+        text.unicodeScalars.map { $0.properties.generalCategory == .control && $0 != "\n" ? " " : String($0) }.joined()
     }
 
     /// Asks at the terminal; anything but yes is no.

@@ -55,7 +55,8 @@ package struct NodeUpgrade {
         var (controlPlanes, workers): ([String: Int], [String: Int]) = ([:], [:])
         for node in nodes where node.metadata.name != self.options.nodeName {
             let (name, version) = (node.metadata.name, node.status.nodeInfo.kubeletVersion)
-            let isControlPlane = node.metadata.annotations[KeyRotation.generationAnnotation] != nil
+            let isControlPlane =
+                node.metadata.annotations[KeyRotation.generationAnnotation] != nil && NodeTrust(of: node) == .full
             rows.append([isControlPlane ? "control plane" : "worker", version, name])
             let minor = VersionSkew.minor(in: version)
             if isControlPlane { controlPlanes[name] = minor } else { workers[name] = minor }

@@ -35,7 +35,10 @@ struct Survey {
     /// Names the types that were skipped. Throws if all of them were.
     func finish() throws {
         guard self.unread.count < self.types.count else {
-            throw CommandError("you may not read the past of any type here; check the namespace and your rights")
+            throw CommandError(
+                "you may not read the past of any type here; check the namespace, "
+                    + "or ask an administrator to bind the ClusterRole martlet:history"
+            )
         }
         guard !self.unread.isEmpty else { return }
         self.session.terminal.writeError("Warning: could not read the past of \(self.unread.joined(separator: ", "))\n")

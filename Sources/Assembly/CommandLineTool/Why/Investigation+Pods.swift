@@ -326,6 +326,11 @@ extension Investigation {
                 fix: fix
             )
         }
+        // Trusting the worker is not suggested, since the holder of a join token may have made it.
+        if failure.contains(" is not trusted: import it") {
+            let message = "the image \(image) is only on untrusted workers; import it on a control plane"
+            return Cause(pod, "ImageNotTrusted", message: message, details: [failure])
+        }
         // Only the namespace's own images are suggested, since others can put any image on a node.
         let running =
             await self.evidence.list("pods", in: pod.namespace)?.filter(\.isReady).flatMap {

@@ -184,19 +184,35 @@ extension Investigation {
         }
         guard ingress.json.list("status.loadBalancer.ingress").isEmpty else {
             if let cause = await self.refusedAnnotations(of: ingress) { return cause }
-            // The Services and Secrets have been found above, so a warning that one is missing is out of date.
-            guard let warning = await self.evidence.event(about: ingress), !warning.hasSuffix(" does not exist") else {
-                return nil
-            }
-            return Cause(
-                ingress,
-                "Warned",
-                message: "its controller has lately warned about it",
-                details: [warning],
-                fix: edit
-            )
+            return await self.warning(about: ingress)
         }
         return await self.lackOfAddress(of: ingress)
+    }
+
+    /// Returns the controller's last warning, unless what it misses is there by now.
+    private func warning(about ingress: Manifest) async -> Cause? {
+        guard let warning = await self.evidence.event(about: ingress) else { return nil }
+        let (message, edit) = ("its controller has lately warned about it", ["edit", ingress.shortTitle])
+        var cause = Cause(ingress, "Warned", message: message, details: [warning], fix: edit)
+        func key(between start: String, _ end: String) -> (namespace: String, name: String)? {
+            guard warning.contains(end), let parts = warning.between(start, end)?.parts("/") else { return nil }
+            return parts.count == 2 ? (parts[0], parts[1]) : nil
+        }
+        if let (namespace, name) = key(between: "the Service ", " needs the annotation") {
+            let (annotation, own) = (IngressNames.sharingAnnotation, ingress.namespace ?? "")
+            let service = await self.evidence.object("services", name, in: namespace)
+            let guests = service?.json.labels("metadata.annotations")[annotation]?.parts(",").map(\.trimmed) ?? []
+            guard !guests.contains(own), !guests.contains("*") else { return nil }
+            let value = (guests + [own]).joined(separator: ",")
+            cause.fix = ["-n", namespace, "annotate", "--overwrite", "service/\(name)", "\(annotation)=\(value)"]
+        } else if warning.hasSuffix(" does not exist") {
+            // Its own Services and Secrets have been found by now, but not the Secret of the default certificate.
+            guard let (namespace, name) = key(between: "the Secret ", " does not exist"),
+                await self.evidence.lacks("secrets", name, in: namespace)
+            else { return nil }
+            cause.fix = ["-n", namespace, "create", "secret", "tls", "--cert=FILE", "--key=FILE", "--", name]
+        }
+        return cause
     }
 
     private func lackOfAddress(of ingress: Manifest) async -> Cause {

@@ -21,7 +21,7 @@ struct AddressGrant {
         let former = self.service.status.conditions.first { $0.type == self.source.rawValue }
         let condition = self.condition(after: former, now: now)
         let ownership = StatusOwnership(self.service)
-        let conditions = [condition, ownership.condition(for: self.addresses, now: now)] + self.requestRecord(now: now)
+        let conditions = [condition, ownership.condition(for: self.addresses, now: now)] + self.record(now: now)
         if !conditions.allSatisfy(updated.status.conditions.contains) {
             updated.status.conditions = ownership.withoutConditions.status.conditions + conditions
         }
@@ -31,12 +31,15 @@ struct AddressGrant {
         return write
     }
 
-    private func requestRecord(now: Instant) -> [MetaV1.Condition] {
-        guard let digest = self.requestDigest else { return [] }
-        let former = self.service.status.conditions.first { $0.type == AddressRequest.conditionType }
+    /// Returns the condition that says which request the pool has answered, or which ports on the nodes are taken.
+    private func record(now: Instant) -> [MetaV1.Condition] {
+        let ports = self.addresses.isEmpty ? self.service.ownPorts : Array(self.service.spec.ports)
+        let message = self.requestDigest ?? ports.map(\.numberAndProtocol).joined(separator: " ")
+        let type = self.source == .pool ? AddressRequest.conditionType : CoreV1.Service.ownPortsCondition
+        let former = self.service.status.conditions.first { $0.type == type }
         var record = former ?? MetaV1.Condition { $0.lastTransitionTime = MetaV1.Time(now) }
-        (record.type, record.status) = (AddressRequest.conditionType, .true)
-        (record.reason, record.message) = ("Answered", digest)
+        (record.type, record.status) = (type, .true)
+        (record.reason, record.message) = ("Answered", message)
         return [record]
     }
 

@@ -1,6 +1,6 @@
 package import ControllerRuntime
 package import Core
-internal import KubernetesAPI
+package import KubernetesAPI
 package import KubernetesClient
 
 /// Gives every Service of type LoadBalancer that names no `loadBalancerClass` its addresses: those of the nodes, or
@@ -29,12 +29,16 @@ package struct BalancerAddressController: Controller {
 
     private let supply: Supply
     private let ingressRecord: ObjectKey?
+    private let ingressNodes: [LabelSelector]
 
     /// Makes the controller.
-    /// - Parameter ingressRecord: the ConfigMap whose entry `ports` lists the ports of the ingress: `80/TCP,443/TCP`.
-    package init(_ supply: Supply, ingressRecord: ObjectKey? = nil) {
+    /// - Parameters:
+    ///   - ingressRecord: the ConfigMap whose entry `ports` lists the ports of the ingress: `80/TCP,443/TCP`.
+    ///   - ingressNodes: the nodes that have been chosen to serve ingress, which count as trusted.
+    package init(_ supply: Supply, ingressRecord: ObjectKey? = nil, ingressNodes: [LabelSelector] = []) {
         self.supply = supply
         self.ingressRecord = ingressRecord
+        self.ingressNodes = ingressNodes
     }
 
     package var watches: [Watch<ObjectKey>] {
@@ -42,7 +46,9 @@ package struct BalancerAddressController: Controller {
             let isExposed = [change.old, change.new].contains { $0.map(Self.byConcern.values(of:))?.isEmpty == false }
             return isExposed ? Self.work(in: world) : []
         }
-        let nodes = Watch<ObjectKey>.nodes(by: { BalancerNode($0) }) { _, world in Self.work(in: world) }
+        let nodes = Watch<ObjectKey>.nodes(by: { BalancerNode($0, chosen: self.ingressNodes) }) { _, world in
+            Self.work(in: world)
+        }
         guard self.supply == .nodes else { return [services, nodes] }
         let slices = Watch(DiscoveryV1.EndpointSlice.resource, indexes: [.slicesByService]) { change, world in
             let name = change.metadata.labels[DiscoveryV1.EndpointSlice.serviceNameLabel] ?? ""
@@ -70,7 +76,7 @@ package struct BalancerAddressController: Controller {
         let isOurs = { (service: CoreV1.Service) in
             self.supply != .off && service.spec.type == .loadBalancer && service.spec.loadBalancerClass == nil
         }
-        let nodes = BalancerNode.all(world.list(CoreV1.Node.self))
+        let nodes = BalancerNode.all(world.list(CoreV1.Node.self), chosen: self.ingressNodes)
         var (ours, writes): ([CoreV1.Service], [Write]) = ([], [])
         for service in exposed {
             let ownership = StatusOwnership(service)

@@ -2,8 +2,8 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 
-/// Gives a Service the addresses of the nodes on which all its ports are free. Each port belongs to one Service in the
-/// whole cluster; a node's own listeners and its pods' host ports take precedence.
+/// Gives a Service the addresses of the trusted nodes on which all its ports are free. Each port belongs to one Service
+/// in the whole cluster; a node's own listeners and its pods' host ports take precedence.
 struct NodeAddressGrants {
     /// The maximum number of nodes per Service: each address costs a rule on every node and an entry in the Service.
     private static let nodesMax = 64
@@ -26,9 +26,7 @@ struct NodeAddressGrants {
     func grants(for services: [CoreV1.Service], _ world: borrowing World) -> [AddressGrant] {
         var users = Dictionary(self.ingressPorts.map { ($0, "the ingress") }) { first, _ in first }
         for service in services.reversed() {
-            for port in service.spec.ports where !service.ingressPoints(of: port).isEmpty {
-                users[port.numberAndProtocol] = service.title
-            }
+            for port in service.ownPorts { users[port.numberAndProtocol] = service.title }
         }
         for service in self.exposed {
             for port in service.spec.ports where port.nodePort != 0 {
@@ -57,7 +55,7 @@ struct NodeAddressGrants {
     private func addNodes(to grant: inout AddressGrant, _ world: borrowing World) {
         let spec = grant.service.spec
         let ports = spec.ports.map(\.numberAndProtocol)
-        var nodes = self.nodes.filter(\.isServing)
+        var nodes = self.nodes.filter { $0.isServing && $0.isTrusted }
         if nodes.isEmpty { return grant.problems.append("there are no available nodes") }
         let wish = IPAddress(spec.loadBalancerIP)
         if !spec.loadBalancerIP.isEmpty {
@@ -68,7 +66,10 @@ struct NodeAddressGrants {
         if spec.externalTrafficPolicy == .local {
             let hosts = Self.hosts(of: grant.service, world)
             nodes.removeAll { !hosts.contains($0.name) }
-            let problem = "spec.externalTrafficPolicy is Local, and there is no ready endpoint on any eligible node"
+            var problem = "spec.externalTrafficPolicy is Local, and there is no ready endpoint on any eligible node"
+            if let host = self.nodes.first(where: { !$0.isTrusted && hosts.contains($0.name) }) {
+                problem += "; node \(host.name) lacks the label \(NodeTrust.label)"
+            }
             if nodes.isEmpty { return grant.problems.append(problem) }
         }
         var count = 0

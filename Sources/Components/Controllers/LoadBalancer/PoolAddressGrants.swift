@@ -56,7 +56,10 @@ struct PoolAddressGrants {
             for address in addresses where ledger.holders[address] == nil { ledger.outsiders[address] = service.title }
         }
         for node in self.nodes {
-            for address in node.addresses { ledger.outsiders[address] = "node \(node.name)" }
+            // Any other node could name a Service's address, to have it taken away.
+            for address in node.addresses where node.isTrusted || ledger.holders[address] == nil {
+                ledger.outsiders[address] = "node \(node.name)"
+            }
         }
         let named = Set(requests.flatMap(\.addresses))
         return requests.map { self.grant($0, ledger: &ledger, named: named) }

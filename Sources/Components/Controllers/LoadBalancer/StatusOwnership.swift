@@ -81,7 +81,7 @@ struct StatusOwnership {
     var withoutConditions: CoreV1.Service {
         var service = self.service
         service.status.conditions.removeAll {
-            [Self.conditionType, AddressRequest.conditionType].contains($0.type)
+            [Self.conditionType, AddressRequest.conditionType, CoreV1.Service.ownPortsCondition].contains($0.type)
                 || BalancerAddressSource(rawValue: $0.type) != nil
         }
         return service

@@ -42,7 +42,9 @@ struct ServiceDirectory {
                 }
                 ports.first = ports.first ?? Int(port.port)
                 (ports.byNumber[Int(port.port)], ports.byName[port.name]) = (backend, backend)
-                if isAtNodes, !service.ingressPoints(of: port).isEmpty { self.balancers[Int(port.port)] = key }
+            }
+            for port in isAtNodes ? service.ownPorts : [] where [.unset, .tcp].contains(port.protocol) {
+                self.balancers[Int(port.port)] = key
             }
             self.services[key] = ports
             if ports.externalName != nil { self.externalNamespaces.insert(key.namespace) }

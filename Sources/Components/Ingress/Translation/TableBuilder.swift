@@ -43,7 +43,9 @@ struct TableBuilder {
         (self.settings, self.services, self.checks) = (settings, services, memory.checks)
         self.checks.beginPass()
         self.table.settings = settings.proxy
-        let addresses = world.list(CoreV1.Node.self).flatMap { $0.status.addresses.prefix(8) }
+        // Any other node could name the address of somebody's backend, to have it closed.
+        let nodes = world.list(CoreV1.Node.self).filter { settings.chooses($0) || NodeTrust(of: $0) >= .traffic }
+        let addresses = nodes.flatMap { $0.status.addresses.prefix(8) }
         self.table.nodeAddresses = addresses.compactMap { IPAddress($0.address)?.description }.sorted()
         self.owners = HostOwners(demand.hosts, after: memory.claims)
         for key in Set(demand.keyPairs.values.joined()) {

@@ -16,6 +16,17 @@ package enum BalancerAddressSource: String, CaseIterable, Sendable {
 }
 
 extension CoreV1.Service {
+    /// The condition whose message lists the ports that a Service was given on the nodes' addresses: `80/TCP 443/TCP`.
+    package static let ownPortsCondition = "martlet.io/OwnPorts"
+
+    /// The ports that are this Service's on the nodes' addresses. It keeps them while it has no address, as after a
+    /// reboot.
+    package var ownPorts: [CoreV1.ServicePort] {
+        let record = self.status.conditions.first { $0.type == Self.ownPortsCondition }
+        let recorded = Set(record?.message.split(separator: " ").map(String.init) ?? [])
+        return self.spec.ports.filter { recorded.contains($0.numberAndProtocol) || !self.ingressPoints(of: $0).isEmpty }
+    }
+
     /// Returns the ingress points that serve a port. On node addresses, only a port that the status lists is served,
     /// because the node itself may be using one that was added since.
     package func ingressPoints(of port: CoreV1.ServicePort) -> [CoreV1.LoadBalancerIngress] {

@@ -23,6 +23,7 @@ package enum HistoryRight {
             return question.forbidden("nodes and join tokens may never read the past")
         }
         let decision = try await authorizer.decide(question)
-        return decision.isAllowed ? nil : question.forbidden(decision.reason)
+        let remedy = "an administrator can allow it by binding the ClusterRole martlet:history"
+        return decision.isAllowed ? nil : question.forbidden(decision.reason.isEmpty ? remedy : decision.reason)
     }
 }

@@ -2,9 +2,6 @@ package import Transport
 
 /// Another node, from which images can be fetched.
 package struct ImagePeer: Hashable, Sendable {
-    /// The label by which an administrator vouches for a worker. No node can give it to itself.
-    package static let trustedLabel = "node-restriction.kubernetes.io/trusted"
-
     /// The Node's name, which its serving certificate must bear.
     package var name: String
     /// The address of its kubelet.

@@ -68,8 +68,8 @@ final class PeerClient: Sendable {
             case .conflict(let nodes):
                 "\(Self.names(nodes)) have different images of this name: use a new tag, or remove the outdated one"
             case .nothing where !offers.isEmpty:
-                "the image on \(Self.names(offers.map(\.node))) is not trusted: import it on a control plane, "
-                    + "or give that node the label \(ImagePeer.trustedLabel)"
+                "the image on \(Self.names(offers.map(\.node))) is not trusted: "
+                    + "import it on a control plane or a trusted worker"
             case .nothing, .first, .last: nil
             }
         self.state.withLock { $0.remark = remark }
