@@ -71,7 +71,7 @@ struct OwnedDirectory: Sendable {
         if case .cluster(let known, _) = try self.content() {
             marker.wasMade = known.wasMade
             // The API servers of local nodes may be running, and pass through by their group: see `ProcessJail`.
-            mode |= try FileStatus(self.path + "/.").permissions & 0o010
+            if try FileStatus(self.path + "/.").permissions & 0o077 == 0o010 { mode |= 0o010 }
         }
         try Files.makeDirectories(Files.parent(self.path))
         try Files.makeRestricted(self.path, mode: mode)
