@@ -67,7 +67,8 @@ struct AccountKeyTests {
     @Test(arguments: kinds)
     func keysOfOpenSSLSign(_ make: String, _ algorithm: String, _ family: String) async throws {
         try await self.withFolder { folder in
-            let (key, der) = (folder.appending(path: "key").path, folder.appending(path: "der").path)
+            let key = folder.appending(path: "key").path
+            let der = folder.appending(path: "der").path
             try await self.openssl(make.replacing("$", with: key))
             try await self.openssl("pkey -in \(key) -pubout -outform DER -out \(der)")
             try await self.openssl("dgst -sha256 -binary -out \(der).hash \(der)")
@@ -110,7 +111,8 @@ struct AccountKeyTests {
                 certificatePEM: try self.read(URL(filePath: path + ".crt")),
                 privateKeyPEM: key
             )
-            let (now, profile) = (SystemWallClock().now(), CertificateProfile(commonName: "jane", usages: [.client]))
+            let now = SystemWallClock().now()
+            let profile = CertificateProfile(commonName: "jane", usages: [.client])
             let issued = try authority.issue(profile, now: now)
             let request = try CertificateRequest(pem: try CertificateRequest.make(profile, privateKeyPEM: key))
             let signed = try authority.sign(request, usages: [.client], now: now, validity: .seconds(3600))
@@ -130,7 +132,8 @@ struct AccountKeyTests {
             let profile = CertificateProfile(commonName: "admin", usages: [.client])
             let pair = try authority.issue(profile, now: SystemWallClock().now())
             #expect(pair.privateKeyPEM.hasPrefix("-----BEGIN EC PRIVATE KEY-----\n"))
-            let (key, certificate) = (folder.appending(path: "key"), folder.appending(path: "crt"))
+            let key = folder.appending(path: "key")
+            let certificate = folder.appending(path: "crt")
             try Data(pair.privateKeyPEM.utf8).write(to: key)
             try Data(pair.certificatePEM.utf8).write(to: certificate)
             let own = try await self.openssl("pkey -in \(key.path) -pubout")
@@ -142,7 +145,8 @@ struct AccountKeyTests {
     /// The signature of an RSA key in openssl's eyes.
     private func verify(_ token: String, der: String, _ folder: URL) async throws {
         let parts = token.split(separator: ".")
-        let (signed, signature) = (folder.appending(path: "signed"), folder.appending(path: "signature"))
+        let signed = folder.appending(path: "signed")
+        let signature = folder.appending(path: "signature")
         try Data("\(parts[0]).\(parts[1])".utf8).write(to: signed)
         try Self.bytes(parts[2]).write(to: signature)
         let text = try await self.openssl(

@@ -58,7 +58,8 @@ import Testing
                 let node = number == 3 ? "n2" : "n1"
                 #expect(try await server.send("POST", path, Self.pod("p\(number)", on: node)).status == 201)
             }
-            var (names, token) = ([String](), "")
+            var names = [String]()
+            var token = ""
             repeat {
                 let query = "fieldSelector=spec.nodeName%3Dn1&limit=2\(token.isEmpty ? "" : "&continue=\(token)")"
                 let list = try await server.send("GET", "/api/v1/pods?\(query)").json

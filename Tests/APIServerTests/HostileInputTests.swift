@@ -100,13 +100,15 @@ struct HostileInputTests {
 
     /// An envelope without a kind, whose field 2 is the object. Its length is a varint, padded to three bytes.
     private static func enveloped(_ object: Message) -> [UInt8] {
-        let (bytes, more) = (object.protobuf(), 128)
+        let bytes = object.protobuf()
+        let more = 128
         let length = [bytes.count & 127 | more, bytes.count >> 7 & 127 | more, bytes.count >> 14].map { UInt8($0) }
         return Array("k8s\0".utf8) + [0x12] + length + bytes
     }
 
     @Test func aLongKeyIsNotRepeatedForEveryValueBelowIt() async throws {
-        let (key, many) = (String(repeating: "k", count: 100_000), 3000)
+        let key = String(repeating: "k", count: 100_000)
+        let many = 3000
         var parser = JSONParser(Array(#"{"\#(key)":{\#(String(repeating: #""a":1,"#, count: many))"b":1}}"#.utf8))
         _ = try parser.parse()
         #expect(parser.duplicates.count == 100 && parser.duplicates.allSatisfy { $0.utf8.count < 2000 })
@@ -131,7 +133,8 @@ struct HostileInputTests {
     @Test func anInvalidLabelIsNotCopiedIntoAffinityTerms() {
         var pod = CoreV1.Pod { $0.metadata.labels = ["long": String(repeating: "v", count: 64), "short": "v"] }
         let term = CoreV1.PodAffinityTerm {
-            ($0.labelSelector, $0.matchLabelKeys) = (MetaV1.LabelSelector(), ["long", "short"])
+            $0.labelSelector = MetaV1.LabelSelector()
+            $0.matchLabelKeys = ["long", "short"]
         }
         pod.spec.affinity = CoreV1.Affinity {
             $0.podAffinity = CoreV1.PodAffinity { $0.requiredDuringSchedulingIgnoredDuringExecution = [term] }

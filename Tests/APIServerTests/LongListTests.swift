@@ -99,7 +99,8 @@ struct LongListTests {
                 let yaml = try await server.send("GET", path, headers: ["accept": "application/yaml" + form])
                 #expect((yaml.headers.first("content-length") == nil) == isStreamed, "\(query)")
                 // The age in a table goes on between the two requests.
-                let (age, expected) = (/- \d+s\n/, YAMLWriter.text(json.json))
+                let age = /- \d+s\n/
+                let expected = YAMLWriter.text(json.json)
                 let isEqual = yaml.text.replacing(age, with: "") == expected.replacing(age, with: "")
                 #expect(isEqual, "\(query)")
             }

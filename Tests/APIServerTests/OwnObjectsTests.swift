@@ -9,7 +9,8 @@ import Wire
 
 /// The objects that every cluster has, after somebody deleted or changed them.
 struct OwnObjectsTests {
-    private static let (start, end) = (Array("/registry/".utf8), Array("/registry0".utf8))
+    private static let start = Array("/registry/".utf8)
+    private static let end = Array("/registry0".utf8)
 
     private static func keys(_ store: MemoryStore) async throws -> Set<[UInt8]> {
         let page = try await store.list(start: Self.start, end: Self.end, limit: 0, revision: 0)

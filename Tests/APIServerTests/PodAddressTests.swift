@@ -13,20 +13,34 @@ struct PodAddressTests {
     /// Everything that nodes must not see says "private".
     private static func pod(_ name: String) -> [UInt8] {
         var pod = CoreV1.Pod()
-        (pod.metadata.namespace, pod.metadata.name, pod.metadata.labels) = ("default", name, ["app": "web"])
+        pod.metadata.namespace = "default"
+        pod.metadata.name = name
+        pod.metadata.labels = ["app": "web"]
         pod.metadata.annotations = ["note": "private"]
-        (pod.spec.nodeName, pod.spec.serviceAccountName) = ("worker", "private")
+        pod.spec.nodeName = "worker"
+        pod.spec.serviceAccountName = "private"
         pod.spec.containers = [
             CoreV1.Container {
-                ($0.name, $0.image, $0.args) = (
-                    "private", "private", ["private", String(repeating: "x", count: 64_000)]
-                )
-                $0.ports = [CoreV1.ContainerPort { ($0.name, $0.containerPort) = ("http-port", 8080) }]
+                $0.name = "private"
+                $0.image = "private"
+                $0.args = ["private", String(repeating: "x", count: 64_000)]
+                $0.ports = [
+                    CoreV1.ContainerPort {
+                        $0.name = "http-port"
+                        $0.containerPort = 8080
+                    }
+                ]
             }
         ]
-        (pod.status.phase, pod.status.podIP, pod.status.message) = ("Running", "10.244.1.2", "private")
+        pod.status.phase = "Running"
+        pod.status.podIP = "10.244.1.2"
+        pod.status.message = "private"
         pod.status.conditions = [
-            CoreV1.PodCondition { ($0.type, $0.status, $0.message) = ("Ready", "True", "private") }
+            CoreV1.PodCondition {
+                $0.type = "Ready"
+                $0.status = "True"
+                $0.message = "private"
+            }
         ]
         return ObjectEnvelope(pod.underlying).bytes()
     }

@@ -158,7 +158,8 @@ struct ReadCostTests {
         let pod = #""nodeName":"n","containers":[{"name":"a","image":"i","args":["x"]},{"name":"b"}]"#
         let spec = #"{"replicas":2,"cronSpec":"<*>",\#(pod),"template":{"spec":{\#(pod)}}}"#
         let stored = try await self.put("a", app: "a", spec: spec, at: path)
-        let (codec, now) = (try self.call(path).codec, self.clock.now())
+        let codec = try self.call(path).codec
+        let now = self.clock.now()
         let table = codec.definition.table(include, now: now)
         let row = try #require(codec.row(of: stored, in: table)).text(at: now)
         let expected = table.row(try codec.decode(stored))
@@ -183,7 +184,8 @@ struct ReadCostTests {
     }
 
     @Test func theCacheStaysWithinItsLimit() throws {
-        let (cache, definition) = (ListCache(bytesMax: 90_000), try self.call(Self.tabs).definition)
+        let cache = ListCache(bytesMax: 90_000)
+        let definition = try self.call(Self.tabs).definition
         func kept(_ field: String) -> Int {
             let section: ListCache.Section<Int> = cache.section(.field(field), of: definition)
             return (UInt8(0)..<10).count { number in
@@ -236,7 +238,8 @@ private final class CountingStore: StoreLayer {
     ) async throws -> Int64? {
         let page = try await self.base.list(start: start, end: end, limit: 0, revision: revision)
         for stored in page.values {
-            let (key, value) = (stored.key, stored.value)
+            let key = stored.key
+            let value = stored.value
             if isSkipped(key.span, stored.modRevision) { continue }
             self.loaded.wrappingAdd(1, ordering: .relaxed)
             guard body(key.span, value.span, stored.modRevision) else { break }

@@ -11,10 +11,8 @@ enum SigningRequestPEM {
     /// What was asked for with another key than the one that has signed.
     static func forged(commonName: String) throws -> String {
         let key = Certificate.PrivateKey(P256.Signing.PrivateKey())
-        let (honest, other) = (
-            try Self.request(commonName, key),
-            try Self.request(commonName, Certificate.PrivateKey(P256.Signing.PrivateKey()))
-        )
+        let honest = try Self.request(commonName, key)
+        let other = try Self.request(commonName, Certificate.PrivateKey(P256.Signing.PrivateKey()))
         return try CertificateSigningRequest(
             version: .v1,
             subject: honest.subject,

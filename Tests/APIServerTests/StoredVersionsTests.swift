@@ -71,12 +71,14 @@ struct StoredVersionsTests {
             {"metadata":{"name":"old","namespace":"default","uid":"1"},
              "spec":{"devices":{"requests":[{"name":"r","deviceClassName":"c","allocationMode":"All"}]}}}
             """
-        let (key, features) = ("resourceclaims/default/old", try FeatureGates(parsing: gates))
+        let key = "resourceclaims/default/old"
+        let features = try FeatureGates(parsing: gates)
         try await self.put(key, self.stored(ResourceV1beta1.ResourceClaim.schema, as: "resource.k8s.io/v1beta1", claim))
         try await TestServer.run(store: self.store) {
             $0.features = features
         } _: { server in
-            let (path, patch) = ("namespaces/default/resourceclaims/old", #"{"metadata":{"labels":{"a":"b"}}}"#)
+            let path = "namespaces/default/resourceclaims/old"
+            let patch = #"{"metadata":{"labels":{"a":"b"}}}"#
             let headers: HTTPHeaders = ["content-type": "application/merge-patch+json"]
             let stable = try await server.send("PATCH", "/apis/resource.k8s.io/v1/\(path)", patch, headers: headers)
             #expect(stable["spec"]?["devices"]?["requests"]?.array?.first?["exactly"]?["deviceClassName"] == "c")

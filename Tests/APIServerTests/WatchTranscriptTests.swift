@@ -171,7 +171,8 @@ private final class WatchingClient: ResponseStream {
     func write(_ bytes: ByteBuffer) async throws {
         try await self.gate.withLock { $0 }?.pass()
         let event = try JSONParser.parse(Array(bytes.readableBytesView))
-        let (type, object) = (event["type"]?.string ?? "", event["object"]?.encoded ?? [])
+        let type = event["type"]?.string ?? ""
+        let object = event["object"]?.encoded ?? []
         guard type != "ERROR" else {
             let status = try MetaV1.Status(json: object)
             return self.note("ERROR \(status.code) \(status.reason)")

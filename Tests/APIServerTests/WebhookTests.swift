@@ -211,7 +211,8 @@ struct WebhookTests {
                     user: Kubeconfig.User(token: "t")
                 ).yaml()
             }
-            let (tokens, decisions) = (try kubeconfig("/tokens"), try kubeconfig("/decide"))
+            let tokens = try kubeconfig("/tokens")
+            let decisions = try kubeconfig("/decide")
             try await TestServer.run {
                 $0.tokenWebhook = tokens
                 $0.authorizationWebhooks = [AuthorizationWebhook(kubeconfig: decisions)]

@@ -53,7 +53,8 @@ private struct SimulatedLink {
         let eligible: Set = station.isEligible ? [Self.address] : []
         let outcome = station.election.pass(eligible: eligible, heard: station.inbox, now: now)
         station.inbox = []
-        (station.holds, station.announces) = (outcome.held[Self.address] != nil, outcome.held[Self.address] == true)
+        station.holds = outcome.held[Self.address] != nil
+        station.announces = outcome.held[Self.address] == true
         self.stations[place] = station
         return station.isConnected ? outcome.heartbeat.frames : []
     }

@@ -21,7 +21,8 @@ struct PortUsageTests {
 
     @Test func aServerKeepsItsPortWhileItRestarts() {
         var usage = PortUsage(after: [:], now: Instant(nanosecondsSinceEpoch: 0))
-        let (start, wanted) = (Instant(nanosecondsSinceEpoch: 0), ["22/TCP", "22/UDP"] as Set)
+        let start = Instant(nanosecondsSinceEpoch: 0)
+        let wanted = ["22/TCP", "22/UDP"] as Set
         #expect(usage.answer(for: wanted, listening: ["22/TCP"], now: start) == ["22/TCP": false, "22/UDP": true])
         #expect(usage.answer(for: wanted, listening: [], now: start + .seconds(5))["22/TCP"] == false)
         #expect(usage.answer(for: wanted, listening: [], now: start + PortUsage.holdTime)["22/TCP"] == true)

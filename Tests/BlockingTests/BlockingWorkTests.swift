@@ -23,7 +23,7 @@ import Testing
     private func pod(_ name: String) -> BlockingWork.Pod { BlockingWork.Pod(uid: name, namespace: "n", name: name) }
 
     private func measure(_ name: String) async -> (any Error)? {
-        await BlockingWork.attempt("measure", "/share", for: self.pod(name), patience: .seconds(1)) {
+        await BlockingWork.attempt("measure", "/share", for: self.pod(name), timeout: .seconds(1)) {
             do {
                 try await BlockingWork.run { self.share.call() }
                 return nil

@@ -7,7 +7,8 @@ struct OracleTests {
     /// `chains.jsonl.xz` is the output of `go run . chains 1 1000` in `Oracle`, with Go 1.26.3. `make compare-x509`
     /// names a file with new cases instead.
     @Test func verdictsAreThoseOfGo() throws {
-        let (process, output) = (Process(), Pipe())
+        let process = Process()
+        let output = Pipe()
         let recorded = Repository.root.appending(path: "Tests/CertificatesTests/chains.jsonl.xz")
         let path = ProcessInfo.processInfo.environment["MARTLET_X509_CASES"] ?? recorded.path
         process.executableURL = URL(filePath: "/usr/bin/xz")

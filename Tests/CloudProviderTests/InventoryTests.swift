@@ -18,9 +18,22 @@ struct InventoryTests {
     private static func request(_ name: String = "x") -> CloudV1.EnsureLoadBalancerRequest {
         CloudV1.EnsureLoadBalancerRequest {
             $0.loadBalancer.name = name
-            $0.loadBalancer.ports = [CloudV1.Port { ($0.protocol, $0.port, $0.nodePort) = ("TCP", 80, 30080) }]
+            $0.loadBalancer.ports = [
+                CloudV1.Port {
+                    $0.protocol = "TCP"
+                    $0.port = 80
+                    $0.nodePort = 30080
+                }
+            ]
             $0.nodes = ["10.0.0.1", "10.0.0.2", "10.0.0.3"].map { ip in
-                CloudV1.Node { $0.addresses = [CloudV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", ip) }] }
+                CloudV1.Node {
+                    $0.addresses = [
+                        CloudV1.NodeAddress {
+                            $0.type = "InternalIP"
+                            $0.address = ip
+                        }
+                    ]
+                }
             }
         }
     }
@@ -34,10 +47,20 @@ struct InventoryTests {
         let first = try inventory.machine(of: CloudV1.Node { $0.name = "a" }).instance
         #expect(first.providerId == "bare://a" && first.zone == "z" && first.labels == ["rack": "7"])
         #expect(first.addresses.map(\.address) == ["10.0.0.1", "192.0.2.1", "a"])
-        let second = try inventory.machine(of: CloudV1.Node { ($0.name, $0.providerId) = ("a", "bare://b") })
+        let second = try inventory.machine(
+            of: CloudV1.Node {
+                $0.name = "a"
+                $0.providerId = "bare://b"
+            }
+        )
         #expect(second.instance.state == .instanceStateGone)
         #expect(throws: GRPCStatus.self) {
-            try inventory.machine(of: CloudV1.Node { ($0.name, $0.providerId) = ("b", "else://b") })
+            try inventory.machine(
+                of: CloudV1.Node {
+                    $0.name = "b"
+                    $0.providerId = "else://b"
+                }
+            )
         }
     }
 
@@ -83,14 +106,16 @@ struct InventoryTests {
             balancer.loadBalancerIp = wanted
             #expect(address() == given)
         }
-        (balancer.name, balancer.loadBalancerIp) = ("other", "")
+        balancer.name = "other"
+        balancer.loadBalancerIp = ""
         #expect(address() == "192.0.2.9")
     }
 
     @Test func connectionsGoRoundTheHealthyNodes() throws {
         var request = Self.request()
         request.loadBalancer.sourceRanges = ["198.51.100.0/24"]
-        let (plan, client) = (try Self.plan(request, at: "192.0.2.8"), "198.51.100.7")
+        let plan = try Self.plan(request, at: "192.0.2.8")
+        let client = "198.51.100.7"
         #expect(plan.nodes(for: client, turn: 1, unhealthy: []) == ["10.0.0.2", "10.0.0.3", "10.0.0.1"])
         #expect(plan.nodes(for: client, turn: 2, unhealthy: ["10.0.0.1"]) == ["10.0.0.2", "10.0.0.3"])
         #expect(plan.nodes(for: client, turn: 2, unhealthy: Set(plan.nodes)) == [])

@@ -370,7 +370,8 @@ struct ClusterIdentityTests {
     @Test func filesOfAComponentAreReadAnew() throws {
         let directory = FileManager.default.temporaryDirectory.appending(path: "martlet-\(UUID().uuidString)").path
         defer { try? FileManager.default.removeItem(atPath: directory) }
-        let (certificate, key) = ("\(directory)/tls.crt", "\(directory)/tls.key")
+        let certificate = "\(directory)/tls.crt"
+        let key = "\(directory)/tls.key"
         let authority = try CertificateAuthority(commonName: "test", now: Self.start)
         let pairs = try ["a", "b"].map { name in
             try authority.issue(CertificateProfile(commonName: name, usages: [.client]), now: Self.start)

@@ -27,7 +27,9 @@ struct GuideTests {
     }
 
     private static func blocks(of page: String) throws -> [Block] {
-        var (blocks, isInside, section) = ([Block](), false, "")
+        var blocks = [Block]()
+        var isInside = false
+        var section = ""
         for line in try Self.text("\(Self.guide)/\(page).md").components(separatedBy: "\n") {
             if line.hasPrefix("```") {
                 if !isInside { blocks.append(Block(language: String(line.dropFirst(3)), section: section)) }

@@ -73,7 +73,8 @@ struct CommandTests {
     }
 
     @Test func whatCannotBeReadIsOneErrorAmongOthers() {
-        let (first, second) = (CommandError("a"), CommandError("b"))
+        let first = CommandError("a")
+        let second = CommandError("b")
         #expect(CommandError.describe(CommandFailures([CommandFailures([first])])) == "error: a")
         #expect(CommandError.describe(CommandFailures([CommandFailures([first, second])])) == "a\nb")
         #expect(CommandError.describe(CommandFailures([CommandFailures([first, second]), first])) == "[a, b]\na")

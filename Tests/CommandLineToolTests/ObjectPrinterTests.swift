@@ -87,7 +87,8 @@ struct ObjectPrinterTests {
         let list: JSONValue = [
             "kind": "ConfigMapList", "items": [["metadata": ["name": "a", "managedFields": [["manager": "x"]]]]],
         ]
-        var (printer, other) = (ObjectPrinter(format: .yaml), ObjectPrinter(format: .yaml))
+        var printer = ObjectPrinter(format: .yaml)
+        var other = ObjectPrinter(format: .yaml)
         let text = try printer.text(maps.objects(in: list)[0])
         #expect(text == "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n")
         #expect(

@@ -15,14 +15,19 @@ struct PodRankTests {
             $0.spec.nodeName = "node"
             $0.status.phase = "Running"
             $0.status.conditions = [
-                CoreV1.PodCondition { ($0.type, $0.status, $0.lastTransitionTime) = ("Ready", "True", time(second)) }
+                CoreV1.PodCondition {
+                    $0.type = "Ready"
+                    $0.status = "True"
+                    $0.lastTransitionTime = time(second)
+                }
             ]
         }
     }
 
     /// Just after a rollout the pods of the old revision have been ready for longest.
     @Test func aTerminatingPodIsTheLastToAttachTo() {
-        let (old, new) = (Self.pod(readySince: 10, deletedAt: 50), Self.pod(readySince: 20))
+        let old = Self.pod(readySince: 10, deletedAt: 50)
+        let new = Self.pod(readySince: 20)
         #expect(PodRank(old, for: .attaching) < PodRank(new, for: .attaching))
         #expect(PodRank(old, for: .logs) > PodRank(new, for: .logs))
         #expect(PodRank(old, for: .attaching) < PodRank(Self.pod(readySince: 20, deletedAt: 60), for: .attaching))

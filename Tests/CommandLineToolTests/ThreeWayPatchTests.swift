@@ -7,7 +7,8 @@ import Testing
 
 @Suite struct ThreeWayPatchTests {
     private func merge(_ live: String, _ last: String?, _ modified: String) throws -> JSONValue {
-        let (live, schema) = (try JSONParser.parse(live), AppsV1.Deployment.schema)
+        let live = try JSONParser.parse(live)
+        let schema = AppsV1.Deployment.schema
         let patch = try ThreeWayPatch(
             last: JSONParser.parse(last ?? "null"),
             modified: JSONParser.parse(modified),

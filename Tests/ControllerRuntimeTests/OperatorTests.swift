@@ -87,10 +87,12 @@ struct OperatorTests {
                 }
             }
             var lease = CoordinationV1.Lease(metadata: .init(name: "websites", namespace: "default"))
-            (lease.spec.holderIdentity, lease.spec.leaseDurationSeconds) = ("another", 3600)
+            lease.spec.holderIdentity = "another"
+            lease.spec.leaseDurationSeconds = 3600
             try await server.client.create(lease)
             var websites = Main.websites
-            (websites.client, websites.monitoringPort) = (server.client, UInt16(port))
+            websites.client = server.client
+            websites.monitoringPort = UInt16(port)
             websites.additionalMetrics = { "visitors_total 3\n" }
             let group = ServiceGroup(services: [websites], logger: websites.logger)
             async let running: Void = group.run()

@@ -20,14 +20,16 @@ struct AccountTokenTests {
         )
         simulation.create(
             CoreV1.ServiceAccount {
-                ($0.metadata.namespace, $0.metadata.name) = ("ns", "bot")
+                $0.metadata.namespace = "ns"
+                $0.metadata.name = "bot"
                 $0.secrets = ["idle", "mounted", "used"].map { name in CoreV1.ObjectReference { $0.name = name } }
             }
         )
         for name in Self.names {
             simulation.create(
                 CoreV1.Secret {
-                    ($0.metadata.namespace, $0.metadata.name) = ("ns", name)
+                    $0.metadata.namespace = "ns"
+                    $0.metadata.name = name
                     $0.type = "kubernetes.io/service-account-token"
                     $0.metadata.annotations = ["kubernetes.io/service-account.name": "bot"]
                     if name == "used" { $0.metadata.labels = ["kubernetes.io/legacy-token-last-used": "2024-06-01"] }
@@ -36,7 +38,8 @@ struct AccountTokenTests {
         }
         simulation.create(
             CoreV1.Pod {
-                ($0.metadata.namespace, $0.metadata.name) = ("ns", "p")
+                $0.metadata.namespace = "ns"
+                $0.metadata.name = "p"
                 $0.spec.volumes = [CoreV1.Volume { $0.volumeSource.secret = .init { $0.secretName = "mounted" } }]
             }
         )

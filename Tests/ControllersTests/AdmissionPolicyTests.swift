@@ -68,7 +68,10 @@ struct AdmissionPolicyTests {
             "object.width < params.width && 'a' in object.metadata.labels", "object.witdh < 10", "params.witdh < 10",
         ]
         var policy = Self.policy(expressions, resources: ["boxes"])
-        policy.spec.paramKind = AdmissionRegistrationV1.ParamKind { ($0.apiVersion, $0.kind) = ("apps/v1", "Box") }
+        policy.spec.paramKind = AdmissionRegistrationV1.ParamKind {
+            $0.apiVersion = "apps/v1"
+            $0.kind = "Box"
+        }
         simulation.create(policy)
         simulation.settle()
         let status = simulation.world.list(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self).first?.status

@@ -21,10 +21,19 @@ struct BalancerAddressTests {
     private mutating func addNode(_ number: Int, ports: [String: Bool]) {
         self.cluster.create(
             CoreV1.Node {
-                ($0.metadata.name, $0.metadata.labels[NodeTrust.label]) = ("n\(number)", "")
-                $0.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = ("Ready", "True") }]
+                $0.metadata.name = "n\(number)"
+                $0.metadata.labels[NodeTrust.label] = ""
+                $0.status.conditions = [
+                    CoreV1.NodeCondition {
+                        $0.type = "Ready"
+                        $0.status = "True"
+                    }
+                ]
                 $0.status.addresses = ["192.0.2.\(number)", "2001:db8::\(number)"].map { address in
-                    CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", address) }
+                    CoreV1.NodeAddress {
+                        $0.type = "InternalIP"
+                        $0.address = address
+                    }
                 }
                 $0.balancerPorts = ports
             }
@@ -33,9 +42,16 @@ struct BalancerAddressTests {
 
     private mutating func add(_ name: String, port: Int32 = 80, _ change: (inout CoreV1.Service) -> Void = { _ in }) {
         var service = CoreV1.Service {
-            ($0.metadata.namespace, $0.metadata.name) = ("default", name)
-            ($0.spec.type, $0.spec.ipFamilies) = ("LoadBalancer", ["IPv4"])
-            $0.spec.ports = [CoreV1.ServicePort { ($0.protocol, $0.port) = ("TCP", port) }]
+            $0.metadata.namespace = "default"
+            $0.metadata.name = name
+            $0.spec.type = "LoadBalancer"
+            $0.spec.ipFamilies = ["IPv4"]
+            $0.spec.ports = [
+                CoreV1.ServicePort {
+                    $0.protocol = "TCP"
+                    $0.port = port
+                }
+            ]
         }
         change(&service)
         self.cluster.advance(by: .seconds(1))
@@ -58,7 +74,8 @@ struct BalancerAddressTests {
         self.cluster = Simulation([BalancerAddressController(.nodes, ingressRecord: key)])
         self.cluster.create(
             CoreV1.ConfigMap {
-                ($0.metadata.namespace, $0.metadata.name) = (key.namespace, key.name)
+                $0.metadata.namespace = key.namespace
+                $0.metadata.name = key.name
                 $0.data = ["ports": "80/TCP,443/TCP"]
             }
         )
@@ -132,12 +149,20 @@ struct BalancerAddressTests {
         self.cluster.delete(CoreV1.Service.resource, Self.key("web"))
         #expect(self.state("old") == "192.0.2.1")
         self.add("high", port: 30000)
-        self.add("plain") { ($0.spec.type, $0.spec.ports[0].nodePort) = ("NodePort", 30000) }
+        self.add("plain") {
+            $0.spec.type = "NodePort"
+            $0.spec.ports[0].nodePort = 30000
+        }
         #expect(self.state("high") == "port 30000/TCP is in use by service default/plain as a node port")
-        let port = CoreV1.ContainerPort { ($0.hostPort, $0.protocol) = (80, "TCP") }
+        let port = CoreV1.ContainerPort {
+            $0.hostPort = 80
+            $0.protocol = "TCP"
+        }
         self.cluster.create(
             CoreV1.Pod {
-                ($0.metadata.namespace, $0.metadata.name, $0.spec.nodeName) = ("default", "edge", "n1")
+                $0.metadata.namespace = "default"
+                $0.metadata.name = "edge"
+                $0.spec.nodeName = "n1"
                 $0.spec.containers = [CoreV1.Container { $0.ports = [port] }]
             }
         )
@@ -153,9 +178,13 @@ struct BalancerAddressTests {
         )
         self.cluster.create(
             DiscoveryV1.EndpointSlice {
-                ($0.metadata.namespace, $0.metadata.labels) = ("default", ["kubernetes.io/service-name": "web"])
+                $0.metadata.namespace = "default"
+                $0.metadata.labels = ["kubernetes.io/service-name": "web"]
                 $0.endpoints = ["n1", "n2"].map { node in
-                    DiscoveryV1.Endpoint { ($0.nodeName, $0.conditions.ready) = (node, node == "n2") }
+                    DiscoveryV1.Endpoint {
+                        $0.nodeName = node
+                        $0.conditions.ready = node == "n2"
+                    }
                 }
             }
         )
@@ -204,7 +233,10 @@ struct BalancerAddressTests {
     ])
     mutating func annotationsNameAddresses(key: String, value: String, state: String) throws {
         try self.use(pool: "192.0.2.8/30", "2001:db8:1::8/126")
-        self.add("web") { ($0.metadata.annotations[key], $0.spec.ipFamilies) = (value, ["IPv4", "IPv6"]) }
+        self.add("web") {
+            $0.metadata.annotations[key] = value
+            $0.spec.ipFamilies = ["IPv4", "IPv6"]
+        }
         #expect(self.state("web").hasSuffix(state))
     }
 
@@ -212,9 +244,18 @@ struct BalancerAddressTests {
 
     @Test mutating func servicesWithOneKeyShareAnAddressWhileTheirPortsDiffer() throws {
         try self.use(pool: "192.0.2.8/30")
-        self.add("tcp") { ($0.metadata.annotations, $0.spec.loadBalancerIP) = (Self.sharing, "192.0.2.10") }
-        self.add("udp") { ($0.metadata.annotations, $0.spec.ports[0].protocol) = (Self.sharing, "UDP") }
-        self.add("same") { ($0.metadata.annotations, $0.spec.loadBalancerIP) = (Self.sharing, "192.0.2.10") }
+        self.add("tcp") {
+            $0.metadata.annotations = Self.sharing
+            $0.spec.loadBalancerIP = "192.0.2.10"
+        }
+        self.add("udp") {
+            $0.metadata.annotations = Self.sharing
+            $0.spec.ports[0].protocol = "UDP"
+        }
+        self.add("same") {
+            $0.metadata.annotations = Self.sharing
+            $0.spec.loadBalancerIP = "192.0.2.10"
+        }
         self.add("keyless", port: 81) { $0.spec.loadBalancerIP = "192.0.2.10" }
         let inUse = "spec.loadBalancerIP: 192.0.2.10 is in use by service default/tcp"
         #expect([self.state("same"), self.state("keyless")] == ["\(inUse), which has port 80/TCP too", inUse])
@@ -230,7 +271,10 @@ struct BalancerAddressTests {
     ])
     mutating func servicesWithoutAKeyShareAnAddressThatBothName(namespace: String, key: String, isShared: Bool) throws {
         try self.use(pool: "192.0.2.8/30")
-        self.add("first") { ($0.metadata.namespace, $0.metadata.annotations[key]) = (namespace, "192.0.2.9") }
+        self.add("first") {
+            $0.metadata.namespace = namespace
+            $0.metadata.annotations[key] = "192.0.2.9"
+        }
         self.add("web", port: 81) { $0.metadata.annotations[key] = "192.0.2.9" }
         #expect((self.state("web") == "192.0.2.9") == isShared)
     }
@@ -238,8 +282,14 @@ struct BalancerAddressTests {
     @Test(arguments: ["port", "key", "policy"])
     mutating func theServiceThatChangesLeavesASharedAddressEvenIfItIsOlder(change: String) throws {
         try self.use(pool: "192.0.2.8/30")
-        self.add("old", port: 81) { ($0.metadata.annotations, $0.spec.selector) = (Self.sharing, ["app": "old"]) }
-        self.add("web") { ($0.metadata.annotations, $0.spec.externalTrafficPolicy) = (Self.sharing, "Local") }
+        self.add("old", port: 81) {
+            $0.metadata.annotations = Self.sharing
+            $0.spec.selector = ["app": "old"]
+        }
+        self.add("web") {
+            $0.metadata.annotations = Self.sharing
+            $0.spec.externalTrafficPolicy = "Local"
+        }
         #expect([self.state("old"), self.state("web")] == ["192.0.2.8", "192.0.2.8"])
         self.cluster.change(CoreV1.Service.self, Self.key("old")) {
             switch change {
@@ -256,7 +306,8 @@ struct BalancerAddressTests {
         try self.use(pool: "192.0.2.8/30")
         for (name, port, app) in [("a", 1 as Int32, "dns"), ("b", 2, "dns"), ("c", 3, "web")] {
             self.add(name, port: port) {
-                ($0.metadata.annotations, $0.spec.selector) = (Self.sharing, ["app": app])
+                $0.metadata.annotations = Self.sharing
+                $0.spec.selector = ["app": app]
                 $0.spec.externalTrafficPolicy = "Local"
             }
         }

@@ -17,7 +17,11 @@ struct DeviceTaintTests {
     }
 
     private mutating func addPod(_ name: String, toleration: String = "") throws {
-        var pod = CoreV1.Pod { ($0.metadata.namespace, $0.metadata.name, $0.spec.nodeName) = ("ns", name, "n") }
+        var pod = CoreV1.Pod {
+            $0.metadata.namespace = "ns"
+            $0.metadata.name = name
+            $0.spec.nodeName = "n"
+        }
         pod.spec.resourceClaims = [CoreV1.PodResourceClaim { $0.resourceClaimName = name }]
         self.simulation.create(pod)
         let key = ObjectKey(pod.metadata)
@@ -26,16 +30,28 @@ struct DeviceTaintTests {
         let allocation = try ResourceV1.AllocationResult(json: Array(#"{"devices":{"results":[\#(result)]}}"#.utf8))
         self.simulation.create(ResourceV1.ResourceClaim { $0.metadata = pod.metadata })
         self.simulation.change(ResourceV1.ResourceClaim.self, key) {
-            ($0.status.allocation, $0.status.reservedFor) = (allocation, [consumer])
+            $0.status.allocation = allocation
+            $0.status.reservedFor = [consumer]
         }
     }
 
     private mutating func publish(tainted names: [String], generation: Int64) {
         let now = MetaV1.Time(self.simulation.now)
-        let taint = ResourceV1.DeviceTaint { ($0.key, $0.effect, $0.timeAdded) = ("k", .noExecute, now) }
+        let taint = ResourceV1.DeviceTaint {
+            $0.key = "k"
+            $0.effect = .noExecute
+            $0.timeAdded = now
+        }
         var slice = ResourceV1.ResourceSlice { $0.metadata.name = "s\(generation)" }
-        (slice.spec.driver, slice.spec.pool.name, slice.spec.pool.generation) = ("d", "p", generation)
-        slice.spec.devices = names.map { name in ResourceV1.Device { ($0.name, $0.taints) = (name, [taint]) } }
+        slice.spec.driver = "d"
+        slice.spec.pool.name = "p"
+        slice.spec.pool.generation = generation
+        slice.spec.devices = names.map { name in
+            ResourceV1.Device {
+                $0.name = name
+                $0.taints = [taint]
+            }
+        }
         self.simulation.create(slice)
     }
 
@@ -55,7 +71,10 @@ struct DeviceTaintTests {
 
     @Test mutating func aRuleIsTriedOutBeforeItEvicts() throws {
         for name in ["a", "b"] { try self.addPod(name) }
-        var rule = Rule { ($0.metadata.name, $0.spec.taint.effect) = ("r", .noneValue) }
+        var rule = Rule {
+            $0.metadata.name = "r"
+            $0.spec.taint.effect = .noneValue
+        }
         rule.spec.deviceSelector = ResourceV1beta2.DeviceTaintSelector { $0.device = "a" }
         self.simulation.create(rule)
         self.simulation.settle()

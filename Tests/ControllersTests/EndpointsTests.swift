@@ -102,7 +102,8 @@ struct EndpointsTests {
 
     @Test func eachFamilyOfAServiceHasItsSlices() throws {
         var simulation = self.simulation()
-        var (service, pod) = (self.service, self.pod("a"))
+        var service = self.service
+        var pod = self.pod("a")
         service.spec.ipFamilies = ["IPv6", "IPv4"]
         pod.status.podIPs = ["10.244.0.2", "fd00::2"].map { address in CoreV1.PodIP { $0.ip = address } }
         simulation.create(service)
@@ -144,7 +145,12 @@ struct EndpointsTests {
             simulation.change(CoreV1.Node.self, ObjectKey(name: name)) { node in
                 node.metadata.labels["topology.kubernetes.io/zone"] = name
                 node.status.allocatable["cpu"] = Resource.Quantity { $0.string = "\(cores)" }
-                node.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = ("Ready", "True") }]
+                node.status.conditions = [
+                    CoreV1.NodeCondition {
+                        $0.type = "Ready"
+                        $0.status = "True"
+                    }
+                ]
             }
         }
         simulation.settle()

@@ -78,8 +78,11 @@ struct ExtremeObjectTests {
         private mutating func measure(_ extremes: inout ExtremeObjects) {
             let replicas: Int32 = extremes.chance(0.5) ? 1 : .max
             self.simulation.scales[ObjectKey(namespace: "default", name: "web")] = AutoscalingV1.Scale {
-                ($0.metadata.namespace, $0.metadata.name) = ("default", "web")
-                ($0.spec.replicas, $0.status.replicas, $0.status.selector) = (replicas, replicas, "app=web")
+                $0.metadata.namespace = "default"
+                $0.metadata.name = "web"
+                $0.spec.replicas = replicas
+                $0.status.replicas = replicas
+                $0.status.selector = "app=web"
             }
             let items = self.simulation.world.list(CoreV1.Pod.self).map { pod -> JSONValue in
                 let usage: JSONValue = ["name": "c", "usage": ["cpu": extremes.chance(0.5) ? "0" : "9E"]]
@@ -90,7 +93,8 @@ struct ExtremeObjectTests {
         }
 
         private mutating func inform() {
-            let (world, now) = (self.simulation.world, self.simulation.now)
+            let world = self.simulation.world
+            let now = self.simulation.now
             for node in world.list(CoreV1.Node.self) { self.scheduler.nodeChanged(from: nil, to: node, now: now) }
             for budget in world.list(PolicyV1.PodDisruptionBudget.self) {
                 self.scheduler.budgetChanged(ObjectKey(budget.metadata), to: budget)

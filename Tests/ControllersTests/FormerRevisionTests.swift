@@ -26,7 +26,10 @@ struct FormerRevisionTests {
 
     private let template: CoreV1.PodTemplateSpec
     private let selector = MetaV1.LabelSelector { $0.matchLabels = ["a": "b"] }
-    private let metadata = MetaV1.ObjectMeta { ($0.namespace, $0.name) = ("default", "db") }
+    private let metadata = MetaV1.ObjectMeta {
+        $0.namespace = "default"
+        $0.name = "db"
+    }
 
     init() throws {
         var set = try AppsV1.StatefulSet(json: Array(Self.data.utf8))
@@ -38,7 +41,9 @@ struct FormerRevisionTests {
         var simulation = Simulation([StatefulSetController()])
         simulation.create(
             AppsV1.StatefulSet {
-                ($0.metadata, $0.spec.selector, $0.spec.template) = (self.metadata, self.selector, self.template)
+                $0.metadata = self.metadata
+                $0.spec.selector = self.selector
+                $0.spec.template = self.template
             }
         )
         simulation.settle()
@@ -52,13 +57,18 @@ struct FormerRevisionTests {
         simulation.create(CoreV1.Node { $0.metadata.name = "node" })
         simulation.create(
             AppsV1.ControllerRevision {
-                ($0.metadata.namespace, $0.metadata.name) = ("default", "db-\(Self.hash)")
-                ($0.metadata.labels, $0.data.raw, $0.revision) = (["a": "b"], Array(Self.data.utf8), 1)
+                $0.metadata.namespace = "default"
+                $0.metadata.name = "db-\(Self.hash)"
+                $0.metadata.labels = ["a": "b"]
+                $0.data.raw = Array(Self.data.utf8)
+                $0.revision = 1
             }
         )
         simulation.create(
             AppsV1.DaemonSet {
-                ($0.metadata, $0.spec.selector, $0.spec.template) = (self.metadata, self.selector, self.template)
+                $0.metadata = self.metadata
+                $0.spec.selector = self.selector
+                $0.spec.template = self.template
             }
         )
         simulation.settle()

@@ -30,8 +30,11 @@ struct HorizontalAutoscalingTests {
         ) throws {
             self.simulation = Simulation([HorizontalPodAutoscalerController(period: period)])
             self.simulation.scales[HorizontalAutoscalingTests.key] = AutoscalingV1.Scale {
-                ($0.metadata.namespace, $0.metadata.name) = ("default", "web")
-                ($0.spec.replicas, $0.status.replicas, $0.status.selector) = (replicas, replicas, "app=web")
+                $0.metadata.namespace = "default"
+                $0.metadata.name = "web"
+                $0.spec.replicas = replicas
+                $0.status.replicas = replicas
+                $0.status.selector = "app=web"
             }
             for number in 0..<replicas {
                 let pod = """

@@ -173,7 +173,8 @@ struct JobTests {
         for name in (0..<1000).map({ "work-\($0)" }) {
             simulation.create(
                 self.job {
-                    ($0.metadata.name, $0.spec.backoffLimit) = (name, 0)
+                    $0.metadata.name = name
+                    $0.spec.backoffLimit = 0
                     $0.spec.selector?.matchLabels = ["job": name]
                     $0.spec.template.metadata.labels = ["job": name]
                 }

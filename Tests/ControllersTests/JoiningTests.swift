@@ -17,10 +17,15 @@ struct JoiningTests {
     private func signedWorld() throws -> World {
         var record = BootstrapToken.Record(try #require(BootstrapToken("abcdef.0123456789abcdef")))
         record.expiration = Self.now.secondsSinceEpoch + 60
-        var (world, secret, info) = (World(), CoreV1.Secret(), CoreV1.ConfigMap())
-        (secret.metadata.namespace, secret.metadata.name) = ("kube-system", "bootstrap-token-abcdef")
-        (secret.type, secret.data) = ("bootstrap.kubernetes.io/token", record.data)
-        (info.metadata.namespace, info.metadata.name) = ("kube-public", "cluster-info")
+        var world = World()
+        var secret = CoreV1.Secret()
+        var info = CoreV1.ConfigMap()
+        secret.metadata.namespace = "kube-system"
+        secret.metadata.name = "bootstrap-token-abcdef"
+        secret.type = "bootstrap.kubernetes.io/token"
+        secret.data = record.data
+        info.metadata.namespace = "kube-public"
+        info.metadata.name = "cluster-info"
         info.data = ["kubeconfig": "content", "jws-kubeconfig-abcdef": Self.signature]
         world.insert(secret, indexes: [.namespace])
         world.insert(info)
@@ -28,7 +33,8 @@ struct JoiningTests {
     }
 
     @Test(arguments: [(59, 0), (60, 1)]) func aTokenAndItsSignatureGoWhenItExpires(age: Int, writes: Int) throws {
-        let (world, now) = (try self.signedWorld(), Self.now + .seconds(age))
+        let world = try self.signedWorld()
+        let now = Self.now + .seconds(age)
         let signing = BootstrapSigner().reconcile(BootstrapSigner.clusterInfo, world, now: now)
         let secret = ObjectKey(namespace: "kube-system", name: "bootstrap-token-abcdef")
         let cleaning = TokenCleaner().reconcile(secret, world, now: now)
@@ -83,17 +89,31 @@ struct JoiningTests {
             node.status.addresses = addresses.map { address in CoreV1.NodeAddress { $0.address = address } }
             world.insert(node)
         }
-        world.insert(CoreV1.Service { ($0.metadata.namespace, $0.metadata.name) = ("default", "hook") })
-        var servers = CoreV1.Endpoints { ($0.metadata.namespace, $0.metadata.name) = ("default", "kubernetes") }
+        world.insert(
+            CoreV1.Service {
+                $0.metadata.namespace = "default"
+                $0.metadata.name = "hook"
+            }
+        )
+        var servers = CoreV1.Endpoints {
+            $0.metadata.namespace = "default"
+            $0.metadata.name = "kubernetes"
+        }
         servers.subsets = [CoreV1.EndpointSubset { $0.addresses = [CoreV1.EndpointAddress { $0.ip = "192.0.2.9" }] }]
         world.insert(servers)
-        world.insert(NetworkingV1.ServiceCIDR { ($0.metadata.name, $0.spec.cidrs) = ("more", ["10.32.0.0/24"]) })
+        world.insert(
+            NetworkingV1.ServiceCIDR {
+                $0.metadata.name = "more"
+                $0.spec.cidrs = ["10.32.0.0/24"]
+            }
+        )
         var profile = CertificateProfile(
             commonName: "system:node:\(asked.node)",
             organizations: ["system:nodes"],
             usages: [.server]
         )
-        (profile.dnsNames, profile.ipAddresses) = ([asked.dnsName ?? asked.node], [asked.ipAddress ?? asked.address])
+        profile.dnsNames = [asked.dnsName ?? asked.node]
+        profile.ipAddresses = [asked.ipAddress ?? asked.address]
         var request = CertificatesV1.CertificateSigningRequest { $0.metadata.name = "csr" }
         request.spec.request = Array(
             try CertificateRequest.make(profile, privateKeyPEM: CertificateRequest.makeKey()).utf8

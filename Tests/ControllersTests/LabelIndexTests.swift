@@ -11,7 +11,8 @@ struct LabelIndexTests {
         var world = World()
         for number in 0..<40 {
             let metadata = MetaV1.ObjectMeta {
-                ($0.namespace, $0.name) = (number < 20 ? "a" : "b", "n\(number)")
+                $0.namespace = number < 20 ? "a" : "b"
+                $0.name = "n\(number)"
                 $0.labels = ["all": "yes", "app": "\(number % 10)"]
             }
             world.insert(CoreV1.Pod { $0.metadata = metadata }, indexes: [LabelIndex.pods])

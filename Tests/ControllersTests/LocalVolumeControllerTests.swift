@@ -25,7 +25,12 @@ struct LocalVolumeControllerTests {
                 CoreV1.Node {
                     $0.metadata.name = name
                     $0.metadata.labels = [LocalCSIDriver.nodeKey: name]
-                    $0.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = ("Ready", "True") }]
+                    $0.status.conditions = [
+                        CoreV1.NodeCondition {
+                            $0.type = "Ready"
+                            $0.status = "True"
+                        }
+                    ]
                 }
             )
             for method in ["CreateVolume", "DeleteVolume"] { simulation.answer(method, on: name, with: .ok) }
@@ -42,7 +47,8 @@ struct LocalVolumeControllerTests {
 
     private static func claim(on node: String?, _ change: (inout Claim) -> Void = { _ in }) -> Claim {
         var claim = Claim {
-            ($0.metadata.namespace, $0.metadata.name) = ("default", "data")
+            $0.metadata.namespace = "default"
+            $0.metadata.name = "data"
             $0.metadata.annotations[VolumeAnnotation.selectedNode] = node
             $0.spec.accessModes = ["ReadWriteOnce"]
             $0.spec.resources.requests = ["storage": Resource.Quantity { $0.string = "1Gi" }]
@@ -97,7 +103,12 @@ struct LocalVolumeControllerTests {
     @Test(arguments: [false, true]) func theClassOfK3sIsServedUnlessItIsInstalled(isInstalled: Bool) {
         var simulation = Self.cluster()
         if isInstalled {
-            simulation.create(StorageV1.StorageClass { ($0.metadata.name, $0.provisioner) = ("local-path", "other") })
+            simulation.create(
+                StorageV1.StorageClass {
+                    $0.metadata.name = "local-path"
+                    $0.provisioner = "other"
+                }
+            )
         }
         simulation.create(Self.claim(on: "b") { $0.spec.storageClassName = "local-path" })
         simulation.settle()
@@ -108,7 +119,8 @@ struct LocalVolumeControllerTests {
     @Test func theClassOfK3sDoesNotPassAQuotaOnItsStandIn() {
         func quota(on name: String) -> CoreV1.ResourceQuota {
             CoreV1.ResourceQuota {
-                ($0.metadata.namespace, $0.metadata.name) = (Self.key.namespace, name)
+                $0.metadata.namespace = Self.key.namespace
+                $0.metadata.name = name
                 $0.spec.hard = ["\(name).storageclass.storage.k8s.io/persistentvolumeclaims": .init { $0.string = "1" }]
             }
         }
@@ -135,7 +147,12 @@ struct LocalVolumeControllerTests {
                 $0.volumeBindingMode = "Immediate"
                 $0.allowedTopologies = [
                     .init {
-                        $0.matchLabelExpressions = [.init { ($0.key, $0.values) = (LocalCSIDriver.nodeKey, [name]) }]
+                        $0.matchLabelExpressions = [
+                            .init {
+                                $0.key = LocalCSIDriver.nodeKey
+                                $0.values = [name]
+                            }
+                        ]
                     }
                 ]
             }
@@ -182,7 +199,10 @@ struct LocalVolumeControllerTests {
         simulation.answer("CreateVolume", on: "a", with: answer)
         simulation.create(
             Self.claim(on: "b") {
-                $0.spec.dataSource = .init { ($0.kind, $0.name) = ("PersistentVolumeClaim", "source") }
+                $0.spec.dataSource = .init {
+                    $0.kind = "PersistentVolumeClaim"
+                    $0.name = "source"
+                }
             }
         )
         simulation.settle()
@@ -213,7 +233,9 @@ struct LocalVolumeControllerTests {
         simulation.world.insert(Self.snapshot)
         simulation.world.insert(Self.content(of: owner))
         let source = CoreV1.TypedLocalObjectReference {
-            ($0.apiGroup, $0.kind, $0.name) = (SnapshotContract.group, "VolumeSnapshot", "s")
+            $0.apiGroup = SnapshotContract.group
+            $0.kind = "VolumeSnapshot"
+            $0.name = "s"
         }
         simulation.create(Self.claim(on: "b") { $0.spec.dataSource = source })
         simulation.settle()
@@ -260,7 +282,12 @@ struct LocalVolumeControllerTests {
     @Test func aClaimWithoutAClassGetsTheDefaultThatComesLater() {
         var simulation = Self.cluster()
         simulation.create(Self.claim(on: nil) { $0.spec.storageClassName = nil })
-        simulation.create(Self.claim(on: nil) { ($0.metadata.name, $0.spec.storageClassName) = ("static", "") })
+        simulation.create(
+            Self.claim(on: nil) {
+                $0.metadata.name = "static"
+                $0.spec.storageClassName = ""
+            }
+        )
         simulation.settle()
         simulation.change(StorageV1.StorageClass.self, ObjectKey(name: "standard")) {
             $0.metadata.annotations[VolumeAnnotation.defaultClass[0]] = "true"
@@ -276,9 +303,12 @@ struct LocalVolumeControllerTests {
             driver: String = LocalCSIDriver.name,
             versionOnServer: JSONValue = "1"
         ) -> Bool {
-            var (world, snapshot, content) = (World(), Self.snapshot, Self.content(of: owner))
+            var world = World()
+            var snapshot = Self.snapshot
+            var content = Self.content(of: owner)
             snapshot.metadata.deletionTimestamp = MetaV1.Time(Self.now)
-            (content.spec.deletionPolicy, content.spec.driver) = (policy, driver)
+            content.spec.deletionPolicy = policy
+            content.spec.driver = driver
             world.insert(snapshot)
             world.insert(content)
             var result = VolumeSnapshotController().reconcile(snapshot.key, world, now: Self.now)

@@ -74,7 +74,8 @@ struct NamespaceTests {
         var simulation = self.simulation()
         simulation.create(
             AppsV1.ReplicaSet {
-                ($0.metadata.namespace, $0.metadata.name) = ("team", "web")
+                $0.metadata.namespace = "team"
+                $0.metadata.name = "web"
                 $0.spec.selector = MetaV1.LabelSelector { $0.matchLabels = ["app": "web"] }
                 $0.spec.template.metadata.labels = ["app": "web"]
             }

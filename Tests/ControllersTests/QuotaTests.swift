@@ -162,7 +162,12 @@ struct QuotaTests {
     @Test func volumesStayWhileTheyAreBound() {
         var simulation = Simulation([VolumeProtectionController()])
         let key = ObjectKey(name: "v")
-        simulation.create(CoreV1.PersistentVolume { ($0.metadata.name, $0.status.phase) = ("v", "Bound") })
+        simulation.create(
+            CoreV1.PersistentVolume {
+                $0.metadata.name = "v"
+                $0.status.phase = "Bound"
+            }
+        )
         simulation.settle()
         simulation.delete(CoreV1.PersistentVolume.resource, key)
         simulation.settle()
@@ -177,7 +182,8 @@ struct QuotaTests {
         simulation.create(self.pod("a"))
         simulation.create(
             CoreV1.ResourceQuota {
-                ($0.metadata.namespace, $0.metadata.name) = ("ns", "q")
+                $0.metadata.namespace = "ns"
+                $0.metadata.name = "q"
                 $0.spec.hard["pods"] = Resource.Quantity(Quantity(1))
                 $0.spec.scopes = ["NotTerminating"]
             }

@@ -114,7 +114,9 @@ struct ReplicaSetTests {
         for (name, replicas) in [("a", 2), ("b", 3)] as [(String, Int32)] {
             simulation.create(
                 AppsV1.ReplicaSet {
-                    ($0.metadata.namespace, $0.metadata.name, $0.spec.replicas) = ("default", name, replicas)
+                    $0.metadata.namespace = "default"
+                    $0.metadata.name = name
+                    $0.spec.replicas = replicas
                     $0.spec.selector = MetaV1.LabelSelector { $0.matchLabels = ["app": "same"] }
                     $0.spec.template.metadata.labels = ["app": "same"]
                 }

@@ -10,7 +10,8 @@ struct ResourceClaimTests {
     private typealias Claim = ResourceV1.ResourceClaim
 
     private static let template = ResourceV1.ResourceClaimTemplate {
-        ($0.metadata.namespace, $0.metadata.name) = ("default", "one-gpu")
+        $0.metadata.namespace = "default"
+        $0.metadata.name = "one-gpu"
         $0.spec.metadata.labels = ["a": "b"]
         $0.spec.spec.devices.requests = [ResourceV1.DeviceRequest { $0.name = "gpu" }]
     }
@@ -23,7 +24,9 @@ struct ResourceClaimTests {
     private mutating func addPod(_ name: String, sharing claim: String? = nil, on node: String = "") {
         self.simulation.create(
             CoreV1.Pod {
-                ($0.metadata.namespace, $0.metadata.name, $0.spec.nodeName) = ("default", name, node)
+                $0.metadata.namespace = "default"
+                $0.metadata.name = name
+                $0.spec.nodeName = node
                 $0.spec.resourceClaims = [
                     CoreV1.PodResourceClaim {
                         $0.name = "gpu"
@@ -77,7 +80,12 @@ struct ResourceClaimTests {
     }
 
     @Test mutating func aSharedClaimIsAllocatedUntilItsLastPodIsGone() throws {
-        self.simulation.create(Claim { ($0.metadata.namespace, $0.metadata.name) = ("default", "shared") })
+        self.simulation.create(
+            Claim {
+                $0.metadata.namespace = "default"
+                $0.metadata.name = "shared"
+            }
+        )
         self.addPod("a", sharing: "shared")
         try self.allocate("shared", for: "a")
         self.addPod("b", sharing: "shared", on: "n1")

@@ -11,7 +11,10 @@ struct ServiceCIDRTests {
     private let start = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
 
     private func range(_ name: String, _ cidr: String) -> NetworkingV1.ServiceCIDR {
-        NetworkingV1.ServiceCIDR { ($0.metadata.name, $0.spec.cidrs) = (name, [cidr]) }
+        NetworkingV1.ServiceCIDR {
+            $0.metadata.name = name
+            $0.spec.cidrs = [cidr]
+        }
     }
 
     /// Returns the ServiceCIDR as the controller leaves it, while a Service has the address 10.1.0.7.

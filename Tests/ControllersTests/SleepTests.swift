@@ -14,23 +14,43 @@ struct SleepTests {
     private var replicas: Int32? { self.cluster.world.get(AppsV1.StatefulSet.self, Self.web)?.spec.replicas }
 
     init() {
-        let metadata = MetaV1.ObjectMeta { ($0.namespace, $0.name) = ("default", "web") }
+        let metadata = MetaV1.ObjectMeta {
+            $0.namespace = "default"
+            $0.name = "web"
+        }
         self.cluster.create(
-            CoreV1.Service { ($0.metadata, $0.spec.selector, $0.spec.clusterIP) = (metadata, ["a": "b"], "10.96.0.7") }
+            CoreV1.Service {
+                $0.metadata = metadata
+                $0.spec.selector = ["a": "b"]
+                $0.spec.clusterIP = "10.96.0.7"
+            }
         )
         self.cluster.create(
             AppsV1.StatefulSet {
-                ($0.metadata, $0.spec.replicas, $0.spec.template.metadata.labels) = (metadata, 3, ["a": "b"])
+                $0.metadata = metadata
+                $0.spec.replicas = 3
+                $0.spec.template.metadata.labels = ["a": "b"]
                 $0.metadata.annotations[Self.sleepAfter] = "1m"
             }
         )
-        let ready = CoreV1.NodeCondition { ($0.type, $0.status) = (.ready, .true) }
-        self.cluster.create(CoreV1.Node { ($0.metadata.name, $0.status.conditions) = ("n", [ready]) })
+        let ready = CoreV1.NodeCondition {
+            $0.type = .ready
+            $0.status = .true
+        }
+        self.cluster.create(
+            CoreV1.Node {
+                $0.metadata.name = "n"
+                $0.status.conditions = [ready]
+            }
+        )
         self.report("")
     }
 
     private mutating func report(_ text: String?, in namespace: String = "kube-node-lease") {
-        var lease = CoordinationV1.Lease { ($0.metadata.namespace, $0.metadata.name) = (namespace, "n") }
+        var lease = CoordinationV1.Lease {
+            $0.metadata.namespace = namespace
+            $0.metadata.name = "n"
+        }
         lease.metadata.annotations["martlet.io/services-in-use"] = text
         self.cluster.store(lease.underlying)
         self.cluster.settle()

@@ -230,8 +230,12 @@ struct StatefulSetTests {
     func maxUnavailablePodsAreReplacedTogether(policy: String, most: IntStr.IntOrString, replaced: [Int]) {
         var simulation = self.simulation(
             self.set {
-                ($0.spec.replicas, $0.spec.podManagementPolicy) = (5, .init(rawValue: policy))
-                $0.spec.updateStrategy.rollingUpdate = .init { ($0.partition, $0.maxUnavailable) = (1, most) }
+                $0.spec.replicas = 5
+                $0.spec.podManagementPolicy = .init(rawValue: policy)
+                $0.spec.updateStrategy.rollingUpdate = .init {
+                    $0.partition = 1
+                    $0.maxUnavailable = most
+                }
             }
         )
         simulation.run()
@@ -262,11 +266,13 @@ struct StatefulSetTests {
 
     @Test func aPendingPodGetsItsClaimAndLabelBack() {
         var simulation = self.simulation(whenScaled: "Retain", whenDeleted: "Retain")
-        let (pod, claim) = (
-            ObjectKey(namespace: "default", name: "db-1"), ObjectKey(namespace: "default", name: "data-db-1")
-        )
+        let pod = ObjectKey(namespace: "default", name: "db-1")
+        let claim = ObjectKey(namespace: "default", name: "data-db-1")
         let label = "statefulset.kubernetes.io/pod-name"
-        simulation.change(CoreV1.Pod.self, pod) { ($0.status.phase, $0.metadata.labels[label]) = ("Pending", nil) }
+        simulation.change(CoreV1.Pod.self, pod) {
+            $0.status.phase = "Pending"
+            $0.metadata.labels[label] = nil
+        }
         simulation.delete(CoreV1.PersistentVolumeClaim.resource, claim)
         simulation.settle()
         #expect(simulation.world.get(CoreV1.Pod.self, pod)?.metadata.labels[label] == "db-1")
@@ -277,7 +283,12 @@ struct StatefulSetTests {
     @Test func billionsOfRefusedPodsLeaveAStatus() {
         var simulation = Simulation([StatefulSetController()])
         simulation.admits = { object, _ in object.schema != CoreV1.Pod.schema }
-        simulation.create(self.set { ($0.spec.replicas, $0.spec.podManagementPolicy) = (.max, "Parallel") })
+        simulation.create(
+            self.set {
+                $0.spec.replicas = .max
+                $0.spec.podManagementPolicy = "Parallel"
+            }
+        )
         simulation.settle()
         #expect(simulation.world.get(AppsV1.StatefulSet.self, self.key)?.status.observedGeneration == 1)
     }

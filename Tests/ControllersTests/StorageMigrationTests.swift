@@ -15,7 +15,8 @@ struct StorageMigrationTests {
     private let widgets = GroupVersionResource(group: "example.com", version: "v2", resource: "widgets")
     private let migration = Migration {
         $0.metadata.name = "m"
-        ($0.spec.resource.group, $0.spec.resource.resource) = ("example.com", "widgets")
+        $0.spec.resource.group = "example.com"
+        $0.spec.resource.resource = "widgets"
     }
 
     private func page(_ versions: [String], next: String = "") -> JSONValue {
@@ -27,7 +28,9 @@ struct StorageMigrationTests {
 
     /// Runs a pass that began at version 10, and returns the paths of its requests below the resource's, and its end.
     private func pass(_ answers: [Inquiry.Answer]) throws -> (requests: [String], end: String?) {
-        var (migration, answers, paths) = (self.migration, answers[...], [String]())
+        var migration = self.migration
+        var answers = answers[...]
+        var paths = [String]()
         migration.status.resourceVersion = "10"
         let now = Instant(nanosecondsSinceEpoch: 0)
         var result = MigrationPass(migration: migration, resource: self.widgets, now: now).start()

@@ -115,7 +115,12 @@ struct VolumeAttachmentTests {
         var node = CoreV1.Node()
         node.metadata.name = "n1"
         node.status.volumesInUse = ["kubernetes.io/csi/d^h"]
-        node.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = (.ready, .true) }]
+        node.status.conditions = [
+            CoreV1.NodeCondition {
+                $0.type = .ready
+                $0.status = .true
+            }
+        ]
         simulation.create(node)
         self.run("one", on: "n1", &simulation)
         self.run("two", on: "n2", &simulation)
@@ -202,7 +207,12 @@ struct VolumeAttachmentTests {
         var simulation = self.simulation()
         self.run("one", on: "n1", &simulation)
         #expect(self.nodes(simulation) == ["n1"])
-        simulation.create(StorageV1.CSIDriver { ($0.metadata.name, $0.spec.attachRequired) = ("d", false) })
+        simulation.create(
+            StorageV1.CSIDriver {
+                $0.metadata.name = "d"
+                $0.spec.attachRequired = false
+            }
+        )
         simulation.settle()
         #expect(self.nodes(simulation).isEmpty)
     }

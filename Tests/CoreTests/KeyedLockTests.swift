@@ -10,7 +10,8 @@ struct KeyedLockTests {
     }
 
     @Test func holdersOfOneNameDoNotOverlap() async {
-        let (lock, holders) = (KeyedLock(), Holders())
+        let lock = KeyedLock()
+        let holders = Holders()
         await withTaskGroup(of: Void.self) { group in
             for _ in 0..<20 {
                 group.addTask {

@@ -14,7 +14,8 @@ struct ShortStringTests {
             "abcdefghijklmno", "abcdefghijklmnp", "abcdefghijklmnop",
         ]
         let forms = texts.flatMap { text -> [String] in
-            var (onHeap, shortened) = (text, text + "é")
+            var onHeap = text
+            var shortened = text + "é"
             onHeap.reserveCapacity(100)
             shortened.unicodeScalars.removeLast()
             let filled = String(unsafeUninitializedCapacity: text.utf8.count + 1) {

@@ -21,7 +21,8 @@ struct AnswerCacheTests {
             return
         }
         let owner = message.questions[0].name
-        (message.isResponse, message.responseCode) = (true, code)
+        message.isResponse = true
+        message.responseCode = code
         message.answers =
             seconds.map { [DNSRecord(name: owner, timeToLiveSeconds: $0, data: .a([192, 0, 2, 1]))] } ?? []
         if let authority {

@@ -84,7 +84,8 @@ struct DNSListenerTests {
 
     @Test func aServerThatGaveNoAnswerIsAskedLast() async throws {
         try await Self.serving(Self.responder(ServiceProbe())) { good in
-            let (dead, own) = (UpstreamServer(address: "127.0.0.1", port: 1), UpstreamServer(address: "10.96.0.10"))
+            let dead = UpstreamServer(address: "127.0.0.1", port: 1)
+            let own = UpstreamServer(address: "10.96.0.10")
             let forwarder = Self.forwarder(ignoring: [own])
             let route = Corefile.Route(servers: [own, dead, good], isSequential: true)
             #expect(forwarder.servers(of: route) == [dead, good])
@@ -99,7 +100,8 @@ struct DNSListenerTests {
         let verdicts = try [("A.test", DNSType.a, 21), ("b.test", .a, 21), ("a.test", .mx, 21), ("a.test", .a, 22)].map
         {
             var answer = try ServiceProbe.query($0.0, $0.1)
-            (answer.id, answer.isResponse) = (UInt16($0.2), true)
+            answer.id = UInt16($0.2)
+            answer.isResponse = true
             return Forwarder.isAnswer(answer.bytes(), to: query)
         }
         #expect(verdicts == [true, false, false, false] && !Forwarder.isAnswer(query, to: query))

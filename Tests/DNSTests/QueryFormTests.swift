@@ -41,8 +41,13 @@ struct QueryFormTests {
 
     @Test mutating func otherKindsOfQueriesAreRefused() throws {
         let plain = try ServiceProbe.query("many~")
-        var (update, twice, chaos, response) = (plain, plain, plain, plain)
-        (update.opcode, chaos.questions[0].recordClass, response.isResponse) = (5, 3, true)
+        var update = plain
+        var twice = plain
+        var chaos = plain
+        var response = plain
+        update.opcode = 5
+        chaos.questions[0].recordClass = 3
+        response.isResponse = true
         twice.questions += plain.questions
         let transfer = try ServiceProbe.query("cluster.local", .axfr)
         let codes = try [update, twice, chaos, transfer].map { try self.probe.reply(to: $0).responseCode }

@@ -47,7 +47,8 @@ struct ServiceProbe {
     }
 
     mutating func outcome(_ bytes: [UInt8], overTCP: Bool = false) -> NameService.Outcome {
-        (self.exchange.query.bytes, self.exchange.overTCP) = (bytes, overTCP)
+        self.exchange.query.bytes = bytes
+        self.exchange.overTCP = overTCP
         return self.service.respond(to: &self.exchange, now: self.now)
     }
 

@@ -69,7 +69,8 @@ struct DashboardHandlerTests {
     }
 
     private static func run(isServed: Bool = false, _ body: (Browser) async throws -> Void) async throws {
-        let (backend, logger) = (Backend(refuses: isServed), Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
+        let backend = Backend(refuses: isServed)
+        let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         let site: DashboardHandler.Site = isServed ? .served(path: "/", login: nil) : .local { 8002 }
         let handler = DashboardHandler(site, backend: backend, context: "test")
         let server = try HTTPServer(addresses: [.tcp(host: "127.0.0.1", port: 0)], logger: logger, handler: handler)

@@ -129,7 +129,10 @@ private final class ScriptedConnection {
     /// Leaves out what is nghttp2's own choice: the packing of fields, and the debug data of GOAWAY.
     private static func takeFrame(_ output: inout ArraySlice<UInt8>) -> String {
         func take(_ count: Int) -> Int { (0..<count).reduce(0) { sum, _ in sum << 8 | Int(output.removeFirst()) } }
-        let (length, type, flags, stream) = (take(3), Self.types[take(1)], take(1), take(4))
+        let length = take(3)
+        let type = Self.types[take(1)]
+        let flags = take(1)
+        let stream = take(4)
         let rest = output.dropFirst(length)
         var words = [type, "\(stream)"]
         switch type {

@@ -10,7 +10,8 @@ import TransportTestSupport
 
     /// A head in frames of 16 KiB, then the head of a second stream that refers to the table as it is by then.
     private static func frames(of block: [UInt8], flags: UInt8 = 1) -> [UInt8] {
-        var (frames, rest) = ([UInt8](), block[...])
+        var frames = [UInt8]()
+        var rest = block[...]
         while !rest.isEmpty {
             let payload = Array(rest.prefix(16_384))
             rest = rest.dropFirst(payload.count)

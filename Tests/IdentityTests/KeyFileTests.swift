@@ -21,7 +21,8 @@ struct KeyFileTests {
     @Test func anUpdatedFileStaysWhoseItWas() throws {
         let directory = FileManager.default.temporaryDirectory.appending(path: "martlet-\(UUID().uuidString)").path
         defer { try? FileManager.default.removeItem(atPath: directory) }
-        let (path, link) = ("\(directory)/real/config", "\(directory)/config")
+        let path = "\(directory)/real/config"
+        let link = "\(directory)/config"
         try KeyFile.update(path, with: "one")
         let files = FileManager.default
         #expect(try files.attributesOfItem(atPath: path)[.posixPermissions] as? Int == 0o600)

@@ -92,11 +92,13 @@ struct AnnotationTests {
         let rows = page.split(separator: "\n").filter { $0.hasPrefix("| ") && $0.contains("`") }
         #expect(rows.count >= 30)
         for cells in rows.map({ $0.split(separator: "|") }) {
-            var (nginx, outcomes): ([String: String], [String: AnnotationVerdict.Outcome]) = ([:], [:])
+            var nginx: [String: String] = [:]
+            var outcomes: [String: AnnotationVerdict.Outcome] = [:]
             for (cell, outcome) in zip(cells.dropFirst(), [AnnotationVerdict.Outcome.honoured, .harmless, .refused]) {
                 for code in cell.split(separator: "`") where code.contains(": ") {
                     let name = String(code.prefix { $0 != ":" })
-                    (nginx[name], outcomes[name]) = (String(code.dropFirst(name.count + 2)), outcome)
+                    nginx[name] = String(code.dropFirst(name.count + 2))
+                    outcomes[name] = outcome
                 }
             }
             let annotations = Self.read(nginx)

@@ -25,10 +25,16 @@ struct ExternalBackendTests {
         names.keep([Self.key])
         _ = names.finish(Self.key, addresses: [IPAddress(address)].compactMap(\.self), now: Scene.start)
         let slice = DiscoveryV1.EndpointSlice {
-            $0.ports = [DiscoveryV1.EndpointPort { ($0.name, $0.port) = ("web", 8080) }]
+            $0.ports = [
+                DiscoveryV1.EndpointPort {
+                    $0.name = "web"
+                    $0.port = 8080
+                }
+            ]
             $0.endpoints = [DiscoveryV1.Endpoint { $0.addresses = [address] }]
         }
-        let (local, pods) = (try #require(IPAddress("172.17.0.1")), try #require(CIDR("10.244.0.0/16")))
+        let local = try #require(IPAddress("172.17.0.1"))
+        let pods = try #require(CIDR("10.244.0.0/16"))
         var finder = EndpointFinder(outcome.table, names: names, localAddresses: [local], clusterRanges: [pods]) {
             $0 == "other/s" ? [slice] : []
         }

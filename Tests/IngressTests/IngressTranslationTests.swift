@@ -41,7 +41,8 @@ struct IngressTranslationTests {
 
     @Test func onlyKeysThatAreServedArePublished() throws {
         var scene = try Scene()
-        let (good, other) = (try Scene.keyPair("good"), try Scene.keyPair("other"))
+        let good = try Scene.keyPair("good")
+        let other = try Scene.keyPair("other")
         scene.secret("good", good)
         scene.secret("late", other)
         scene.secret("unused", other)
@@ -172,9 +173,8 @@ struct IngressTranslationTests {
         try scene.ingress("tenant", in: "other", "tls: [{secretName: tenant}]")
         try scene.ingress("web", "tls: [{hosts: [web.test, '*.wild.test'], secretName: web}]")
         let files = HAProxyConfiguration(scene.translate().table, host: .init(directory: "/", hasIPv6: false)).files
-        let (web, tenant) = (
-            HAProxyConfiguration.file(ofKeyPair: "default/web"), HAProxyConfiguration.file(ofKeyPair: "other/tenant")
-        )
+        let web = HAProxyConfiguration.file(ofKeyPair: "default/web")
+        let tenant = HAProxyConfiguration.file(ofKeyPair: "other/tenant")
         let named = ["\(web) *.wild.test web.test\n", "\(tenant) *.free.test\n"]
         let standard = HAProxyConfiguration.file(ofKeyPair: "\(IngressCertificates.selfSigned)")
         let lines = (named + ["\(standard) ingress.local\n"]).sorted()

@@ -12,7 +12,8 @@ import Testing
 /// `x-names`, `x-real`, `x-url` and `x-version`. `GET /count` gives the sum of the sizes of the bodies that it has got,
 /// and `/close` gets no answer.
 struct LiveProxy {
-    static let (http, https) = (18_080, 18_443)
+    static let http = 18_080
+    static let https = 18_443
     /// `tls` speaks TLS, and `silent` never answers.
     static let pods = ["a": 18_001, "b": 18_002, "c": 18_003, "tls": 18_004, "silent": 18_005, "failing": 18_006]
 
@@ -25,16 +26,15 @@ struct LiveProxy {
 
     static func run(_ body: (inout LiveProxy) async throws -> Void) async throws {
         let directory = "/tmp/martlet-ingress-\(UInt32.random(in: 0...UInt32.max))"
-        let (process, pods) = (
-            HAProxyProcess(directory: directory, cgroup: nil),
-            HAProxyProcess(directory: directory + "-pods", cgroup: nil)
-        )
+        let process = HAProxyProcess(directory: directory, cgroup: nil)
+        let pods = HAProxyProcess(directory: directory + "-pods", cgroup: nil)
         var proxy = LiveProxy(
             process: process,
             scene: try Scene(),
             driver: .init(process: process, clock: SystemWallClock())
         )
-        (proxy.scene.settings.httpPort, proxy.scene.settings.httpsPort) = (Self.http, Self.https)
+        proxy.scene.settings.httpPort = Self.http
+        proxy.scene.settings.httpsPort = Self.https
         do {
             let pair = try Scene.keyPair("pod")
             #expect(
@@ -85,7 +85,8 @@ struct LiveProxy {
     mutating func apply() async throws { try await self.apply(self.scene.translate().table) }
 
     mutating func apply(_ table: RoutingTable) async throws {
-        let (endpoints, address) = (self.endpoints, try #require(IPAddress(self.podAddress)))
+        let endpoints = self.endpoints
+        let address = try #require(IPAddress(self.podAddress))
         try await self.driver.apply(table) { service in
             (endpoints[service.name] ?? [service.name]).map {
                 EndpointGroup(port: Self.pods[$0] ?? Int($0) ?? 1, addresses: [address])

@@ -93,9 +93,8 @@ extension RoutingTests {
     @Test func hostsAreServedBeforeTheirFirstCertificate() async throws {
         try await LiveProxy.run { proxy in
             proxy.scene.world.insert(try IngressCertificates.makeSelfSigned(now: SystemWallClock().now()))
-            let (token, spec) = (
-                "/.well-known/acme-challenge/t-1", "ingressClassName: nginx, tls: [{secretName: soon}],"
-            )
+            let token = "/.well-known/acme-challenge/t-1"
+            let spec = "ingressClassName: nginx, tls: [{secretName: soon}],"
             try proxy.scene.serve("own.test/(.*)", ["rewrite-target": "/$1"], spec: spec)
             try proxy.scene.serve(
                 "own.test" + token,
@@ -207,7 +206,8 @@ extension RoutingTests {
             try proxy.scene.serve("large.test", ["proxy-body-size": "20k"])
             try proxy.scene.serve("free.test")
             try await proxy.apply()
-            let (chunked, h2) = ("-HTransfer-Encoding: chunked", "--http2-prior-knowledge")
+            let chunked = "-HTransfer-Encoding: chunked"
+            let h2 = "--http2-prior-knowledge"
             for version in ["--http1.1", h2] {
                 for (host, size, answer) in [
                     ("small", 4, "a /"), ("small", 6, "413"), ("large", 30_000, "413"), ("free", 6, "a /"),

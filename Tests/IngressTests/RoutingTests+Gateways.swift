@@ -124,7 +124,8 @@ extension RoutingTests {
                 let stranger = try CertificateAuthority(commonName: "stranger", now: SystemWallClock().now())
                 proxy.scene.world.insert(
                     CoreV1.ConfigMap {
-                        ($0.metadata.namespace, $0.metadata.name) = ("default", "ca")
+                        $0.metadata.namespace = "default"
+                        $0.metadata.name = "ca"
                         $0.data = ["ca.crt": stranger.certificatePEM]
                     }
                 )

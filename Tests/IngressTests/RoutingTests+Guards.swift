@@ -189,10 +189,8 @@ extension RoutingTests {
 
     @Test func clientsAndBackendsAreVerified() async throws {
         let now = SystemWallClock().now()
-        let (own, foreign) = (
-            try CertificateAuthority(commonName: "own", now: now),
-            try CertificateAuthority(commonName: "foreign", now: now)
-        )
+        let own = try CertificateAuthority(commonName: "own", now: now)
+        let foreign = try CertificateAuthority(commonName: "foreign", now: now)
         let profile = CertificateProfile(commonName: "ann", dnsNames: ["b.default.svc"], usages: [.client, .server])
         let pairs = try ["own.pem": own, "foreign.pem": foreign].mapValues { try $0.issue(profile, now: now) }
         var files = pairs.mapValues { "\($0.certificatePEM)\n\($0.privateKeyPEM)\n" }
@@ -238,7 +236,8 @@ extension RoutingTests {
                 "https://web.test": "400", "https://web.test/sibling": "400", "web.test": "400", "good.test": "b ann",
                 "name.test": "503", "ca.test": "503",
             ])
-            let (valid, invalid) = ("\(directory)/own.pem", "\(directory)/foreign.pem")
+            let valid = "\(directory)/own.pem"
+            let invalid = "\(directory)/foreign.pem"
             let answers = try [("web", valid), ("web", invalid), ("may", invalid), ("bob", valid)].map {
                 try proxy.get("https://\($0).test", "-E", $1)
             }

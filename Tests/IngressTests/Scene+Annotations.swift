@@ -23,7 +23,8 @@ extension Scene {
     mutating func secret(_ name: String, data: [String: String]) {
         self.world.insert(
             CoreV1.Secret {
-                ($0.metadata.namespace, $0.metadata.name) = ("default", name)
+                $0.metadata.namespace = "default"
+                $0.metadata.name = name
                 $0.data = data.mapValues { Array($0.utf8) }
             }
         )

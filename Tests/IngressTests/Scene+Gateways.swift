@@ -16,11 +16,13 @@ extension Scene {
 
         init(_ kind: GatewayKind, json: JSONValue) throws {
             var members = try #require(json.object)
-            (members["apiVersion"], members["kind"]) = (.string("\(GatewayKind.group)/v1"), .string(kind.rawValue))
+            members["apiVersion"] = .string("\(GatewayKind.group)/v1")
+            members["kind"] = .string(kind.rawValue)
             let object = try DynamicObject(json: .object(members))
-            (self.kind, self.json, self.key, self.message) = (
-                kind, json, ObjectKey(object.metadata), object.encoded()
-            )
+            self.kind = kind
+            self.json = json
+            self.key = ObjectKey(object.metadata)
+            self.message = object.encoded()
         }
     }
 
@@ -48,7 +50,8 @@ extension Scene {
             let outcome = self.pass()
             try self.store(outcome.statuses)
             for (number, var service) in zip(1..., outcome.whole.gatewayObjects.map(\.service)) {
-                (service.spec.clusterIPs, service.spec.ipFamilies) = (["10.96.0.\(number)"], [.ipv4])
+                service.spec.clusterIPs = ["10.96.0.\(number)"]
+                service.spec.ipFamilies = [.ipv4]
                 for index in service.spec.ports.indices {
                     service.spec.ports[index].nodePort = Int32(30_000 + 10 * number + index)
                 }

@@ -88,7 +88,8 @@ struct Scene {
     mutating func secret(_ name: String, in namespace: String = "default", _ pair: KeyPair) {
         self.world.insert(
             CoreV1.Secret {
-                ($0.metadata.namespace, $0.metadata.name) = (namespace, name)
+                $0.metadata.namespace = namespace
+                $0.metadata.name = name
                 $0.metadata.resourceVersion = "\(self.tick())"
                 $0.data = ["tls.crt": Array(pair.certificatePEM.utf8), "tls.key": Array(pair.privateKeyPEM.utf8)]
             }

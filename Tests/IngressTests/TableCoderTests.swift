@@ -5,7 +5,8 @@ import Testing
 
 struct TableCoderTests {
     @Test func tablesStayPlainJSONWhileTheyChange() throws {
-        let (writer, reader) = (TableCoder(), TableCoder())
+        let writer = TableCoder()
+        let reader = TableCoder()
         var table = RoutingTable()
         table.edit(port: 81, isTLS: false) { _ in }
         for (port, path) in [(80, "/a"), (443, "\"rules\":[\n]"), (80, "/b"), (443, "/a")] {

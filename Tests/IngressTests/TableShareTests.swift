@@ -70,10 +70,8 @@ struct TableShareTests {
     }
 
     @Test func backendsMultiplyEndpointsOnlyWithinTheShare() {
-        let (greedy, modest) = (
-            ServiceBackend(namespace: "other", name: "a", port: ""),
-            ServiceBackend(namespace: "default", name: "a", port: "")
-        )
+        let greedy = ServiceBackend(namespace: "other", name: "a", port: "")
+        let modest = ServiceBackend(namespace: "default", name: "a", port: "")
         let group = EndpointGroup(port: 80, addresses: (1...1000).map { IPAddress(ipv4Number: 0x0A00_0000 + $0) })
         let plan = ServerPlan(for: Array(repeating: greedy, count: 7000) + [modest]) { _ in [group] }
         #expect(plan[modest].count == 1000 && plan[greedy].count == 7)
@@ -85,7 +83,8 @@ struct TableShareTests {
         var scene = try Scene()
         try scene.gateway("web", Self.listener)
         let filter = "{type: RequestHeaderModifier, requestHeaderModifier: {remove: \(Self.list(2000) { "h\($0)" })}}"
-        let (matches, backends) = (Self.list(64) { "{path: {value: /\($0)}}" }, Self.list(64) { _ in "{name: a}" })
+        let matches = Self.list(64) { "{path: {value: /\($0)}}" }
+        let backends = Self.list(64) { _ in "{name: a}" }
         let rule = "{matches: \(matches), filters: [\(filter)], backendRefs: \(backends)}"
         try scene.add(.httpRoute, "route", "parentRefs: [{name: web}], rules: [\(rule)]")
         let outcome = scene.translate()
@@ -95,12 +94,14 @@ struct TableShareTests {
     /// If the table could be larger than what was charged for it, it could outgrow its Secrets and stop changing.
     @Test func noTableIsLargerThanItsCharge() throws {
         var scene = try Scene()
-        let (long, path) = (String(repeating: "x", count: 63), "/" + String(repeating: "\"", count: 1000))
+        let long = String(repeating: "x", count: 63)
+        let path = "/" + String(repeating: "\"", count: 1000)
         let host = "\(long).\(long).\(long)"
         let service = "{metadata: {name: \(long), namespace: \(long)}, spec: {ports: [{name: \(long), port: 80}]}}"
         try scene.add(CoreV1.Service.self, service)
         scene.secret(host, in: long, try Scene.keyPair("web"))
-        let (short, wide) = (Scene.path("/", to: long), Scene.path(path, to: long))
+        let short = Scene.path("/", to: long)
+        let wide = Scene.path(path, to: long)
         let rules = "rules: " + Self.list(10) { Scene.rule("h\($0).\(host)", short, wide) }
         let main = ["upstream-vhost": path, "proxy-read-timeout": "2000000", "proxy-next-upstream-tries": "10"]
         try scene.ingress("main", in: long, nginx: main, "tls: [{secretName: \(host)}], \(rules)")
@@ -123,9 +124,11 @@ struct TableShareTests {
         )
         let outcome = scene.translate()
         #expect(outcome.problems == ["main": [], "canary": []])
-        var (ingresses, routes) = (TableDemand(), TableDemand())
+        var ingresses = TableDemand()
+        var routes = TableDemand()
         IngressTranslation(scene.world).ask(&ingresses)
-        let (documents, services) = (GatewayDocuments(scene.worldWithDocuments), ServiceDirectory(scene.world))
+        let documents = GatewayDocuments(scene.worldWithDocuments)
+        let services = ServiceDirectory(scene.world)
         GatewayTranslation(
             documents,
             world: scene.world,

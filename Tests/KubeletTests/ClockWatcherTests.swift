@@ -20,7 +20,8 @@ struct ClockWatcherTests {
 
     @Test func aTokenThatCannotBeRenewedIsUsedUntilItExpires() async throws {
         let clock = SettableClock()
-        let (watcher, tokens) = (ClockWatcher(clock: clock), PodTokens())
+        let watcher = ClockWatcher(clock: clock)
+        let tokens = PodTokens()
         let projection = CoreV1.ServiceAccountTokenProjection()
         _ = try await tokens.token(projection, watcher) { ("old", .zero, MetaV1.Time(clock.now() + .seconds(600))) }
         let kept = try await tokens.token(projection, watcher) { throw OperationError("away") }

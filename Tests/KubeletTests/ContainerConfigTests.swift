@@ -183,11 +183,14 @@ struct ContainerConfigTests {
             let configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: ["10.0.0.1"], runtimeSocketPath: "")
             return SandboxConfigBuilder(pod: pod, configuration: configuration, hostResolver: .init(ofHostAt: ""))
         }
-        (pod.spec.hostname, pod.spec.subdomain, pod.spec.setHostnameAsFQDN) = ("h", "s", true)
+        pod.spec.hostname = "h"
+        pod.spec.subdomain = "s"
+        pod.spec.setHostnameAsFQDN = true
         #expect(builder().build(attempt: 0).hostname == "h.s.default.svc.cluster.local")
         pod.spec.hostname = String(repeating: "h", count: 40)
         #expect(throws: OperationError.self) { try builder().checkHostname() }
-        (pod.spec.hostnameOverride, pod.spec.setHostnameAsFQDN) = ("mail.example", nil)
+        pod.spec.hostnameOverride = "mail.example"
+        pod.spec.setHostnameAsFQDN = nil
         #expect(builder().build(attempt: 0).hostname == "mail.example")
         let hosts = HostsFile.make(for: pod, ips: ["10.0.0.2"], hostname: "mail.example", clusterDomain: "c")
         #expect(hosts.hasSuffix("\n10.0.0.2\tmail.example\n"))

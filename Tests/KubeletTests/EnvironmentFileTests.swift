@@ -28,7 +28,10 @@ struct EnvironmentFileTests {
         try await Scratch.awaiting { root in
             func values(_ path: String, key: String = "A", isOptional: Bool = false) async throws -> [String] {
                 let selector = CoreV1.FileKeySelector {
-                    ($0.volumeName, $0.path, $0.key, $0.optional) = ("v", path, key, isOptional)
+                    $0.volumeName = "v"
+                    $0.path = path
+                    $0.key = key
+                    $0.optional = isOptional
                 }
                 let variable = CoreV1.EnvVar { $0.valueFrom = CoreV1.EnvVarSource { $0.fileKeyRef = selector } }
                 let builder = EnvironmentBuilder(

@@ -129,7 +129,8 @@ struct EnvironmentTests {
 
     @Test(arguments: [("memory", "7"), ("ephemeral-storage", "9"), ("hugepages-2Mi", "0")])
     func aMissingLimitIsTheNodesAllocatable(resource: String, expected: String) {
-        var (pod, node) = (makePod("c"), SimulatedPod.node)
+        var pod = makePod("c")
+        var node = SimulatedPod.node
         pod.spec.containers[0].resources.limits = ["memory": Resource.Quantity(Quantity(0))]
         node.allocatable = ["memory": Quantity(7), "ephemeral-storage": Quantity(9), "hugepages-2Mi": Quantity(5)]
         let selector = CoreV1.ResourceFieldSelector { $0.resource = "limits.\(resource)" }

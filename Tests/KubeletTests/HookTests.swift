@@ -64,7 +64,12 @@ struct HookTests {
             try await ContainerListener.run(pages) { port in
                 var hook = Self.get(port)
                 hook.httpGet?.scheme = .https
-                hook.httpGet?.httpHeaders = [CoreV1.HTTPHeader { ($0.name, $0.value) = ("Authorization", "secret") }]
+                hook.httpGet?.httpHeaders = [
+                    CoreV1.HTTPHeader {
+                        $0.name = "Authorization"
+                        $0.value = "secret"
+                    }
+                ]
                 #expect(Self.isSuccess(await Self.run(hook, tools)))
             }
         }

@@ -106,7 +106,8 @@ struct KubeletAccessTests {
     }
 
     @Test func proxyIsOnlyAskedForAfterThePagesOwnSubresource() async {
-        let (access, user) = (self.access(self.reviewer), "system:serviceaccount:default:reader")
+        let access = self.access(self.reviewer)
+        let user = "system:serviceaccount:default:reader"
         #expect(await access.decide(self.request("/pods")) == .allowed)
         let text = "Forbidden (user=\(user), verb=get, resource=nodes, subresource(s)=[configz proxy])\n"
         #expect(await access.decide(self.request("/configz")) == .forbidden(text))

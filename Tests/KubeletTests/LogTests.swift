@@ -104,7 +104,8 @@ struct LogTests {
         let router = GRPCRouter()
         router.register(CRI.RuntimeService.removeContainer) { _, _ in CRI.RemoveContainerResponse() }
         try await TestRuntime.run(router) { tools in
-            let (pod, now) = (makePod("c"), Instant(nanosecondsSinceEpoch: 0))
+            let pod = makePod("c")
+            let now = Instant(nanosecondsSinceEpoch: 0)
             var container = ObservedContainer(id: "c1", sandboxID: "s", name: "c", state: .exited, createdAt: now)
             container.logPath = root + "/1.log"
             var machine = PodMachine(pod: pod, node: SimulatedPod.node, now: now)

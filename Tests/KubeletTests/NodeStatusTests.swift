@@ -9,7 +9,10 @@ import Wire
 /// What the node says of itself.
 struct NodeStatusTests {
     @Test(arguments: ["", "former", "present"]) func aNewBootIsAnnounced(known: String) {
-        let node = CoreV1.Node { ($0.metadata.name, $0.status.nodeInfo.bootID) = ("n", known) }
+        let node = CoreV1.Node {
+            $0.metadata.name = "n"
+            $0.status.nodeInfo.bootID = known
+        }
         let events = NodeReporter.events(of: node, becoming: CoreV1.NodeStatus { $0.nodeInfo.bootID = "present" })
         #expect(events.map(\.message) == (known == "former" ? ["Node n has been rebooted, boot id: present"] : []))
     }
@@ -55,7 +58,8 @@ struct NodeStatusTests {
 
     @Test(arguments: [false, true]) func aCloudProviderHasTheLastWordOnAddresses(isDetected: Bool) {
         var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: ["10.0.0.1"], runtimeSocketPath: "")
-        (configuration.hasCloudProvider, configuration.areNodeIPsDetected) = (true, isDetected)
+        configuration.hasCloudProvider = true
+        configuration.areNodeIPsDetected = isDetected
         let builder = NodeStatusBuilder(
             configuration: configuration,
             machine: MachineFacts(),
@@ -66,13 +70,19 @@ struct NodeStatusTests {
             images: [],
             port: 10250
         )
-        let (node, now) = (builder.node(), Instant(nanosecondsSinceEpoch: 0))
+        let node = builder.node()
+        let now = Instant(nanosecondsSinceEpoch: 0)
         let taints = node.spec.taints.map { "\($0.key)=\($0.value):\($0.effect)" }
         #expect(taints == ["node.cloudprovider.kubernetes.io/uninitialized=true:NoSchedule"])
         #expect(node.metadata.annotations["alpha.kubernetes.io/provided-node-ip"] == (isDetected ? nil : "10.0.0.1"))
         var status = builder.status(previous: CoreV1.NodeStatus(), now: now)
         #expect(status.addresses.map(\.address) == (isDetected ? [] : ["10.0.0.1", "n"]))
-        status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = ("ExternalIP", "192.0.2.1") }]
+        status.addresses = [
+            CoreV1.NodeAddress {
+                $0.type = "ExternalIP"
+                $0.address = "192.0.2.1"
+            }
+        ]
         #expect(builder.status(previous: status, now: now).addresses == status.addresses)
     }
 }

@@ -97,7 +97,8 @@ private struct PodDriver {
         guard user != "nobody" else { return }
         self.manifest.spec.ephemeralContainers.append(
             CoreV1.EphemeralContainer {
-                ($0.ephemeralContainerCommon.name, $0.ephemeralContainerCommon.image) = (user, "busybox")
+                $0.ephemeralContainerCommon.name = user
+                $0.ephemeralContainerCommon.image = "busybox"
                 $0.ephemeralContainerCommon.volumeMounts = [mount]
             }
         )

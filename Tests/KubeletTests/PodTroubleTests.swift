@@ -91,7 +91,8 @@ struct PodTroubleTests {
         var pod = SimulatedPod.withBrokenImage(desired, "late", "no such image")
         // The sixth attempt fails after 310 s, and the seventh is due five minutes later.
         pod.advance(by: .seconds(315))
-        let (log, statuses) = (pod.log, pod.statuses)
+        let log = pod.log
+        let statuses = pod.statuses
         pod.advance(by: .seconds(60))
         #expect(pod.log == log)
         #expect(pod.statuses == statuses)

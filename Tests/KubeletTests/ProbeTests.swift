@@ -111,9 +111,18 @@ struct ProbeTests {
     @Test func commandsGetTheLiteralVariables() throws {
         let container = CoreV1.Container {
             $0.env = [
-                CoreV1.EnvVar { ($0.name, $0.value) = ("A", "1") },
-                CoreV1.EnvVar { ($0.name, $0.value) = ("B", "$(A)") },
-                CoreV1.EnvVar { ($0.name, $0.valueFrom) = ("C", CoreV1.EnvVarSource()) },
+                CoreV1.EnvVar {
+                    $0.name = "A"
+                    $0.value = "1"
+                },
+                CoreV1.EnvVar {
+                    $0.name = "B"
+                    $0.value = "$(A)"
+                },
+                CoreV1.EnvVar {
+                    $0.name = "C"
+                    $0.valueFrom = CoreV1.EnvVarSource()
+                },
             ]
         }
         let action = CoreV1.ExecAction { $0.command = ["$(A)", "$(B)", "$(C)", "$(D)", "$$(A)"] }

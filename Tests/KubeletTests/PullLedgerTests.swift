@@ -7,7 +7,10 @@ import Wire
 /// Who may use the images that are on the node.
 struct PullLedgerTests {
     private static func image(_ id: String, _ name: String = "example.com/team/app:1") -> CRI.Image {
-        CRI.Image { ($0.id, $0.repoTags) = (id, [name]) }
+        CRI.Image {
+            $0.id = id
+            $0.repoTags = [name]
+        }
     }
 
     private static func requirement(_ ledger: PullLedger, _ id: String) -> [String]? {

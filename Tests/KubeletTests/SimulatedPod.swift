@@ -343,8 +343,18 @@ extension CoreV1.Pod {
     func mounting(_ name: String, _ source: CoreV1.VolumeSource? = nil) -> CoreV1.Pod {
         var pod = self
         let source = source ?? CoreV1.VolumeSource { $0.configMap = CoreV1.ConfigMapVolumeSource() }
-        pod.spec.volumes.append(CoreV1.Volume { ($0.name, $0.volumeSource) = (name, source) })
-        pod.spec.containers[0].volumeMounts.append(CoreV1.VolumeMount { ($0.name, $0.mountPath) = (name, "/\(name)") })
+        pod.spec.volumes.append(
+            CoreV1.Volume {
+                $0.name = name
+                $0.volumeSource = source
+            }
+        )
+        pod.spec.containers[0].volumeMounts.append(
+            CoreV1.VolumeMount {
+                $0.name = name
+                $0.mountPath = "/\(name)"
+            }
+        )
         return pod
     }
 

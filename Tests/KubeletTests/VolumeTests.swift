@@ -234,7 +234,8 @@ struct VolumeTests {
     @Test func aPodsVolumesShareOneLimit() throws {
         try Scratch.with { root in
             let pod = makePod("c").mounting("v", Self.source { _ in })
-            let (mounter, builder) = (Self.mounter(of: pod, in: root), Self.builder(["cm": Self.configMap]))
+            let mounter = Self.mounter(of: pod, in: root)
+            let builder = Self.builder(["cm": Self.configMap])
             let room = try (128 << 20) - mounter.mount(pod.spec.volumes[0], builder).payloadBytes
             _ = try mounter.mount(pod.spec.volumes[0], builder, takenBytes: room)
             #expect(throws: OperationError.self) {
@@ -287,12 +288,18 @@ struct VolumeTests {
         try Scratch.with { root in
             var pod = makePod("c")
             pod.spec.volumes = [
-                CoreV1.Volume { ($0.name, $0.volumeSource) = ("outer", Self.source { _ in }) },
+                CoreV1.Volume {
+                    $0.name = "outer"
+                    $0.volumeSource = Self.source { _ in }
+                },
                 CoreV1.Volume { $0.name = "inner" },
             ]
             pod.spec.containers[0].terminationMessagePath = "/conf/message"
             pod.spec.containers[0].volumeMounts = [("inner", "/conf/more/deep"), ("outer", "/conf")].map { name, path in
-                CoreV1.VolumeMount { ($0.name, $0.mountPath) = (name, path) }
+                CoreV1.VolumeMount {
+                    $0.name = name
+                    $0.mountPath = path
+                }
             }
             var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
             configuration.rootDirectory = root
@@ -362,7 +369,10 @@ struct VolumeTests {
 
     @Test func tokensBelongToThePodsOnlyUser() throws {
         let projections = ["vault", ""].map { audience in
-            CoreV1.ServiceAccountTokenProjection { ($0.audience, $0.path) = (audience, "token") }
+            CoreV1.ServiceAccountTokenProjection {
+                $0.audience = audience
+                $0.path = "token"
+            }
         }
         let source = CoreV1.VolumeSource {
             $0.projected = CoreV1.ProjectedVolumeSource {

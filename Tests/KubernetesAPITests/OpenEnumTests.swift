@@ -20,7 +20,8 @@ struct OpenEnumTests {
     }
 
     @Test func valuesAreComparedAsBytes() {
-        let (letter, kelvin): (CoreV1.PodPhase, CoreV1.PodPhase) = ("K", "\u{212A}")
+        let letter: CoreV1.PodPhase = "K"
+        let kelvin: CoreV1.PodPhase = "\u{212A}"
         #expect(letter != kelvin)
         #expect(!(letter == kelvin))
         #expect(![letter].contains(kelvin))

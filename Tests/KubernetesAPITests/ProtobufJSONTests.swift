@@ -24,9 +24,11 @@ struct ProtobufJSONTests {
             let given = ProtobufJSONEncoder.encode(resource.schema, bytes[...])
             let wanted = MessageJSONEncoder.encode(decoded)
             guard given != wanted else { continue }
-            let (left, right) = (Self.text(given), Self.text(wanted))
+            let left = Self.text(given)
+            let right = Self.text(wanted)
             let same = max(zip(left, right).prefix { $0 == $1 }.count - 40, 0)
-            let (leftPart, rightPart) = (left.dropFirst(same).prefix(120), right.dropFirst(same).prefix(120))
+            let leftPart = left.dropFirst(same).prefix(120)
+            let rightPart = right.dropFirst(same).prefix(120)
             Issue.record("\(resource.plural): \(leftPart) / \(rightPart)")
         }
     }

@@ -39,7 +39,8 @@ struct WriteCostTests {
             isForced: false,
             ignored: FieldSet()
         ) { tree, _ in tree }
-        var (managers, live) = (FieldManagers(), empty)
+        var managers = FieldManagers()
+        var live = empty
         for number: Int64 in 1...2 {
             rules.lookups.count.withLock { $0 = 0 }
             let config: JSONValue = [
@@ -47,7 +48,8 @@ struct WriteCostTests {
             ]
             live = try managers.apply(JSONTree(config, rules), to: live, empty: empty, application, now: MetaV1.Time())
         }
-        let (lookups, members) = (rules.lookups.count.withLock { $0 }, 4 + 2 * items.count)
+        let lookups = rules.lookups.count.withLock { $0 }
+        let members = 4 + 2 * items.count
         #expect(live.value["number"] == 2)
         #expect(lookups <= 4 * members)
     }
@@ -75,7 +77,8 @@ struct WriteCostTests {
             try JSONParser.parse(#"{"properties":{"list":{"items":{"properties":{"a":{"default":1}}}}}}"#)
         )
         let stored: JSONObject = ["list": [["a": 2]]]
-        var (value, pruner) = (JSONValue.object(stored), SchemaPruner())
+        var value = JSONValue.object(stored)
+        var pruner = SchemaPruner()
         pruner.prune(object: &value, schema)
         SchemaDefaulter.apply(to: &value, schema)
         #expect(value.sorted.object?.sharesStorage(with: stored) == true)

@@ -8,7 +8,8 @@ import Transport
 struct EventRecorderTests {
     @Test func anEventWaitsForAServerThatIsAwayButNotForOneThatRefusesIt() async throws {
         let server = ScriptedServer([.failure(TransportError(.connectFailed, "away")), .status(403), .status(403)])
-        let (clock, client) = (ManualWallClock(), KubernetesClient(transport: server))
+        let clock = ManualWallClock()
+        let client = KubernetesClient(transport: server)
         let recorder = EventRecorder(client: client, component: "test", clock: clock, logger: CapturedLog().logger)
         for name in ["first", "second"] {
             recorder.record(CoreV1.ObjectReference { $0.name = name }, .normal, reason: "Tested", message: "")

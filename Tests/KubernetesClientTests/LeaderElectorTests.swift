@@ -68,7 +68,8 @@ struct LeaderElectorTests {
     }
 
     @Test(.timeLimit(.minutes(1))) func aCancelledLeaderRenewsUntilItsWorkHasEnded() async throws {
-        let (clock, server) = (ManualWallClock(), LeaseServer())
+        let clock = ManualWallClock()
+        let server = LeaseServer()
         let elector = LeaderElector(client: KubernetesClient(transport: server), name: "a", clock: clock)
         let work = Task { try await untilCancelled() }
         let leading = Task { try await elector.run { try await work.value } }

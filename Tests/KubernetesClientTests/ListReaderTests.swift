@@ -10,7 +10,8 @@ struct ListReaderTests {
             $0.metadata.resourceVersion = count == 0 ? "" : "7"
             $0.items = (0..<count).map { CoreV1.Pod(metadata: .init(name: String(repeating: "a", count: $0 * 100))) }
         }
-        var (reader, rest) = (ListReader(), ByteBuffer(bytes: ObjectEnvelope(list.underlying).bytes()))
+        var reader = ListReader()
+        var rest = ByteBuffer(bytes: ObjectEnvelope(list.underlying).bytes())
         while rest.readableBytes > 0, let piece = rest.readSlice(length: min(pieceBytes, rest.readableBytes)) {
             if rest.readableBytes == 0 { #expect(throws: ClientError.self) { try reader.finish() } }
             try reader.append(piece)
@@ -21,7 +22,9 @@ struct ListReaderTests {
 
     /// Changed bytes give unknown fields, repeated ones, wrong types and broken text.
     @Test(arguments: LongTests.cases(UInt64(1)...8, few: 1)) func sharingChangesNoResult(seed: UInt64) throws {
-        var (decoder, extremes, random) = (SharingDecoder(), ExtremeObjects(seed: seed), SeededGenerator(seed: seed))
+        var decoder = SharingDecoder()
+        var extremes = ExtremeObjects(seed: seed)
+        var random = SeededGenerator(seed: seed)
         for object in try (ExtremeObjects.workloads + [ExtremeObjects.cluster]).flatMap(ExtremeObjects.objects) {
             for original in [object.protobuf(), extremes.distorted(object).protobuf()] {
                 for round in 0..<10 {

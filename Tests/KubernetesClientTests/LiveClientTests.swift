@@ -73,7 +73,8 @@ struct LiveClientTests {
         let account = try await server.client.create(CoreV1.ServiceAccount(metadata: .init(name: "renewed")))
         let token = try await server.client.create(AuthenticationV1.TokenRequest(), subresource: "token", of: account)
             .status.token
-        let (path, file) = (server.kubeconfigPath + ".other", server.kubeconfigPath + ".token")
+        let path = server.kubeconfigPath + ".other"
+        let file = server.kubeconfigPath + ".token"
         var config = try YAMLReader.value(Array(Data(contentsOf: URL(filePath: server.kubeconfigPath))))
         let version: JSONValue = "client.authentication.k8s.io/v1"
         let plugin: JSONValue = ["exec": ["apiVersion": version, "command": "cat", "args": [.string(file)]]]
@@ -106,7 +107,8 @@ struct LiveClientTests {
 
     @Test func aCustomResourceComesAndGoes() async throws {
         try await TestAPIServer.run(program: self.martlet) { server in
-            let (client, log) = (server.client, CapturedLog())
+            let client = server.client
+            let log = CapturedLog()
             let informers = SharedInformers(client: client, logger: log.logger)
             let bySize = ObjectIndex("size", of: Widget.self) { ["\($0.spec.size)"] }
             let widgets = try informers.informer(Widget.self, namespace: "default", indexes: [bySize])

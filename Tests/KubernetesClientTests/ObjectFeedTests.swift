@@ -84,7 +84,8 @@ struct ObjectFeedTests {
     }
 
     @Test func theAnswersOfAProxyDeleteNothing() async throws {
-        let (widget, lost) = (Widget.json("a", at: 1), Result<APIResponse, any Error>.status(404))
+        let widget = Widget.json("a", at: 1)
+        let lost = Result<APIResponse, any Error>.status(404)
         let server = ScriptedServer([.list(at: 1, widget), .expired, .status(200, "{}"), lost, lost, lost])
         let informers = SharedInformers(client: self.client(server))
         let widgets = try informers.informer(Widget.self)

@@ -11,7 +11,9 @@ final class QuarantineTests {
     private let slots: WorkSlots
     private var ledger = CrashLedger()
     private let pod = CoreV1.Pod {
-        ($0.metadata.namespace, $0.metadata.name, $0.metadata.uid) = ("default", "web", "u1")
+        $0.metadata.namespace = "default"
+        $0.metadata.name = "web"
+        $0.metadata.uid = "u1"
         $0.spec.nodeName = "one"
     }
 
@@ -47,7 +49,8 @@ final class QuarantineTests {
     }
 
     @Test func aKeyOfAnyLengthStaysInItsSlot() {
-        let (long, short) = (GuardedWork("a", key: String(repeating: "x", count: 5000)), GuardedWork("b", key: "y"))
+        let long = GuardedWork("a", key: String(repeating: "x", count: 5000))
+        let short = GuardedWork("b", key: "y")
         let suspects = self.quarantine.run(long) { self.quarantine.run(short) { self.slots.suspects(ofThread: nil) } }
         #expect(suspects.map(\.component) == ["a", "b"])
     }

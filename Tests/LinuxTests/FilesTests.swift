@@ -20,7 +20,8 @@ import Testing
     @Test func writersOfOneFileTakeTurns() async throws {
         let directory = try self.scratch()
         defer { try? Files.removeTree(directory) }
-        let (path, versions) = (directory + "/a", (1...4).map { [UInt8](repeating: $0, count: Int($0) * 1000) })
+        let path = directory + "/a"
+        let versions = (1...4).map { [UInt8](repeating: $0, count: Int($0) * 1000) }
         try Files.write([UInt8](repeating: 0, count: 9000), to: path + ".new")
         try await withThrowingTaskGroup(of: Void.self) { group in
             for version in versions {

@@ -82,8 +82,20 @@ final class VolumeStoreTests {
             (.outOfRange, { $0.capacityRange.requiredBytes = -1 }),
             (.notFound, { $0.volumeContentSource.snapshot.snapshotId = "a" }),
             (.resourceExhausted, { $0.accessibilityRequirements.requisite = [CSI.Topology()] }),
-            (.outOfRange, { ($0.volumeContentSource.volume.volumeId, $0.capacityRange.requiredBytes) = ("a", 1) }),
-            (.alreadyExists, { ($0.name, $0.volumeContentSource.snapshot.snapshotId) = ("a", "s") }),
+            (
+                .outOfRange,
+                {
+                    $0.volumeContentSource.volume.volumeId = "a"
+                    $0.capacityRange.requiredBytes = 1
+                }
+            ),
+            (
+                .alreadyExists,
+                {
+                    $0.name = "a"
+                    $0.volumeContentSource.snapshot.snapshotId = "s"
+                }
+            ),
         ]
         for (number, (code, change)) in cases.enumerated() {
             #expect(await self.code { try await self.create("b", change) } == code, "case \(number)")
@@ -99,7 +111,12 @@ final class VolumeStoreTests {
         try Files.makeFIFO(data + "/pipe")
         try Files.write([7], to: data + "/sparse")
         try #require(link(data + "/d/f", data + "/twin") == 0 && truncate(data + "/sparse", 1 << 30) == 0)
-        _ = try await self.driver.create(CSI.CreateSnapshotRequest { ($0.name, $0.sourceVolumeId) = ("s", "a") })
+        _ = try await self.driver.create(
+            CSI.CreateSnapshotRequest {
+                $0.name = "s"
+                $0.sourceVolumeId = "a"
+            }
+        )
         let status = try FileStatus(data + "/d/f")
         try Files.write([3], to: data + "/d/f")
         try await self.driver.delete(self.driver.item(.volume, "a"))
@@ -136,7 +153,8 @@ final class VolumeStoreTests {
     }
 
     @Test func aSourceCanBeMountedButNotDeletedWhileItIsCopied() async throws {
-        let (source, copy) = (try self.driver.item(.volume, "a"), try self.driver.item(.volume, "b"))
+        let source = try self.driver.item(.volume, "a")
+        let copy = try self.driver.item(.volume, "b")
         let operations = VolumeOperations()
         let (started, start) = AsyncStream.makeStream(of: Void.self)
         let end = DispatchSemaphore(value: 0)
@@ -156,7 +174,8 @@ final class VolumeStoreTests {
     /// ext4 lets root pass its quotas, so that the limit is read here and not hit.
     @Test(.enabled(if: quotaDirectory != nil, "needs MARTLET_QUOTA_DIRECTORY, mounted with prjquota"))
     func aQuotaFollowsTheVolumesSize() async throws {
-        let (data, item) = (try await self.create("a"), try self.driver.item(.volume, "a"))
+        let data = try await self.create("a")
+        let item = try self.driver.item(.volume, "a")
         try Files.write([UInt8](repeating: 1, count: 1 << 20), to: data + "/f")
         let copy = try await self.create("b") { $0.volumeContentSource.volume.volumeId = "a" }
         let system = LinuxSystemCalls()
@@ -164,7 +183,12 @@ final class VolumeStoreTests {
             #expect(try system.usage(ofFileSystemAt: directory).capacityBytes == 4 << 20)
             #expect(try (2 << 20...3 << 20).contains(system.usage(ofFileSystemAt: directory).availableBytes))
         }
-        _ = try await self.driver.expand(.init { ($0.volumeId, $0.capacityRange.requiredBytes) = ("a", 8 << 20) })
+        _ = try await self.driver.expand(
+            .init {
+                $0.volumeId = "a"
+                $0.capacityRange.requiredBytes = 8 << 20
+            }
+        )
         #expect(try system.usage(ofFileSystemAt: data).capacityBytes == 8 << 20)
         let project = try item.requiredRecord().project
         try await self.driver.delete(item)

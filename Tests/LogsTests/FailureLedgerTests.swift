@@ -6,12 +6,12 @@ import Testing
 struct FailureLedgerTests {
     private static func at(_ seconds: Int) -> Instant { Instant(nanosecondsSinceEpoch: 0) + .seconds(seconds) }
 
-    @Test func failuresWithinThePatienceLeaveNoTrace() {
+    @Test func briefFailuresLeaveNoTrace() {
         var ledger = FailureLedger()
         for round in 0..<10 {
             for second in 0..<3 {
                 let now = Self.at(round * 4 + second)
-                #expect(ledger.fail("pods", cause: "refused", patience: .seconds(3), now: now) == nil)
+                #expect(ledger.fail("pods", cause: "refused", logAfter: .seconds(3), now: now) == nil)
             }
             #expect(ledger.end("pods", now: Self.at(round * 4 + 3)) == nil)
         }
@@ -19,10 +19,11 @@ struct FailureLedgerTests {
     }
 
     @Test func thirtyObjectsWithOneCauseShareTheirLines() {
-        var (ledger, times) = (FailureLedger(), [Int]())
+        var ledger = FailureLedger()
+        var times = [Int]()
         for second in stride(from: 0, through: 3600, by: 5) {
             for object in 0..<30 {
-                let report = ledger.fail("\(object)", cause: "refused", patience: .seconds(3), now: Self.at(second))
+                let report = ledger.fail("\(object)", cause: "refused", logAfter: .seconds(3), now: Self.at(second))
                 guard let report else { continue }
                 #expect(report.isFirst == times.isEmpty && (report.isFirst || report.objects == 30))
                 times.append(second)
@@ -35,25 +36,26 @@ struct FailureLedgerTests {
 
     @Test func aChangingCauseIsNoNewIncident() {
         var ledger = FailureLedger()
-        let reports = (0..<50).compactMap { ledger.fail("a", cause: "port \($0)", patience: .zero, now: Self.at($0)) }
+        let reports = (0..<50).compactMap { ledger.fail("a", cause: "port \($0)", logAfter: .zero, now: Self.at($0)) }
         #expect(reports.count == 1)
-        #expect(ledger.fail("a", cause: "not found", patience: .zero, now: Self.at(50))?.isFirst == false)
-        #expect(ledger.fail("a", cause: "port 1", patience: .zero, now: Self.at(51)) == nil)
+        #expect(ledger.fail("a", cause: "not found", logAfter: .zero, now: Self.at(50))?.isFirst == false)
+        #expect(ledger.fail("a", cause: "port 1", logAfter: .zero, now: Self.at(51)) == nil)
     }
 
     @Test func manyCausesAreLimitedAndGetTheirTurn() {
         var ledger = FailureLedger()
-        let first = (0..<8).compactMap { ledger.fail("\($0)", cause: "\($0)", patience: .zero, now: Self.at(0)) }
+        let first = (0..<8).compactMap { ledger.fail("\($0)", cause: "\($0)", logAfter: .zero, now: Self.at(0)) }
         #expect(first.count == FailureLedger.linesPerMinuteMax)
         #expect(ledger.end("6", now: Self.at(1)) == nil, "a failure without a line has no recovery")
-        let later = ledger.fail("7", cause: "7", patience: .zero, now: Self.at(60))
+        let later = ledger.fail("7", cause: "7", logAfter: .zero, now: Self.at(60))
         #expect(later?.isFirst == true && later?.suppressed == 3)
     }
 
     @Test func flappingIsLimited() {
-        var (ledger, lines) = (FailureLedger(), 0)
+        var ledger = FailureLedger()
+        var lines = 0
         for second in 0..<60 {
-            if ledger.fail("a", cause: "b", patience: .zero, now: Self.at(second)) != nil { lines += 1 }
+            if ledger.fail("a", cause: "b", logAfter: .zero, now: Self.at(second)) != nil { lines += 1 }
             if ledger.end("a", now: Self.at(second)) != nil { lines += 1 }
         }
         #expect(lines == 2 * FailureLedger.linesPerMinuteMax)
@@ -61,8 +63,8 @@ struct FailureLedgerTests {
 
     @Test func objectsAreBoundedAndForgotten() {
         var ledger = FailureLedger()
-        for object in 0..<2000 { _ = ledger.fail("\(object)", cause: "b", patience: .zero, now: Self.at(0)) }
-        #expect(ledger.fail("0", cause: "b", patience: .zero, now: Self.at(60))?.objects == FailureLedger.objectsMax)
+        for object in 0..<2000 { _ = ledger.fail("\(object)", cause: "b", logAfter: .zero, now: Self.at(0)) }
+        #expect(ledger.fail("0", cause: "b", logAfter: .zero, now: Self.at(60))?.objects == FailureLedger.objectsMax)
         ledger.sweep(now: Self.at(3600))
         #expect(ledger.isEmpty)
     }

@@ -52,8 +52,8 @@ struct LogSinkTests {
         let lines = Lines()
         var logger = lines.sink().logger(component: "node")
         logger[metadataKey: LogKey.component] = "kubelet"
-        for _ in 0..<3 { logger.failed(to: "pull image", "a/b", cause: "not found", patience: .zero) }
-        logger.failed(to: "renew lease", cause: "refused", patience: .seconds(600))
+        for _ in 0..<3 { logger.failed(to: "pull image", "a/b", cause: "not found", logAfter: .zero) }
+        logger.failed(to: "renew lease", cause: "refused", logAfter: .seconds(600))
         for _ in 0..<3 { logger.succeeded(to: "pull image", "a/b") }
         logger.succeeded(to: "renew lease")
         #expect(lines.texts.count == 2)

@@ -272,7 +272,12 @@ import Wire
                 pod.spec.restartPolicy = .never
                 for name in ["inline", "scratch"] {
                     pod.spec.volumes.append(CoreV1.Volume { $0.name = name })
-                    pod.spec.containers[0].volumeMounts.append(.init { ($0.name, $0.mountPath) = (name, "/\(name)") })
+                    pod.spec.containers[0].volumeMounts.append(
+                        .init {
+                            $0.name = name
+                            $0.mountPath = "/\(name)"
+                        }
+                    )
                 }
                 pod.spec.volumes[1].volumeSource.csi = CoreV1.CSIVolumeSource { $0.driver = TestCSIDriver.name }
             }
@@ -328,7 +333,10 @@ import Wire
                     state.drivers[TestCSIDriver.name]?.spec.attachRequired = true
                     state.drivers[TestCSIDriver.name]?.spec.nodeAllocatableUpdatePeriodSeconds = period
                     state.attachments[volume.attachment(node: "node-1")] = StorageV1.VolumeAttachment {
-                        $0.status.attachError = StorageV1.VolumeError { ($0.message, $0.errorCode) = ("full", 8) }
+                        $0.status.attachError = StorageV1.VolumeError {
+                            $0.message = "full"
+                            $0.errorCode = 8
+                        }
                     }
                 }
                 await #expect(throws: OperationError("full", isAttachmentLimit: period != nil)) {
@@ -371,7 +379,8 @@ import Wire
 
     @Test func aVolumeGrowsUnderItsPodAndSaysHowFullItIs() async throws {
         try await Self.run { _, kubelet, driver, cluster in
-            let (small, large) = (Resource.Quantity(try Quantity("1Gi")), Resource.Quantity(try Quantity("2Gi")))
+            let small = Resource.Quantity(try Quantity("1Gi"))
+            let large = Resource.Quantity(try Quantity("2Gi"))
             cluster.state.withLock { state in
                 state.volumes["claim"]?.spec.capacity = ["storage": small]
                 state.claims["claim"] = CoreV1.PersistentVolumeClaim {

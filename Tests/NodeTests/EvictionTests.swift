@@ -167,7 +167,8 @@ import Wire
                 #expect(refused.message == "Pod was rejected: The node had condition: [MemoryPressure]. ")
 
                 // A pod that is stuck in its eviction is not chosen again.
-                (state.leaving, state.evicted) = (nil, [modest.metadata.uid])
+                state.leaving = nil
+                state.evicted = [modest.metadata.uid]
                 await manager.look(&state)
                 #expect(state.leaving == nil)
                 for pod in [greedy, modest, late] { try await kubelet.delete(pod) }

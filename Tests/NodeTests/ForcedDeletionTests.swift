@@ -34,7 +34,8 @@ import Wire
             let node = CoreV1.Node { $0.status.allocatable = ["pods": Resource.Quantity(Quantity(1))] }
             cluster.state.withLock { $0.nodes["node-1"] = node }
             try await KubeletFixture.run(runtime, cluster) { kubelet in
-                let (old, new) = (kubelet.pod("old", "trap '' TERM; sleep 1000"), kubelet.pod("new", "sleep 1000"))
+                let old = kubelet.pod("old", "trap '' TERM; sleep 1000")
+                let new = kubelet.pod("new", "sleep 1000")
                 kubelet.pods.update(old)
                 _ = try await kubelet.wait(for: old) { $0.phase == "Running" }
                 kubelet.pods.remove(uid: old.metadata.uid)

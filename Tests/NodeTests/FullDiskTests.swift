@@ -78,7 +78,8 @@ private struct SmallDisk {
         _ disk: SmallDisk,
         _ call: () async throws -> Result
     ) async throws -> Result {
-        let (traces, inodes) = (try HostTraces(runtime), try disk.inodes)
+        let traces = try HostTraces(runtime)
+        let inodes = try disk.inodes
         // A pod's own group comes with its first container, and stays.
         func left() throws -> [String] {
             try HostTraces(runtime).changes(since: traces).filter { !$0.hasPrefix("/sys/fs/cgroup/") }

@@ -55,7 +55,8 @@ import Wire
             ]
             for (place, part) in [("/part", "bin"), ("/one/sh", "../../bin/sh")] {
                 var mount = config.mounts[0]
-                (mount.containerPath, mount.imageSubPath) = (place, part)
+                mount.containerPath = place
+                mount.imageSubPath = part
                 config.mounts.append(mount)
             }
             config.stopSignal = .sigusr1
@@ -90,7 +91,9 @@ import Wire
     @Test func whatIsMountedIsNotRemovedWithTheDirectoryAroundIt() throws {
         let root = try NodeScratch()
         defer { root.remove() }
-        let (system, kept, inner) = (LinuxSystemCalls(), root.path + "/kept", root.path + "/tree/a/mount")
+        let system = LinuxSystemCalls()
+        let kept = root.path + "/kept"
+        let inner = root.path + "/tree/a/mount"
         try Files.makeDirectories(kept)
         try Files.makeDirectories(inner)
         try Files.write([1], to: kept + "/file")

@@ -27,7 +27,8 @@ struct KubeletKillTests {
     func thePodIsThereOnceWhereverTheKubeletWasKilled(_ milliseconds: Int) async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()
-            let (manifests, delay) = (runtime.scratch + "/manifests", Duration.milliseconds(milliseconds))
+            let manifests = runtime.scratch + "/manifests"
+            let delay = Duration.milliseconds(milliseconds)
             try Files.makeDirectories(manifests)
             try Files.write(Array(Self.manifest.utf8), to: manifests + "/web.yaml")
             var kubelet = try MartletProcess.kubelet(runtime, manifests: manifests)

@@ -44,7 +44,8 @@ import Testing
             )
             let content = try self.extract(archive: path + "/layer", to: path + "/out")
             let list = #"find d | LC_ALL=C sort | xargs stat -c '%n %F %a %u:%g %h %Y %t:%T %N'"#
-            let (left, right) = (try self.list(path + "/in", list), try self.list(path + "/out", list))
+            let left = try self.list(path + "/in", list)
+            let right = try self.list(path + "/out", list)
             #expect(left == right)
             #expect(left.contains("d/suid regular file 4755"))
             // The digest is of the uncompressed layer, whatever came.
@@ -260,7 +261,8 @@ import Testing
             _ = try self.extract(archive: path + "/layer", to: path + "/out")
             let command =
                 "python3 -c \"import os; print([(n, os.getxattr('ping', n)) for n in sorted(os.listxattr('ping'))])\""
-            let (left, right) = (try self.list(path + "/in", command), try self.list(path + "/out", command))
+            let left = try self.list(path + "/in", command)
+            let right = try self.list(path + "/out", command)
             #expect(left == right)
             #expect(left.contains("security.capability"))
             let note = "python3 -c \"import os; print(os.getxattr('link', 'trusted.note', follow_symlinks=False))\""

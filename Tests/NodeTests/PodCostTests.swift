@@ -31,12 +31,16 @@ import Wire
     /// Starts a pod with the default seccomp profile, no CPU quota, and a user whom the image does not know.
     private func start(_ name: String, in runtime: RuntimeFixture) async throws -> (sandbox: String, id: String) {
         let pod = runtime.sandboxConfig(name)
-        let request = CRI.RunPodSandboxRequest { ($0.config, $0.runtimeHandler) = (pod, "noted") }
+        let request = CRI.RunPodSandboxRequest {
+            $0.config = pod
+            $0.runtimeHandler = "noted"
+        }
         let sandbox = try await runtime.client.call(CRI.RuntimeService.runPodSandbox, request).podSandboxId
         var config = runtime.containerConfig("c", "sleep 1000")
         config.linux.securityContext.seccompProfilePath = "runtime/default"
         config.linux.securityContext.runAsUser = CRI.Int64Value { $0.value = 4321 }
-        (config.linux.resources.cpuQuota, config.linux.resources.oomScoreAdj) = (-1, 987)
+        config.linux.resources.cpuQuota = -1
+        config.linux.resources.oomScoreAdj = 987
         config.linux.resources.memoryLimitInBytes = 64 << 20
         config.linux.resources.memorySwapLimitInBytes = 64 << 20
         let id = try await runtime.createContainer(sandbox, pod, config)
@@ -62,8 +66,10 @@ import Wire
 
             for bytes: Int64 in [128 << 20, 32 << 20] {
                 let resize = CRI.UpdateContainerResourcesRequest {
-                    ($0.containerId, $0.linux.memoryLimitInBytes) = (second.id, bytes)
-                    ($0.linux.cpuQuota, $0.linux.cpuPeriod) = (bytes >> 10, 100_000)
+                    $0.containerId = second.id
+                    $0.linux.memoryLimitInBytes = bytes
+                    $0.linux.cpuQuota = bytes >> 10
+                    $0.linux.cpuPeriod = 100_000
                 }
                 _ = try await runtime.client.call(CRI.RuntimeService.updateContainerResources, resize)
                 let read = "cd /sys/fs/cgroup; busybox cat memory.max memory/memory.limit_in_bytes"

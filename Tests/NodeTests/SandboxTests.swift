@@ -37,7 +37,8 @@ import Wire
     }
 
     @Test func aPodOnTheHostsNetworkCannotWriteTheHostsFiles() async throws {
-        let (hostname, hosts) = (Files.line("/etc/hostname"), Files.line("/etc/hosts"))
+        let hostname = Files.line("/etc/hostname")
+        let hosts = Files.line("/etc/hosts")
         defer {
             if let hostname { try? Files.write(Array((hostname + "\n").utf8), to: "/etc/hostname") }
             if let hosts { try? Files.write(Array((hosts + "\n").utf8), to: "/etc/hosts") }

@@ -48,7 +48,10 @@ import Wire
                 CRI.Mount {
                     $0.containerPath = path
                     $0.hostPath = volume
-                    if path == "/mapped" { ($0.uidMappings, $0.gidMappings) = (Self.ids, Self.ids) }
+                    if path == "/mapped" {
+                        $0.uidMappings = Self.ids
+                        $0.gidMappings = Self.ids
+                    }
                 }
             }
             let id = try await runtime.createContainer(sandbox, pod, config)
@@ -103,7 +106,8 @@ import Wire
                     $0.containerPath = "/volume"
                     $0.hostPath = volume
                     $0.readonly = true
-                    ($0.uidMappings, $0.gidMappings) = (Self.ids, Self.ids)
+                    $0.uidMappings = Self.ids
+                    $0.gidMappings = Self.ids
                 }
             ]
             let id = try await runtime.createContainer(sandbox, pod, config)
@@ -126,8 +130,10 @@ import Wire
             config.linux.securityContext.namespaceOptions = Self.options(.container)
             config.mounts = [
                 CRI.Mount {
-                    ($0.containerPath, $0.hostPath) = ("/zone", runtime.scratch + "/link")
-                    ($0.uidMappings, $0.gidMappings) = (Self.ids, Self.ids)
+                    $0.containerPath = "/zone"
+                    $0.hostPath = runtime.scratch + "/link"
+                    $0.uidMappings = Self.ids
+                    $0.gidMappings = Self.ids
                 }
             ]
             try await runtime.startContainer(try await runtime.createContainer(sandbox, pod, config))

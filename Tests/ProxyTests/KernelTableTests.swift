@@ -86,8 +86,10 @@ import Testing
     @Test(.isolatedRoot, needsTools)
     func bulkElementsAreKeptAndPutBack() async throws {
         let name = "martlet-test-\(UUID().uuidString.prefix(8).lowercased())"
-        let (nft, place) = (try NftClient(), "inet \(name)")
-        var (maps, kernel) = (ServiceMaps(.dualStack(name)), KernelTable(nft))
+        let nft = try NftClient()
+        let place = "inet \(name)"
+        var maps = ServiceMaps(.dualStack(name))
+        var kernel = KernelTable(nft)
         var kept = ServicePort("kept", at: .of("fd00:96::7"), to: [.of("fd00:244::2")])
         kept.affinitySeconds = 600
         let clients = "\(place) to-default/kept/tcp/80/v6/fd00_244__2/8080"

@@ -53,11 +53,14 @@ struct NftKernelTests {
         var rules = ServiceRules.dualStack()
         rules.unfilteredFamilies = isBridgeFiltered ? [] : [family]
         let net = Network(family: family)
-        var (maps, known) = (ServiceMaps(rules), NftTable?.none)
+        var maps = ServiceMaps(rules)
+        var known = NftTable?.none
         var web = ServicePort("web", at: net.service(7), to: [net.pod(2), net.pod(3)])
-        (web.nodePort, web.externalAddresses) = (30080, [net.balancer])
+        web.nodePort = 30080
+        web.externalAddresses = [net.balancer]
         var udp = web
-        (udp.transport, udp.port) = (.udp, 53)
+        udp.transport = .udp
+        udp.port = 53
         var sctp = web
         sctp.transport = .sctp
         maps.update(web.owner, ports: [web, udp, sctp])
@@ -67,7 +70,8 @@ struct NftKernelTests {
         maps.set(web)
         let second = Self.sync(&maps, from: &known)
         maps.update(web.owner, ports: [])
-        let (cluster, node) = (net.service(7), net.outer(1))
+        let cluster = net.service(7)
+        let node = net.outer(1)
         let output = try Self.run(
             """
             \(Self.setUp(net, isBridgeFiltered: isBridgeFiltered))
@@ -93,17 +97,23 @@ struct NftKernelTests {
     @Test(.isolatedRoot, needsTools, arguments: IPFamily.allCases)
     func clientsKeepToEndpointsAndPoliciesAreForThoseOutside(family: IPFamily) throws {
         let net = Network(family: family)
-        var (maps, known) = (ServiceMaps(.dualStack()), NftTable?.none)
+        var maps = ServiceMaps(.dualStack())
+        var known = NftTable?.none
         var kept = ServicePort("kept", at: net.service(7), to: [net.pod(3)])
-        (kept.affinitySeconds, kept.nodePort) = (600, 30080)
+        kept.affinitySeconds = 600
+        kept.nodePort = 30080
         var far = ServicePort("far", at: net.service(9), to: [net.pod(2)])
         far.endpoints[0].isLocal = false
-        (far.nodePort, far.isInternalTrafficLocal, far.isExternalTrafficLocal) = (30081, true, true)
+        far.nodePort = 30081
+        far.isInternalTrafficLocal = true
+        far.isExternalTrafficLocal = true
         var mixed = ServicePort("mixed", at: net.service(11), to: [net.pod(2), net.pod(3)])
         mixed.endpoints[0].isLocal = false
-        (mixed.nodePort, mixed.isExternalTrafficLocal) = (30082, true)
+        mixed.nodePort = 30082
+        mixed.isExternalTrafficLocal = true
         var guarded = ServicePort("guarded", at: net.service(10), to: [net.pod(3)])
-        (guarded.externalAddresses, guarded.guardedAddresses) = ([net.balancer], [net.balancer])
+        guarded.externalAddresses = [net.balancer]
+        guarded.guardedAddresses = [net.balancer]
         guarded.sourceRanges = maps.rules.podRanges.filter { $0.family == family }
         maps.set(kept, far, mixed, guarded)
         let first = Self.sync(&maps, from: &known)
@@ -133,7 +143,8 @@ struct NftKernelTests {
         let net = Network(family: family)
         var rules = ServiceRules.dualStack()
         rules.nodePortRanges = [try #require(CIDR(address: net.outer(1), prefixLength: net.length))]
-        var (maps, known) = (ServiceMaps(rules), NftTable?.none)
+        var maps = ServiceMaps(rules)
+        var known = NftTable?.none
         var web = ServicePort("web", at: net.service(7), to: [net.pod(3)])
         web.nodePort = 30080
         maps.set(web)
@@ -151,7 +162,8 @@ struct NftKernelTests {
     @Test(.isolatedRoot, needsTools)
     func aNeighbourDoesNotReachTheNodesLoopback() throws {
         let net = Network(family: .ipv4)
-        var (maps, known) = (ServiceMaps(.dualStack()), NftTable?.none)
+        var maps = ServiceMaps(.dualStack())
+        var known = NftTable?.none
         maps.set(ServicePort("web", at: net.service(7), to: [net.pod(3)]))
         let output = try Self.run(
             """

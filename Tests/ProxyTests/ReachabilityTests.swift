@@ -67,7 +67,10 @@ struct ReachabilityTests {
             DiscoveryV1.EndpointSlice {
                 $0.ports = [DiscoveryV1.EndpointPort { $0.name = "web" }]
                 $0.endpoints = nodes.map { node in
-                    DiscoveryV1.Endpoint { ($0.nodeName, $0.conditions.ready) = (node, node != "unready") }
+                    DiscoveryV1.Endpoint {
+                        $0.nodeName = node
+                        $0.conditions.ready = node != "unready"
+                    }
                 }
             }
         }

@@ -17,7 +17,12 @@ struct RoutePlanTests {
         node.metadata.name = "other"
         node.metadata.annotations[PodRouter.publicKeyAnnotation] = key
         node.spec.podCIDR = podCIDR
-        node.status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", address) }]
+        node.status.addresses = [
+            CoreV1.NodeAddress {
+                $0.type = "InternalIP"
+                $0.address = address
+            }
+        ]
         return try self.plan(backend, for: [node])
     }
 
@@ -37,7 +42,11 @@ struct RoutePlanTests {
         var node = CoreV1.Node()
         node.metadata.annotations[PodRouter.publicKeyAnnotation] = Base64.encode([UInt8](repeating: 1, count: 32))
         node.spec.podCIDRs = ["fd00:1:0:2::/64", "10.244.2.0/24"]
-        node.status.addresses = addresses.map { ip in CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", ip) }
+        node.status.addresses = addresses.map { ip in
+            CoreV1.NodeAddress {
+                $0.type = "InternalIP"
+                $0.address = ip
+            }
         }
         let configuration = PodRouter.Configuration(
             backend: backend,
@@ -85,9 +94,15 @@ struct RoutePlanTests {
     @Test func theOlderOfTwoNodesWithOneRangeGetsItsTraffic() throws {
         let nodes = [("new", 2, "192.0.2.3"), ("old", 1, "192.0.2.2")].map { name, created, address in
             var node = CoreV1.Node()
-            (node.metadata.name, node.metadata.creationTimestamp.seconds) = (name, Int64(created))
+            node.metadata.name = name
+            node.metadata.creationTimestamp.seconds = Int64(created)
             node.spec.podCIDR = "10.244.1.0/24"
-            node.status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", address) }]
+            node.status.addresses = [
+                CoreV1.NodeAddress {
+                    $0.type = "InternalIP"
+                    $0.address = address
+                }
+            ]
             return node
         }
         #expect(try self.plan(.auto, for: nodes).routes.values.map(\.gateway.description) == ["192.0.2.2"])
@@ -102,7 +117,8 @@ struct RoutePlanTests {
     }
 
     @Test func aNodeThatMovesChangesOneEntry() throws {
-        let (old, new) = (try self.plan(.auto, at: "198.51.100.2"), try self.plan(.auto, at: "198.51.100.3"))
+        let old = try self.plan(.auto, at: "198.51.100.2")
+        let new = try self.plan(.auto, at: "198.51.100.3")
         #expect(new.ipCommands(from: old, tunnel: "vx").isEmpty)
         #expect(new.bridgeCommands(from: old, tunnel: "vx") == ["fdb replace a:4d:a:f4:1:0 dev vx dst 198.51.100.3"])
     }

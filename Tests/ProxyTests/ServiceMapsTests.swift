@@ -50,7 +50,8 @@ struct ServiceMapsTests {
     @Test(arguments: [1, 2] as [UInt64]) func changesAddUpToWhatAFreshStartWrites(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         var maps = ServiceMaps(.dualStack())
-        var (kernel, services) = (Set<NftElement>(), [ObjectKey: [ServicePort]]())
+        var kernel = Set<NftElement>()
+        var services = [ObjectKey: [ServicePort]]()
         for _ in 0..<100 {
             for name in ["a", "b", "c", "kubernetes"] where Bool.random(using: &random) {
                 let port = self.randomPort(name, using: &random)
@@ -119,8 +120,10 @@ struct ServiceMapsTests {
             at: .of("10.96.0.7"),
             to: (1...24).map { IPAddress(ipv4Number: 0x0AF4_0000 + $0) }
         )
-        (port.nodePort, port.isExternalTrafficLocal) = (30080, true)
-        let (all, before) = (port.endpoints, maps.table.chains.count)
+        port.nodePort = 30080
+        port.isExternalTrafficLocal = true
+        let all = port.endpoints
+        let before = maps.table.chains.count
         for count in 1...24 {
             for local in 0...count {
                 port.endpoints = Array(all.prefix(count))

@@ -174,7 +174,12 @@ struct ServiceTableTests {
         var service = self.service {
             $0.status.conditions = [MetaV1.Condition { $0.type = BalancerAddressSource.nodes.rawValue }]
             $0.status.loadBalancer.ingress = [CoreV1.LoadBalancerIngress { $0.ip = "192.0.2.1" }]
-            $0.status.loadBalancer.ingress[0].ports = [CoreV1.PortStatus { ($0.port, $0.protocol) = (80, "TCP") }]
+            $0.status.loadBalancer.ingress[0].ports = [
+                CoreV1.PortStatus {
+                    $0.port = 80
+                    $0.protocol = "TCP"
+                }
+            ]
         }
         #expect(self.table.ports(of: service, slices: []).first?.externalAddresses == [.of("192.0.2.1")])
         service.spec.ports[0].port = 22

@@ -7,7 +7,8 @@ import Testing
 struct StaleConnectionsTests {
     private func dns(_ endpoints: [IPAddress]) -> ServicePort {
         var port = ServicePort("dns", at: .of("10.96.0.10"), to: endpoints)
-        (port.transport, port.nodePort) = (.udp, 30053)
+        port.transport = .udp
+        port.nodePort = 30053
         return port
     }
 
@@ -35,7 +36,8 @@ struct StaleConnectionsTests {
     }
 
     @Test func flowsThatLeadToNoServingEndpointAreStale() {
-        let (both, three) = (self.dns([.of("10.244.0.2"), .of("10.244.0.3")]), self.dns([.of("10.244.0.3")]))
+        let both = self.dns([.of("10.244.0.2"), .of("10.244.0.3")])
+        let three = self.dns([.of("10.244.0.3")])
         #expect(self.stale(from: both, to: three) == ["two", "early", "node-two", "node-early"])
         #expect(self.stale(from: nil, to: both) == ["early", "node-early"])
         #expect(self.stale(from: self.dns([]), to: both) == ["early", "node-early"])

@@ -48,7 +48,8 @@ struct WakeOnRequestTests {
 
     @Test func aFloodDoesNotCrowdOutAnotherService() {
         let flooded = self.port("flooded", at: "10.96.0.8", isAwake: false)
-        var (held, web) = (HeldPackets(), self.port(isAwake: false))
+        var held = HeldPackets()
+        var web = self.port(isAwake: false)
         web.nodePort = 30080
         let arrivals =
             (1...5000).map { self.packet($0, to: "10.96.0.8") } + [self.packet(0, to: "192.0.2.1", port: 30080)]

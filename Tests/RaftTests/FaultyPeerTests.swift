@@ -72,7 +72,8 @@ struct FaultyPeerTests {
     private static func drawMessage(for node: RaftNode, _ random: inout SeededGenerator) -> RaftMessage {
         func pick<T>(_ choices: T...) -> T { choices[Int(random.next() % UInt64(choices.count))] }
         func near(_ value: UInt64) -> UInt64 { pick(value, value, value, pick(value &- 1, value &+ 1, pick(0, .max))) }
-        let (index, term) = (LogIndex(near(node.lastIndex.rawValue)), Term(near(node.term.rawValue)))
+        let index = LogIndex(near(node.lastIndex.rawValue))
+        let term = Term(near(node.term.rawValue))
         let commit = LogIndex(near(node.commitIndex.rawValue))
         let membership = Membership(
             voters: [NodeID(pick(1, 2)), NodeID(pick(1, 2, 3))],

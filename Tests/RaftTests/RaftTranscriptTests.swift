@@ -31,7 +31,9 @@ private struct ScriptedCluster {
         case "deliver": return try self.deliver(self.take(for: ids))
         case "drop": _ = try self.take(for: ids)
         case "delay": self.delayed += try self.take(for: ids)
-        case "release": (self.inTransit, self.delayed) = (self.inTransit + self.delayed, [])
+        case "release":
+            self.inTransit = self.inTransit + self.delayed
+            self.delayed = []
         case "isolate": self.isolated = ids
         case "heal": self.isolated = []
         case "status": return self.members.map(\.status)

@@ -95,7 +95,9 @@ final class ScriptedMember {
             entries: self.entries,
             appliedIndex: self.applied.index
         )
-        (self.isStalled, self.unwritten, self.shownRole) = (false, nil, self.role)
+        self.shownRole = self.role
+        self.unwritten = nil
+        self.isStalled = false
     }
 
     /// Does all that the node asks for, and tells it. `send` takes a message and returns its line.
@@ -127,7 +129,9 @@ final class ScriptedMember {
     private func persist(_ ready: Ready) -> [String] {
         var parts: [String] = []
         if let snapshot = ready.snapshot {
-            (self.applied, self.base, self.entries) = (snapshot, (snapshot.index, snapshot.term), [])
+            self.applied = snapshot
+            self.base = (snapshot.index, snapshot.term)
+            self.entries = []
             parts.append("snapshot \(snapshot.index)@\(snapshot.term)")
         }
         if let state = ready.hardState {
@@ -146,7 +150,8 @@ final class ScriptedMember {
 
     private func apply(_ entries: [LogEntry]) -> [String] {
         for entry in entries {
-            (self.applied.index, self.applied.term) = (entry.index, entry.term)
+            self.applied.index = entry.index
+            self.applied.term = entry.term
             if let change = entry.membershipChange { self.applied.membership = change.membership }
         }
         return entries.isEmpty ? [] : ["applies \(entries.text)"]

@@ -79,7 +79,8 @@ import Testing
     }
 
     @Test func slowDownloadsHoldUpNoCompleteLayer() async throws {
-        let (count, door) = (4 * ImageWorkers.arrivalsMax, DispatchSemaphore(value: 0))
+        let count = 4 * ImageWorkers.arrivalsMax
+        let door = DispatchSemaphore(value: 0)
         try await withThrowingTaskGroup(of: Bool?.self) { group in
             defer { for _ in 0..<count { door.signal() } }
             for _ in 0..<count {

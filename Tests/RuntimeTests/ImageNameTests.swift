@@ -72,7 +72,8 @@ import Testing
 
     @Test func anImportedImageStaysPinnedUntilItsLastTagIsAnothers() throws {
         var index = ImageIndex()
-        let (first, second) = ("docker.io/library/x:1", "docker.io/library/x:2")
+        let first = "docker.io/library/x:1"
+        let second = "docker.io/library/x:2"
         index.insert(try self.record("a", tags: [first], isPinned: true))
         index.insert(try self.record("a", tags: [second]))
         #expect(index.images.map(\.isPinned) == [true], "it was pulled, too, by another name")

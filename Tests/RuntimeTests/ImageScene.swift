@@ -26,7 +26,8 @@ final class ImageScene {
             self.layer = blob ?? content
             let rootfs = #"{"diff_ids":["\#(ImageDigest(of: content))"]}"#
             self.config = Array(#"{"author":"\#(ImageDigest(of: self.layer))","rootfs":\#(rootfs)}"#.utf8)
-            let (config, layer) = (descriptor(self.config), descriptor(self.layer))
+            let config = descriptor(self.config)
+            let layer = descriptor(self.layer)
             self.manifest = Array(#"{"schemaVersion":2,"config":\#(config),"layers":[\#(layer)]}"#.utf8)
         }
 
@@ -41,7 +42,8 @@ final class ImageScene {
         let sent = Mutex<[String]>([])
 
         func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
-            let (path, authorization) = (request.head.path, request.head.headers.first("authorization"))
+            let path = request.head.path
+            let authorization = request.head.headers.first("authorization")
             guard !path.hasPrefix("/v2/private/") || authorization == ImageScene.credentials.authorization else {
                 try? await response.respond(status: 401, headers: ["www-authenticate": "Basic realm=x"])
                 return
@@ -134,7 +136,8 @@ final class ImageScene {
     func settings(of node: Node, beside others: [Node], mode: ImageSharing = .auto) -> ImagePeers {
         let peers = others.map(\.peer)
         var settings = ImagePeers(mode: mode, nodeName: node.peer.name, tls: node.tls, list: { peers }) { _, _ in }
-        (settings.searchTimeout, settings.idleTimeout) = (.seconds(120), .seconds(120))
+        settings.searchTimeout = .seconds(120)
+        settings.idleTimeout = .seconds(120)
         return settings
     }
 

@@ -41,7 +41,8 @@ import Transport
 
     @Test func aControlPlanesImageNeedsNoRegistry() async throws {
         let scene = try await ImageScene()
-        let (first, second) = (try await scene.node("first", isControlPlane: true), try await scene.node("second"))
+        let first = try await scene.node("first", isControlPlane: true)
+        let second = try await scene.node("second")
         scene.registry.image.withLock { $0 = self.old }
         try await scene.pull("app:1", on: first)
         #expect(scene.takeSent() == ["manifest", "config", "layer"])
@@ -61,7 +62,9 @@ import Transport
 
     @Test func aWorkersTagCountsOnlyWhereTheRegistryHasNone() async throws {
         let scene = try await ImageScene()
-        let (worker, other, third) = (try await scene.node("a"), try await scene.node("b"), try await scene.node("c"))
+        let worker = try await scene.node("a")
+        let other = try await scene.node("b")
+        let third = try await scene.node("c")
         try await scene.add(self.old, as: "app:1", to: worker)
         #expect(try await scene.pull("app:1", on: other, beside: [worker]) == self.old.id)
         #expect(try other.store.list().map(\.isPinned) == [false])
@@ -79,7 +82,8 @@ import Transport
 
     @Test func aPrivateImageTravelsOnlyWithTheRegistrysConsent() async throws {
         let scene = try await ImageScene()
-        let (first, second) = (try await scene.node("first", isControlPlane: true), try await scene.node("second"))
+        let first = try await scene.node("first", isControlPlane: true)
+        let second = try await scene.node("second")
         scene.registry.image.withLock { $0 = self.old }
         try await scene.pull("private:1", on: first, credentials: ImageScene.credentials)
         let byDigest = "private@\(ImageDigest(of: self.old.manifest))"
@@ -108,7 +112,8 @@ import Transport
 
     @Test func anotherImageDoesNotMakeAPrivateManifestPublic() async throws {
         let scene = try await ImageScene()
-        let (first, second) = (try await scene.node("first"), try await scene.node("second"))
+        let first = try await scene.node("first")
+        let second = try await scene.node("second")
         scene.registry.image.withLock { $0 = self.old }
         try await scene.pull("private:1", on: first, credentials: ImageScene.credentials)
         scene.registry.image.withLock { $0 = ImageScene.Image(version: 1, blob: self.old.manifest) }
@@ -137,7 +142,8 @@ import Transport
         let own = try await scene.node("own")
         let settings = scene.settings(of: own, beside: [other], mode: mode)
         let peers = PeerClient(settings, resolvesNames: false, clock: SystemWallClock(), logger: ImageScene.logger)
-        let (name, logger) = ("\(scene.host)/app:1", ImageScene.logger)
+        let name = "\(scene.host)/app:1"
+        let logger = ImageScene.logger
         _ = try await own.store.pull(name, from: RegistryHosts(), credentials: nil, peers: peers, logger: logger)
         #expect(peers.distrustsSenders(of: ImageDigest(of: self.old.layer)) == waits)
         #expect(scene.takeSent() == ["manifest"])
@@ -145,14 +151,18 @@ import Transport
 
     @Test func nodesThatFailArePassedOver() async throws {
         let scene = try await ImageScene()
-        let (damaged, own) = (try await scene.node("damaged", isControlPlane: true), try await scene.node("own"))
+        let damaged = try await scene.node("damaged", isControlPlane: true)
+        let own = try await scene.node("own")
         try await scene.add(self.old, as: "app:1", to: damaged)
         let wrong = Array(repeating: UInt8(1), count: self.old.layer.count)
         try Files.write(wrong, to: damaged.store.paths.blob(ImageDigest(of: self.old.layer)))
-        var (gone, impostor) = (damaged, try await scene.node("impostor"))
-        (gone.peer.name, gone.peer.endpoint) = ("gone", .tcp(host: "127.0.0.1", port: 1))
+        var gone = damaged
+        var impostor = try await scene.node("impostor")
+        gone.peer.name = "gone"
+        gone.peer.endpoint = .tcp(host: "127.0.0.1", port: 1)
         try await scene.add(self.new, as: "app:1", to: impostor)
-        (impostor.peer.name, impostor.peer.isControlPlane) = ("first", true)
+        impostor.peer.name = "first"
+        impostor.peer.isControlPlane = true
         let error = await #expect(throws: RuntimeError.self) {
             try await scene.pull("app:1", on: own, beside: [gone, impostor, damaged])
         }

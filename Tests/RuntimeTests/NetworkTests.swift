@@ -43,10 +43,8 @@ import Wire
     }
 
     @Test func chainedPluginsOutliveAChangeOfTheTemplate() throws {
-        let (old, new) = (
-            try NetworkTemplate.bridge(podCIDRs: ["10.244.0.0/24"], dataDirectory: "/run", mtu: 1450),
-            try NetworkTemplate.bridge(podCIDRs: ["10.244.1.0/24"], dataDirectory: "/run")
-        )
+        let old = try NetworkTemplate.bridge(podCIDRs: ["10.244.0.0/24"], dataDirectory: "/run", mtu: 1450)
+        let new = try NetworkTemplate.bridge(podCIDRs: ["10.244.1.0/24"], dataDirectory: "/run")
         func chained(_ template: [UInt8]) throws -> JSONValue {
             var list = try JSONParser.parse(template).object ?? [:]
             list["plugins"] = .array((list["plugins"]?.array ?? []) + [.object(["type": .string("istio-cni")])])
@@ -201,7 +199,8 @@ import Wire
         try Files.makeFIFO(directory + "/end")
         try self.plugin(directory, "one", "read x <\(directory)/end; " + self.result)
         let list = NetworkList(name: "net", version: "1.0.0", plugins: [.object(["type": .string("one")])])
-        let (plugins, pod) = (NetworkPlugins(directories: [directory]), try self.pod())
+        let plugins = NetworkPlugins(directories: [directory])
+        let pod = try self.pod()
         try await withThrowingTaskGroup(of: Void.self) { group in
             for _ in 0..<40 {
                 group.addTask { _ = try await BlockingWork.run(.plugins) { try plugins.add(list, pod) } }

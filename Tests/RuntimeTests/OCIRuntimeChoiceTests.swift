@@ -42,7 +42,12 @@ struct OCIRuntimeChoiceTests {
         )
         let plain = CRI.ContainerConfig()
         let recursive = CRI.ContainerConfig {
-            $0.mounts = [CRI.Mount { ($0.containerPath, $0.recursiveReadOnly) = ("/a", true) }]
+            $0.mounts = [
+                CRI.Mount {
+                    $0.containerPath = "/a"
+                    $0.recursiveReadOnly = true
+                }
+            ]
         }
         #expect(handlers.program(for: plain, in: sandbox, layers: []) == "/crun")
         #expect(handlers.program(for: recursive, in: sandbox, layers: []) == "/runc")

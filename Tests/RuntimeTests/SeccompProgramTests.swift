@@ -12,7 +12,8 @@ struct SeccompProgramTests {
     private func verdict(of program: [UInt8], on number: UInt8) -> UInt8 {
         var offset = 0
         while program[offset] != 0x06 {
-            let (code, operand) = (program[offset], program[offset + 4])
+            let code = program[offset]
+            let operand = program[offset + 4]
             let holds = code == 0x15 ? number == operand : code == 0x25 ? number > operand : number >= operand
             offset += 8 + 8 * Int(code == 0x05 ? operand : program[offset + (holds ? 2 : 3)])
         }

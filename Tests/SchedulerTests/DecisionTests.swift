@@ -208,7 +208,11 @@ struct DecisionTests {
             let pod = self.pod("p\(number)", cpu: "0") {
                 $0.spec.containers[0].resources.requests["memory"] = Resource.Quantity { $0.string = "0" }
                 $0.metadata.ownerReferences = [
-                    MetaV1.OwnerReference { ($0.kind, $0.name, $0.controller) = ("ReplicaSet", "web", true) }
+                    MetaV1.OwnerReference {
+                        $0.kind = "ReplicaSet"
+                        $0.name = "web"
+                        $0.controller = true
+                    }
                 ]
             }
             let decision = self.decide(pod, cluster)

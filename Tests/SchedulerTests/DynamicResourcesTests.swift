@@ -28,7 +28,13 @@ final class DynamicResourcesTests {
             "{selectors: [{cel: {expression: device.driver == 'd.io'}}], config: [{opaque: {driver: d.io}}]}"
         )
         gpu.extendedResourceName = "d.io/gpu"
-        self.machine.deviceClassChanged("gpu", to: .init { ($0.metadata.name, $0.spec) = ("gpu", gpu) })
+        self.machine.deviceClassChanged(
+            "gpu",
+            to: .init {
+                $0.metadata.name = "gpu"
+                $0.spec = gpu
+            }
+        )
     }
 
     private static func parse<Object: TypedMessage>(_ yaml: String) throws -> Object {

@@ -11,7 +11,12 @@ import Wire
 /// Calls an extender over HTTP, whose verbs say how it answers.
 struct ExtenderTests {
     private static let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
-    private static let pod = ScheduledPod(CoreV1.Pod { ($0.metadata.name, $0.metadata.uid) = ("p", "uid") })
+    private static let pod = ScheduledPod(
+        CoreV1.Pod {
+            $0.metadata.name = "p"
+            $0.metadata.uid = "uid"
+        }
+    )
     private static let nodes = ["n1", "n2", "n3"].map { name in CoreV1.Node { $0.metadata.name = name } }
 
     private struct Server: HTTPHandler {

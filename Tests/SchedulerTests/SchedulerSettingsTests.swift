@@ -50,7 +50,8 @@ struct SchedulerSettingsTests {
                 )
             )
         }
-        let (first, second) = (cluster.cycle(for: .init()).search(), cluster.cycle(for: .init()).search())
+        let first = cluster.cycle(for: .init()).search()
+        let second = cluster.cycle(for: .init()).search()
         #expect([first.count, second.count, Set(first + second).count] == [420, 420, 840])
         let all = try #require(try SchedulerSettings(fields: "percentageOfNodesToScore: 100").profiles.values.first)
         #expect(Set(cluster.cycle(for: .init(), profile: all).search()).count == 1000)

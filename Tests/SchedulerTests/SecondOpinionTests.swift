@@ -35,7 +35,8 @@ struct SecondOpinionTests {
     }
 
     private static func change(_ cluster: ClusterState, _ naive: inout NaiveCluster, by dice: inout Dice) throws {
-        let (node, name) = (dice.pick(Dice.nodes), "pod-\(dice.pick(Array(0..<16)))")
+        let node = dice.pick(Dice.nodes)
+        let name = "pod-\(dice.pick(Array(0..<16)))"
         switch dice.pick(Array(0..<20)) {
         case 0..<4:
             let changed = try dice.node(node)
@@ -55,7 +56,8 @@ struct SecondOpinionTests {
             }
         default:
             var pod = try dice.pod(name, isStrict: false)
-            (pod.spec.nodeName, pod.spec.priority) = (node, -1)
+            pod.spec.nodeName = node
+            pod.spec.priority = -1
             if dice.chance(10) { pod.metadata.deletionTimestamp = MetaV1.Time(Instant(nanosecondsSinceEpoch: 1 << 40)) }
             naive.pods[ObjectKey(pod.metadata)] = pod
             cluster.place(ScheduledPod(pod), on: node, isAssumed: false)

@@ -13,7 +13,8 @@ struct FollowerLatencyTests {
         simulation.pass(.seconds(1))
         let follower = try #require(simulation.present.first { $0 !== leader })
         let thread = try #require(follower.serving).opened.logThread
-        let (term, last) = (thread.node.term, thread.node.lastIndex)
+        let term = thread.node.term
+        let last = thread.node.lastIndex
         let command = Proposal(id: 1, command: .checkpointLeases([])) { _ in }.data
         func append(after index: LogIndex) throws {
             let entries = [LogEntry(term: term, index: index.next, data: command)]

@@ -79,7 +79,8 @@ extension Simulation {
     /// Writes a key on a member.
     @discardableResult
     func put(_ key: String, _ value: String, lease: Int64 = 0, on machine: Machine) throws -> Int64 {
-        let (key, value) = (Array(key.utf8), Array(value.utf8))
+        let key = Array(key.utf8)
+        let value = Array(value.utf8)
         guard let member = machine.serving?.member else { throw Failure(description: "not serving") }
         let outcome = try self.perform { try await member.put(key, value, expectedModRevision: nil, lease: lease) }
         guard case .stored(let revision) = outcome else { throw Failure(description: "\(outcome)") }

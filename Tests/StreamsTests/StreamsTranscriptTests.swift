@@ -135,7 +135,8 @@ private final class ScriptedSPDY {
 
     /// Leaves out header blocks, whose bytes are zlib's choice.
     private static func frames(in output: ByteBuffer) -> [String] {
-        var (output, lines) = (output, [String]())
+        var output = output
+        var lines = [String]()
         while let first: UInt32 = output.readInteger(), let second: UInt32 = output.readInteger(),
             var body = output.readSlice(length: Int(second & 0xff_ffff))
         {

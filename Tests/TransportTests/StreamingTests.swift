@@ -11,7 +11,8 @@ struct StreamingTests {
         let outgoing: BytePipe
 
         static func pair() -> (End, End) {
-            let (left, right) = (BytePipe(bytesMax: 1024), BytePipe(bytesMax: 1024))
+            let left = BytePipe(bytesMax: 1024)
+            let right = BytePipe(bytesMax: 1024)
             return (End(incoming: left, outgoing: right), End(incoming: right, outgoing: left))
         }
 

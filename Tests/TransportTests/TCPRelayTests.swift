@@ -10,7 +10,8 @@ struct TCPRelayTests {
             try await response.respond(status: 200, body: ByteBuffer(repeating: 7, count: Self.answerBytes))
         } _: { endpoint in
             guard case .tcp(let host, let port) = endpoint else { throw CancellationError() }
-            let (dead, alive) = (TCPRelay.Target(host: host, port: 1), TCPRelay.Target(host: host, port: port))
+            let dead = TCPRelay.Target(host: host, port: 1)
+            let alive = TCPRelay.Target(host: host, port: port)
             let relay = TCPRelay(logger: TestServer.logger) { _ in [dead, alive] }
             let (ports, bound) = AsyncStream.makeStream(of: Int.self)
             async let _: Void = relay.run(host: host, port: 0) { bound.yield($0) }

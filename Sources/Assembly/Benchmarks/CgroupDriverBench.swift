@@ -14,12 +14,14 @@ struct CgroupDriverBench {
     func run() async throws -> String {
         let title = "pod create to Running by cgroup driver"
         guard UnitManager.system != nil else { return "\(title): skipped, because systemd does not run this machine" }
-        var (direct, managed) = ([Duration](), [Duration]())
+        var direct = [Duration]()
+        var managed = [Duration]()
         for _ in 0..<Self.rounds {
             direct += try await self.measure("cgroupfs").values
             managed += try await self.measure("systemd").values
         }
-        let (base, systemd) = (Samples(direct).percentile(0.5), Samples(managed).percentile(0.5))
+        let base = Samples(direct).percentile(0.5)
+        let systemd = Samples(managed).percentile(0.5)
         let mode = CgroupLayout(try LinuxSystemCalls().mountTable()).mode.rawValue
         return "\(title), \(mode) cgroups: p50 \(base.millisecondsText) with cgroupfs, \(systemd.millisecondsText) "
             + "with systemd, \(systemd / base * 100, decimals: 0) % of that (goal: at most 110 %)"

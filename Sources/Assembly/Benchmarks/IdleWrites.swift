@@ -51,7 +51,8 @@ struct IdleWrites {
 
     /// Returns the bytes per second of each meter, and calls `beat` at each heartbeat.
     private func rates(of meters: [ProcessMeter], beat: () async throws -> Void) async throws -> [Double] {
-        let (start, before) = (ContinuousClock.now, meters.map { $0.writtenBytes() })
+        let start = ContinuousClock.now
+        let before = meters.map { $0.writtenBytes() }
         while ContinuousClock.now - start < self.duration {
             try await beat()
             try await Task.sleep(for: Self.heartbeat)

@@ -54,7 +54,8 @@ struct ProcessMeter {
 
     private func ownProcessorTime() -> Duration {
         // This clock counts nanoseconds, and /proc only hundredths of a second.
-        var (clock, time) = (clockid_t(), timespec())
+        var clock = clockid_t()
+        var time = timespec()
         guard clock_getcpuclockid(self.pid, &clock) == 0, clock_gettime(clock, &time) == 0 else { return .zero }
         return .seconds(time.tv_sec) + .nanoseconds(time.tv_nsec)
     }

@@ -49,7 +49,8 @@ struct NodeLogsCommand: AsyncParsableCommand {
         let query = try LogQuery(lines: lines, component: self.component, since: self.since)
         try HostRequirements.check()
         let options = try (try? InstalledNode.options(in: self.cluster.dataDir)) ?? self.cluster.options()
-        let (log, console) = (NodeLog(options), Console())
+        let log = NodeLog(options)
+        let console = Console()
         guard let name = self.setLevel else { return try await log.show(query, follows: self.follow, on: console) }
         guard let level = Logger.Level(rawValue: name) else {
             let names = Logger.Level.allCases.map(\.rawValue).joined(separator: ", ")

@@ -60,7 +60,7 @@ struct AddressSpeaker {
             try await self.takePart()
             return .atOnce
         } catch {
-            self.context.agent.logger.failed(to: "use the node's link", cause: error, level: .error, patience: .zero)
+            self.context.agent.logger.failed(to: "use the node's link", cause: error, level: .error, logAfter: .zero)
             return .afterPause(Self.retryDelay)
         }
     }
@@ -94,7 +94,8 @@ struct AddressSpeaker {
 
     /// Finds the addresses that this node may hold: those at which it can serve all Services.
     private mutating func read(_ services: [CoreV1.Service]) {
-        (self.eligible, self.ingressAddresses) = ([], [])
+        self.eligible = []
+        self.ingressAddresses = []
         guard self.context.node?.isExcludedFromLoadBalancers == false else { return }
         var barred: Set<IPAddress> = []
         for service in services {
@@ -163,7 +164,7 @@ struct AddressSpeaker {
                     "\(address)",
                     cause: error,
                     level: .error,
-                    patience: .zero
+                    logAfter: .zero
                 )
             }
         }

@@ -109,7 +109,10 @@ package struct BareProvider: Sendable {
                 return try BalancerPlan(request, address: address, interface: pool.interface)
             }
             try await host.apply(balancer.name)
-            let ingress = CloudV1.Ingress { ($0.ip, $0.ipMode) = (plan?.address ?? "", "Proxy") }
+            let ingress = CloudV1.Ingress {
+                $0.ip = plan?.address ?? ""
+                $0.ipMode = "Proxy"
+            }
             return CloudV1.EnsureLoadBalancerResponse { $0.ingress = [ingress] }
         }
         router.register(CloudV1.LoadBalancersService.deleteLoadBalancer) { request, _ in

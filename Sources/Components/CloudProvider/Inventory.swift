@@ -77,9 +77,19 @@ struct Inventory: Sendable {
             $0.state = state
             $0.providerId = Self.scheme + name
             $0.addresses = addresses.compactMap { type, ip in
-                ip.map { ip in CloudV1.NodeAddress { ($0.type, $0.address) = (type, ip.description) } }
+                ip.map { ip in
+                    CloudV1.NodeAddress {
+                        $0.type = type
+                        $0.address = ip.description
+                    }
+                }
             }
-            $0.addresses.append(CloudV1.NodeAddress { ($0.type, $0.address) = ("Hostname", name) })
+            $0.addresses.append(
+                CloudV1.NodeAddress {
+                    $0.type = "Hostname"
+                    $0.address = name
+                }
+            )
             $0.zone = try fields.text("zone")
             $0.region = try fields.text("region")
             $0.instanceType = try fields.text("instanceType")
@@ -116,7 +126,8 @@ extension Inventory {
 
         init(_ value: JSONValue, at path: String, known: Set<String>) throws {
             guard let object = value.object else { throw Problem(description: "\(path): must be a mapping") }
-            (self.object, self.path) = (object, path)
+            self.object = object
+            self.path = path
             if let key = object.keys.first(where: { !known.contains($0) }) { throw self.problem(key, "unknown field") }
         }
 

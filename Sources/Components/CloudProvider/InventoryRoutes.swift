@@ -22,9 +22,8 @@ struct InventoryRoutes {
     }
 
     func create(_ route: CloudV1.Route) throws {
-        let (destination, gateway) = (
-            try Self.destination(of: route), try self.inventory.machine(of: route.target).internalIP
-        )
+        let destination = try Self.destination(of: route)
+        let gateway = try self.inventory.machine(of: route.target).internalIP
         guard destination.address.isIPv4 == gateway.isIPv4 else {
             throw GRPCStatus(.invalidArgument, "\(gateway) cannot be the gateway to \(destination)")
         }

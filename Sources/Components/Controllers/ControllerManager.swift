@@ -74,8 +74,10 @@ package struct ControllerManager: Sendable {
     func run(_ controllers: [any Controller], as name: String) async throws {
         let configuration = self.configuration
         var manager = Operator(name: name, controllers: controllers)
-        (manager.client, manager.logger) = (configuration.client, configuration.logger)
-        (manager.clock, manager.seed) = (configuration.clock, configuration.seed)
+        manager.client = configuration.client
+        manager.logger = configuration.logger
+        manager.clock = configuration.clock
+        manager.seed = configuration.seed
         manager.electsLeader = configuration.leaderElectionIdentity != nil
         manager.identity = configuration.leaderElectionIdentity ?? ""
         manager.leaseNamespace = "kube-system"

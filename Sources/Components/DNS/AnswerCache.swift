@@ -62,7 +62,9 @@ struct AnswerCache: Sendable {
         guard answer.lifeSeconds > 0, self.generationCountMax > 0 else { return }
         self.recentSizeBytes -= self.recent.removeValue(forKey: question)?.answer.sizeBytes ?? 0
         if self.recent.count >= self.generationCountMax || self.recentSizeBytes >= Self.generationSizeBytesMax {
-            (self.older, self.recent, self.recentSizeBytes) = (self.recent, [:], 0)
+            self.older = self.recent
+            self.recent = [:]
+            self.recentSizeBytes = 0
         }
         self.recent[question] = Entry(answer: answer, storedAt: storedAt)
         self.recentSizeBytes += answer.sizeBytes

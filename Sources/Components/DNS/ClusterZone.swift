@@ -32,7 +32,8 @@ struct ClusterZone: Sendable {
 
     /// Adds or updates a Service, or removes it if `new` is nil.
     mutating func setService(_ new: ZoneEntry?, for key: ZoneEntry.Key) {
-        let (old, new) = (self.services[key], new?.isEmpty == true ? nil : new)
+        let old = self.services[key]
+        let new = new?.isEmpty == true ? nil : new
         guard old != new else { return }
         if let old {
             self.services[key] = nil

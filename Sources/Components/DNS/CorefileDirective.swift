@@ -48,7 +48,8 @@ struct CorefileDirective: Equatable {
 
     /// The words before a comment. Quoted ones keep their quotes, so that they are never taken for braces.
     private static func words(of line: Substring) -> [String] {
-        var (words, isQuoted) = ([""], false)
+        var words = [""]
+        var isQuoted = false
         for character in line.codePoints {
             if character == "\"" { isQuoted.toggle() }
             if character == "#", !isQuoted { break }

@@ -50,7 +50,8 @@ struct CorefileReader {
     }
 
     private mutating func read(_ plugins: [CorefileDirective], zones: [WireName]) {
-        var (routes, cache): ([Corefile.Route], Corefile.Cache?) = ([], nil)
+        var routes: [Corefile.Route] = []
+        var cache: Corefile.Cache? = nil
         for plugin in plugins where !Self.needless.contains(plugin.name) {
             switch plugin.name {
             case "forward": routes += self.route(plugin).map { [$0] } ?? []
@@ -83,7 +84,8 @@ struct CorefileReader {
         var route = Corefile.Route(zone: zone)
         for word in plugin.arguments.dropFirst() {
             if word == "/etc/resolv.conf" {
-                (route.usesResolverFile, route.isSequential) = (true, true)
+                route.usesResolverFile = true
+                route.isSequential = true
             } else if let server = UpstreamServer(String(word.trimmingPrefix("dns://"))) {
                 route.servers.append(server)
             } else {
@@ -105,7 +107,8 @@ struct CorefileReader {
     private mutating func cache(_ plugin: CorefileDirective) -> Corefile.Cache {
         var cache = Corefile.Cache()
         if let seconds = plugin.arguments.first.flatMap({ UInt32($0) }) {
-            (cache.success.secondsMax, cache.denial.secondsMax) = (seconds, seconds)
+            cache.success.secondsMax = seconds
+            cache.denial.secondsMax = seconds
         }
         if plugin.arguments.contains(where: { UInt32($0) == nil }) { self.passOver(plugin, "holds for all zones") }
         for option in plugin.block {

@@ -26,7 +26,8 @@ struct CorefileWatch: Sendable {
         self.standardPlace = configuration.metricsAddress.map { .init(host: $0, port: 9153) }
         self.client = client
         self.logger = logger
-        let (host, clock) = (configuration.nodeName, responder.clock)
+        let host = configuration.nodeName
+        let clock = responder.clock
         self.events = EventRecorder(client: client, component: "dns", host: host, clock: clock, logger: logger)
     }
 

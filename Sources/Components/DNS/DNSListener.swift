@@ -20,7 +20,8 @@ struct DNSListener: Sendable {
 
     /// Binds all sockets, tells `didBind` the port, and serves.
     func run(didBind: @Sendable (Int) -> Void = { _ in }) async throws {
-        var (sockets, port): ([UDPSocket], UInt16) = ([], UInt16(clamping: self.port))
+        var sockets: [UDPSocket] = []
+        var port: UInt16 = UInt16(clamping: self.port)
         for address in self.addresses {
             let place = UDPSocket.Endpoint(address: UInt128(mapping: address.bytes), port: port)
             sockets.append(try UDPSocket(at: place, name: "UDP \(address.description.asURLHost):\(port)"))
@@ -84,7 +85,8 @@ struct DNSListener: Sendable {
             let client = connection.channel.remoteAddress.flatMap(UInt128.init(mapping:))
             // Connections from unknown clients are closed at once, or they could use up the connection limit.
             guard let client, self.permission.includes(client) else { return }
-            var (frames, exchange) = (StreamFrames(), DNSExchange(overTCP: true, client: client))
+            var frames = StreamFrames()
+            var exchange = DNSExchange(overTCP: true, client: client)
             for try await chunk in inbound {
                 frames.append(chunk)
                 while let query = frames.next() {

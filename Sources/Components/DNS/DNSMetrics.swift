@@ -59,10 +59,12 @@ struct DNSMetrics: Sendable {
     /// The page for Prometheus.
     func page(cacheCounts: (success: Int, denial: Int)) -> MetricsWriter {
         var page = MetricsWriter()
-        let (zone, zones) = ("\(Self.server),zone=\".\"", "\(Self.server),zones=\".\"")
+        let zone = "\(Self.server),zone=\".\""
+        let zones = "\(Self.server),zones=\".\""
         var requests: [String: Int] = [:]
         for (index, count) in self.requests.enumerated() where count > 0 {
-            let (family, proto) = ("\(index & 1 + 1)", index & 2 == 0 ? "udp" : "tcp")
+            let family = "\(index & 1 + 1)"
+            let proto = index & 2 == 0 ? "udp" : "tcp"
             let type = Self.typeNames[index / 4] ?? "other"
             let labels = MetricsWriter.labels(["family": family, "proto": proto, "type": type])
             requests["\(labels),\(zone)", default: 0] += count

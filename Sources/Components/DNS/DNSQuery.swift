@@ -29,7 +29,8 @@ struct DNSQuery: Sendable {
 
     /// Reads `bytes`: one question, and an OPT record at most.
     mutating func read() -> Form {
-        (self.questionEnd, self.extensions) = (Self.nameOffset, nil)
+        self.questionEnd = Self.nameOffset
+        self.extensions = nil
         guard self.bytes.count >= Self.nameOffset, self.bytes[2] & 0x80 == 0 else { return .noQuery }
         guard self.bytes[2] & 0x78 == 0 else { return .refused(.notImplemented) }
         guard self.bytes[number: 4] == 1, let end = self.readName(), end + 4 <= self.bytes.count else {
@@ -64,7 +65,8 @@ struct DNSQuery: Sendable {
 
     /// Reads the OPT record (RFC 6891 §6.1.2), whose options are passed over; false if anything else is there.
     private mutating func readExtensions() -> Bool {
-        let (count, start) = (self.bytes[number: 10], self.questionEnd)
+        let count = self.bytes[number: 10]
+        let start = self.questionEnd
         guard count != 0 else { return true }
         guard count == 1, start + 11 <= self.bytes.count, self.bytes[start] == 0,
             self.bytes[number: start + 1] == DNSType.opt.rawValue,

@@ -36,7 +36,8 @@ struct DNSReply: Sendable {
         let offered = max(Int(query.extensions?.udpSizeBytesMax ?? 0), DNSMessage.plainUDPSizeBytesMax)
         self.limit = overTCP ? DNSMessage.sizeBytesMax : min(offered, Self.datagramSizeBytesMax)
         if query.extensions != nil { self.limit -= Self.extensionsSizeBytes }
-        (self.answersStart, self.isFull) = (query.questionEnd, false)
+        self.answersStart = query.questionEnd
+        self.isFull = false
         if !self.written.isEmpty { self.written.removeAll(keepingCapacity: self.written.count < 256) }
     }
 

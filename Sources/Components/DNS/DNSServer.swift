@@ -31,7 +31,8 @@ package struct DNSServer: Sendable {
 
     /// Serves until cancelled. External names are served at once, and the cluster's names once they have been listed.
     package func run() async throws {
-        let (addresses, port) = (self.configuration.addresses, self.configuration.port)
+        let addresses = self.configuration.addresses
+        let port = self.configuration.port
         let ignored =
             self.configuration.ignoredServers.map { UpstreamServer(address: $0.description) }
             + addresses.map { UpstreamServer(address: $0.description, port: port) }

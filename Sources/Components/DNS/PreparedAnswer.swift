@@ -44,7 +44,9 @@ struct PreparedAnswer: Sendable {
             [.noError, .nameError].contains(message.responseCode)
             && (!self.isDenial || message.authorities.contains { $0.type == .soa })
         self.lifeSeconds = isCacheable ? all.map(\.timeToLiveSeconds).min() ?? 0 : 0
-        (self.code, self.isAuthentic, self.bytes) = (message.responseCode, isAuthentic, message.bytes())
+        self.code = message.responseCode
+        self.isAuthentic = isAuthentic
+        self.bytes = message.bytes()
         self.findRecords()
     }
 

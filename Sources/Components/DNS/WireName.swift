@@ -11,8 +11,12 @@ struct WireName: Hashable, Sendable {
     /// The number of labels below `zone`; nil for a name outside of it.
     func depth(below zone: WireName) -> Int? {
         let end = self.bytes.count - zone.bytes.count
-        var (offset, depth) = (0, 0)
-        while offset < end { (offset, depth) = (offset + 1 + Int(self.bytes[offset]), depth + 1) }
+        var offset = 0
+        var depth = 0
+        while offset < end {
+            offset = offset + 1 + Int(self.bytes[offset])
+            depth = depth + 1
+        }
         return offset == end && self.has(zone, at: offset) ? depth : nil
     }
 
@@ -60,6 +64,9 @@ extension [UInt8] {
     /// The 16 bits at an offset, in network byte order.
     subscript(number offset: Int) -> UInt16 {
         get { UInt16(self[offset]) << 8 | UInt16(self[offset + 1]) }
-        set { (self[offset], self[offset + 1]) = (UInt8(newValue >> 8), UInt8(newValue & 0xFF)) }
+        set {
+            self[offset] = UInt8(newValue >> 8)
+            self[offset + 1] = UInt8(newValue & 0xFF)
+        }
     }
 }

@@ -35,7 +35,8 @@ extension DashboardHandler {
     /// Returns the token of a request's session once it is known to be genuine, so that strangers get no buffers and
     /// streams. The API server still authenticates each request that is passed on.
     func acceptedToken(of exchange: PageExchange) async throws -> String {
-        let (token, now) = (try self.token(of: exchange), SystemWallClock().now())
+        let token = try self.token(of: exchange)
+        let now = SystemWallClock().now()
         if let end = self.accepted.withLock({ $0[token] }), now < end {
             exchange.request.connection?.didAuthenticate()
             return token
@@ -69,9 +70,9 @@ extension DashboardHandler {
         body["mode"] = if case .local = self.site { "local" } else { "served" }
         do {
             try await self.check(try self.token(of: exchange), of: exchange)
-            (body["signedIn"], body["context"], body["namespace"]) = (
-                true, .string(self.context), .string(self.namespace)
-            )
+            body["signedIn"] = true
+            body["context"] = .string(self.context)
+            body["namespace"] = .string(self.namespace)
         } catch let error as StatusError where error.code == 401 {
             // That is an answer, too.
         }

@@ -42,7 +42,10 @@ package final class DashboardHandler: HTTPHandler {
         namespace: String = "default",
         directory: String? = nil
     ) {
-        (self.site, self.backend, self.context, self.namespace) = (site, backend, context, namespace)
+        self.site = site
+        self.backend = backend
+        self.context = context
+        self.namespace = namespace
         self.files = WebFiles(directory: directory)
     }
 

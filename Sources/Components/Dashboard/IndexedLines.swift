@@ -8,12 +8,14 @@ struct IndexedLines {
 
     /// - Parameter lineBytesMax: the length at which a line without an end is cut.
     init(index: Int, lineBytesMax: Int) {
-        (self.prefix, self.lineBytesMax) = ("\(index) ", lineBytesMax)
+        self.prefix = "\(index) "
+        self.lineBytesMax = lineBytesMax
     }
 
     /// Returns the lines that a chunk completes.
     mutating func receive(_ chunk: ByteBuffer) -> ByteBuffer {
-        var (rest, lines) = (chunk.readableBytesView, ByteBuffer())
+        var rest = chunk.readableBytesView
+        var lines = ByteBuffer()
         while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {
             self.partial.writeBytes(rest[..<end])
             self.complete(into: &lines)

@@ -32,7 +32,10 @@ package struct OpenIDLogin: Sendable {
 
     /// Creates the login of a public client.
     package init(discoveryURL: String, clientID: String, scopes: [String], logger: Logger) {
-        (self.discoveryURL, self.clientID, self.scopes, self.logger) = (discoveryURL, clientID, scopes, logger)
+        self.discoveryURL = discoveryURL
+        self.clientID = clientID
+        self.scopes = scopes
+        self.logger = logger
     }
 
     /// Returns the provider's page, and the secret that the browser must keep until it comes back.
@@ -84,7 +87,7 @@ package struct OpenIDLogin: Sendable {
             self.logger.succeeded(to: "ask the identity provider")
             return answer
         } catch {
-            self.logger.failed(to: "ask the identity provider", cause: "\(address): \(error)", patience: .zero)
+            self.logger.failed(to: "ask the identity provider", cause: "\(address): \(error)", logAfter: .zero)
             throw StatusError.serviceUnavailable("the identity provider does not answer; the API server's log says why")
         }
     }

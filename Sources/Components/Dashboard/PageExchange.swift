@@ -23,7 +23,8 @@ struct PageExchange: Sendable {
     let target: String
 
     init(request: HTTPServerRequest, response: HTTPResponseWriter, root: String) {
-        (self.request, self.response) = (request, response)
+        self.request = request
+        self.response = response
         self.target = String(decoding: request.head.path.utf8.dropFirst(root.utf8.count), as: UTF8.self)
     }
 

@@ -59,7 +59,8 @@ final class StreamMultiplexer: Sendable {
     /// Changes the number of a token's streams, unless that would exceed a limit.
     private func count(_ change: Int, for owner: String) -> Bool {
         self.open.withLock { open in
-            let (own, all) = ((open[owner] ?? 0) + change, open.reduce(change) { $0 + $1.value })
+            let own = (open[owner] ?? 0) + change
+            let all = open.reduce(change) { $0 + $1.value }
             guard own <= Self.streamsMax.ofOne, all <= Self.streamsMax.all else { return false }
             open[owner] = own > 0 ? own : nil
             return true

@@ -79,7 +79,8 @@ package struct IngressProxy: Sendable {
     private func follow(seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
         let head = try informers.tableHead()
-        let (phases, loop) = (ReconcileLoop(clock: self.clock), ReconcileLoop(clock: self.clock))
+        let phases = ReconcileLoop(clock: self.clock)
+        let loop = ReconcileLoop(clock: self.clock)
         head.onChange { _, new in
             // A deletion of the head Secret is ignored, because it is about to be published again.
             guard new != nil else { return }
@@ -89,7 +90,8 @@ package struct IngressProxy: Sendable {
         let isWanted: @Sendable () -> Bool = { head.get(PublishedTable.head)?.data.isEmpty == false }
         try await phases.run(with: informers, phase: isWanted) { isWanted in
             guard isWanted else { return try await self.process.stop() }
-            let (client, clock) = (self.client, self.clock)
+            let client = self.client
+            let clock = self.clock
             let events = EventRecorder(
                 client: client,
                 component: "ingress-proxy",
@@ -122,7 +124,8 @@ package struct IngressProxy: Sendable {
         var published: (version: String, table: RoutingTable)?
         var reported: Set<String> = []
         defer { self.save(omissions: []) }
-        let (coder, resolver) = (TableCoder(), ExternalResolver(clock: self.clock) { loop.noteChange() })
+        let coder = TableCoder()
+        let resolver = ExternalResolver(clock: self.clock) { loop.noteChange() }
         try await loop.run(with: informers) {
             var problems: [String] = []
             if let secret = head.get(PublishedTable.head), secret.metadata.resourceVersion != published?.version {
@@ -159,7 +162,7 @@ package struct IngressProxy: Sendable {
             if problems.isEmpty {
                 self.logger.succeeded(to: "serve all routes")
             } else {
-                self.logger.failed(to: "serve all routes", cause: problems.joined(separator: "; "), patience: .zero)
+                self.logger.failed(to: "serve all routes", cause: problems.joined(separator: "; "), logAfter: .zero)
             }
             if reported != Set(problems) { self.save(omissions: driver.omissions) }
             reported = Set(problems)
@@ -189,7 +192,8 @@ package struct IngressProxy: Sendable {
 
     /// Keeps the omissions for `martlet status`. A failure is not reported, since the log and events have them too.
     private func save(omissions: [String]) {
-        let (path, text) = (self.process.omissionsPath, omissions.joined(separator: "\n"))
+        let path = self.process.omissionsPath
+        let text = omissions.joined(separator: "\n")
         if text.isEmpty {
             try? Files.remove(path)
         } else {

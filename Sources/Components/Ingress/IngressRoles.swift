@@ -6,7 +6,8 @@ internal import Wire
 package enum IngressRoles {
     /// The controller's rules for the whole cluster. RBAC cannot select Secrets by their type, so it reads all of them.
     package static var controller: [RBACV1.PolicyRule] {
-        let (networking, kinds) = ("networking.k8s.io", GatewayKind.allCases)
+        let networking = "networking.k8s.io"
+        let kinds = GatewayKind.allCases
         let statuses = kinds.filter { $0 != .referenceGrant }.map { "\($0.plural)/status" }
         return [
             Self.allow(["list", "watch"], on: ["configmaps", "namespaces", "nodes", "secrets", "services"]),
@@ -24,7 +25,8 @@ package enum IngressRoles {
 
     /// The controller's rules in `kube-system`: it writes the routing table, the claims to hosts and its Lease.
     package static var publisher: [RBACV1.PolicyRule] {
-        let (writing, coordination) = (["create", "patch", "update"], "coordination.k8s.io")
+        let writing = ["create", "patch", "update"]
+        let coordination = "coordination.k8s.io"
         return [
             Self.allow(writing + ["delete"], on: ["secrets"], named: PublishedTable.names),
             Self.allow(writing, on: ["secrets"], named: [IngressCertificates.selfSigned.name]),
@@ -54,7 +56,10 @@ package enum IngressRoles {
         named names: [String] = []
     ) -> RBACV1.PolicyRule {
         RBACV1.PolicyRule {
-            ($0.verbs, $0.apiGroups, $0.resources, $0.resourceNames) = (verbs, [group], resources, names)
+            $0.verbs = verbs
+            $0.apiGroups = [group]
+            $0.resources = resources
+            $0.resourceNames = names
         }
     }
 }

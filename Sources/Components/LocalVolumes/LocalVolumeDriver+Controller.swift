@@ -52,7 +52,8 @@ extension LocalVolumeDriver {
     }
 
     func create(_ request: CSI.CreateSnapshotRequest) async throws -> CSI.CreateSnapshotResponse {
-        let (item, source) = (try self.item(.snapshot, request.name), try self.item(.volume, request.sourceVolumeId))
+        let item = try self.item(.snapshot, request.name)
+        let source = try self.item(.volume, request.sourceVolumeId)
         try Self.check(parameters: request.parameters)
         let record = try await self.operations.run(writing: item, reading: source, isLengthy: true) {
             try self.store.create(item, sizeBytes: nil, from: source)
@@ -101,7 +102,8 @@ extension LocalVolumeDriver {
 
     /// Returns the size for a capacity range; nil if the range specifies none.
     private static func size(_ range: CSI.CapacityRange) throws(GRPCStatus) -> Int64? {
-        let (least, most) = (range.requiredBytes, range.limitBytes)
+        let least = range.requiredBytes
+        let most = range.limitBytes
         guard least >= 0, most == 0 || most >= least else {
             throw GRPCStatus(.outOfRange, "no size is between \(least) and \(most) bytes")
         }

@@ -20,7 +20,8 @@ extension LocalVolumeDriver {
             }
         }
         router.register(Service.nodePublishVolume) { request, _ in
-            let (item, target) = (try self.item(.volume, request.volumeId), try Self.path(request.targetPath))
+            let item = try self.item(.volume, request.volumeId)
+            let target = try Self.path(request.targetPath)
             let flags = try request.volumeCapability.mountFlags().union(request.readonly ? .readOnly : [])
             try await self.operations.run(reading: item) { try self.store.publish(item, at: target, flags: flags) }
             return CSI.NodePublishVolumeResponse()

@@ -49,7 +49,8 @@ struct VolumeStore: Sendable {
     private func requireRoom(toCopy source: VolumeStoreItem?) throws {
         try Files.makeRestricted(self.root)
         var disk = try self.system.usage(ofFileSystemAt: self.root)
-        let (free, needed) = (disk.availableBytes, source.map { DirectoryUsage.of($0.data).bytes } ?? 0)
+        let free = disk.availableBytes
+        let needed = source.map { DirectoryUsage.of($0.data).bytes } ?? 0
         disk.availableBytes -= min(free, UInt64(clamping: needed))
         guard disk.isFull else { return }
         let copy = source == nil ? "" : ", and the copy takes \(needed)"

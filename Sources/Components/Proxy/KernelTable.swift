@@ -79,7 +79,8 @@ package struct KernelTable {
             if !elements.isEmpty { try self.apply(elements, to: table, flushing: []) }
         }
         self.insertQueue(of: table)
-        (self.table, self.verified) = (table, start)
+        self.table = table
+        self.verified = start
         try self.readBack(table, since: start)
     }
 

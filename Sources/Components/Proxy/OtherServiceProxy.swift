@@ -19,7 +19,8 @@ package struct OtherServiceProxy: Hashable, Sendable {
         let tables = Self.output("nft", ["list", "tables"]).split(separator: "\n").map { $0.split(separator: " ") }
         var proxies: [OtherServiceProxy] = []
         for words in tables where words.count == 3 && String(words[2]) != table {
-            let (family, name) = (String(words[1]), String(words[2]))
+            let family = String(words[1])
+            let name = String(words[2])
             let listings = Self.sets(ofTable: name).map { Self.output("nft", ["list", "set", family, name, $0]) }
             let addresses = listings.flatMap(Self.addresses(inSet:))
             proxies.append(

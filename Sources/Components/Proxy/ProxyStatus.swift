@@ -47,8 +47,10 @@ struct ProxyStatus: Sendable {
 
     /// Records a completed sync.
     mutating func didSync(in duration: Duration, isFull: Bool, now: Instant) {
-        (self.lastSynced, self.waitingSince) = (now, nil)
-        (self.services.pending, self.endpoints.pending) = (0, 0)
+        self.lastSynced = now
+        self.waitingSince = nil
+        self.services.pending = 0
+        self.endpoints.pending = 0
         let seconds = duration / .seconds(1)
         self.durations.all.record(seconds)
         if isFull { self.durations.full.record(seconds) } else { self.durations.partial.record(seconds) }
@@ -75,7 +77,8 @@ struct ProxyStatus: Sendable {
         let isHealthy = self.isHealthy(at: steady)
         let status = isHealthy && (self.isNodeEligible || !isForBalancers) ? 200 : 503
         self.answers[path, default: [:]][status, default: 0] += 1
-        let (updated, health) = (#""lastUpdated":"\#(Self.text(self.lastSynced))""#, #""healthy":\#(isHealthy)"#)
+        let updated = #""lastUpdated":"\#(Self.text(self.lastSynced))""#
+        let health = #""healthy":\#(isHealthy)"#
         let families = self.families.map { #""\#($0.rawValue)":{\#(updated),\#(health)}"# }.sorted()
         var members = [updated, #""currentTime":"\#(Self.text(now))""#]
         if isForBalancers { members.append(#""nodeEligible":\#(self.isNodeEligible)"#) }

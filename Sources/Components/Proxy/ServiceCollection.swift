@@ -29,7 +29,8 @@ enum ServiceCollection: Hashable {
     }
 
     func declaration(in family: IPFamily) -> NftTable.Collection {
-        let (address, destination) = (family.nftAddressType, "\(family.nftHeader) daddr")
+        let address = family.nftAddressType
+        let destination = "\(family.nftHeader) daddr"
         func slots(_ transport: ServicePort.TransportProtocol) -> String {
             "\(transport.rawValue) dport . numgen random mod 1 : \(destination) . \(transport.rawValue) dport"
         }

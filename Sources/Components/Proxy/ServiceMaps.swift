@@ -41,7 +41,8 @@ struct ServiceMaps {
     /// Sets the ports of a Service; none for one that is gone.
     mutating func update(_ key: ObjectKey, ports: [ServicePort]) {
         let families = self.rules.families
-        let (old, new) = (self.services[key] ?? [], ports.filter { families.contains($0.family) })
+        let old = self.services[key] ?? []
+        let new = ports.filter { families.contains($0.family) }
         guard old != new else { return }
         self.services[key] = new.isEmpty ? nil : new
         for port in old { self.count(port, by: -1) }
@@ -77,7 +78,8 @@ struct ServiceMaps {
     mutating func takeChanges(isWhole: Bool) -> NftBatch {
         var batch = NftBatch()
         for frontend in isWhole ? self.changedFrontends.union(self.routes.keys) : self.changedFrontends {
-            let (old, new) = (self.routes[frontend], self.winner(of: frontend))
+            let old = self.routes[frontend]
+            let new = self.winner(of: frontend)
             guard isWhole || old != new else { continue }
             self.routes[frontend] = new
             if frontend.transport == .udp, isWhole || StaleConnections.mayArise(from: old?.port, to: new?.port) {
@@ -100,7 +102,8 @@ struct ServiceMaps {
                 if wasThere { batch.removals.append(element) } else { batch.additions.append(element) }
             }
         }
-        (self.changedFrontends, self.changedShared) = ([], [:])
+        self.changedFrontends = []
+        self.changedShared = [:]
         if self.pickers.count > self.pickersMax { self.removeSparePickers() }
         return batch
     }
@@ -182,6 +185,7 @@ struct ServiceMaps {
     private mutating func removeSparePickers() {
         let used = Set(self.routes.values.compactMap(\.compiled.picker) + self.presetPickers)
         for picker in self.pickers.subtracting(used) { self.table.chains[picker.name] = nil }
-        (self.pickers, self.pickersMax) = (used, used.count + Self.sparePickersMax)
+        self.pickers = used
+        self.pickersMax = used.count + Self.sparePickersMax
     }
 }

@@ -228,7 +228,7 @@ package final class ServiceProxy: Sendable {
                 }
             } catch {
                 try Task.checkCancellation()
-                self.logger.failed(to: "sync nftables rules", cause: error, level: .error, patience: .zero)
+                self.logger.failed(to: "sync nftables rules", cause: error, level: .error, logAfter: .zero)
                 self.queue { $0.status.failures += 1 }
                 if kept.waker != nil { self.reporter.set(nil) }
                 try await self.clock.sleep(for: retryDelay)
@@ -241,7 +241,10 @@ package final class ServiceProxy: Sendable {
     private func sync(_ kept: inout Kept, from sources: Sources, servers: HealthCheckServers) async throws -> Bool {
         let start = self.clock.steady()
         var (changed, zone, triggerTimes) = self.state.withLock { state in
-            defer { (state.changed, state.triggerTimes) = ([], [:]) }
+            defer {
+                state.changed = []
+                state.triggerTimes = [:]
+            }
             return (state.changed, state.zone, state.triggerTimes)
         }
         let isNew = kept.maps == nil || kept.zone != zone
@@ -253,7 +256,10 @@ package final class ServiceProxy: Sendable {
         if isNew { changed.formUnion(sources.services.list().map { ObjectKey($0.metadata) }) }
         // The value is moved out, so that changing it does not copy it.
         var maps = kept.maps.take() ?? ServiceMaps(self.rules())
-        defer { (kept.maps, kept.zone) = (maps, zone) }
+        defer {
+            kept.maps = maps
+            kept.zone = zone
+        }
         let reader = ServiceTable(nodeName: self.configuration.nodeName, zone: zone)
         for key in changed {
             guard let service = sources.services.get(key), case let work = GuardedWork("proxy", on: service.underlying),

@@ -44,7 +44,9 @@ struct ServiceRoute: Hashable, Sendable {
 
     /// The route's elements, and the picker that they lead to.
     var compiled: (elements: [NftElement], picker: Picker?) {
-        let (port, family, key) = (self.port, self.frontend.family, self.frontend.key)
+        let port = self.port
+        let family = self.frontend.family
+        let key = self.frontend.key
         let isNodePort = self.kind == .nodePort
         var elements: [NftElement] = []
         func add(_ map: ServiceCollection, _ verdict: NftElement.Value) {

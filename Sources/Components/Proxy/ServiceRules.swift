@@ -38,7 +38,8 @@ struct ServiceRules: Hashable, Sendable {
 
     /// The chain of a picker.
     func chain(of picker: ServiceRoute.Picker) -> NftTable.Chain {
-        let (header, isNodePort) = (picker.family.nftHeader, picker.kind == .nodePort)
+        let header = picker.family.nftHeader
+        let isNodePort = picker.kind == .nodePort
         let map: ServiceCollection = isNodePort ? .nodeEndpoints(picker.transport) : .endpoints(picker.transport)
         func translation(count: Int, offset: Int) -> String {
             "dnat \(header) to \(isNodePort ? "" : "\(header) daddr . ")\(picker.transport.rawValue) dport . "
@@ -92,7 +93,8 @@ struct ServiceRules: Hashable, Sendable {
 
     /// Adds session affinity. Each endpoint has a chain and a set of its clients, independent of the other endpoints.
     private func addAffinity(of port: ServicePort, seconds: Int32, to table: inout NftTable) {
-        let (header, place) = (port.family.nftHeader, port.place)
+        let header = port.family.nftHeader
+        let place = port.place
         func keeper(_ endpoint: ServicePort.Endpoint) -> String {
             "to-\(place)/\(String(endpoint.address.description.map { $0 == ":" ? "_" : $0 }))/\(endpoint.port)"
         }
@@ -104,7 +106,8 @@ struct ServiceRules: Hashable, Sendable {
                 + ["numgen random mod \(keepers.count) vmap { \(turns) }"]
         }
         for endpoint in port.endpoints {
-            let (name, target) = (keeper(endpoint), "\(endpoint.address.description.asURLHost):\(endpoint.port)")
+            let name = keeper(endpoint)
+            let target = "\(endpoint.address.description.asURLHost):\(endpoint.port)"
             table.collections[name] = .init(dynamicSetOf: port.family.nftAddressType)
             table.chains[name] = .init(rules: [
                 // This is a separate rule, so that the connection is still forwarded when the set is full.
@@ -143,7 +146,8 @@ struct ServiceRules: Hashable, Sendable {
     private var masqueradeRules: [String] {
         var rules: [String] = []
         for family in self.families {
-            let (header, pods) = (family.nftHeader, self.podRange(of: family))
+            let header = family.nftHeader
+            let pods = self.podRange(of: family)
             for own in self.nodePodRanges.map(\.masked) where own.family == family {
                 if self.unfilteredFamilies.contains(family) {
                     rules.append("ct status dnat \(header) saddr \(own) \(header) daddr \(own) masquerade")

@@ -56,7 +56,8 @@ struct ServiceTable {
         at address: IPAddress,
         slices: [DiscoveryV1.EndpointSlice]
     ) -> [ServicePort] {
-        let (spec, family) = (service.spec, address.family)
+        let spec = service.spec
+        let family = address.family
         let idleTime = service.metadata.annotations[Self.wakeAnnotation].flatMap(DurationText.decode)
         let sourceRanges = Self.sourceRanges(of: service)
         return spec.ports.compactMap { port in
@@ -110,14 +111,16 @@ struct ServiceTable {
             }
             guard let number = port?.port.flatMap({ UInt16(exactly: $0) }) else { continue }
             for endpoint in slice.endpoints {
-                let (conditions, node) = (endpoint.conditions, endpoint.nodeName)
+                let conditions = endpoint.conditions
+                let node = endpoint.nodeName
                 let isReady = conditions.ready ?? true
                 // The addresses of one endpoint are interchangeable: the first stands for them all.
                 guard isReady || (conditions.serving == true && conditions.terminating == true),
                     let address = endpoint.addresses.first.flatMap({ Self.address($0, of: family) })
                 else { continue }
                 var place = ServicePort.Endpoint(address: address, port: number)
-                (place.isLocal, place.isEnding) = (node == nil || node == self.nodeName, !isReady)
+                place.isLocal = node == nil || node == self.nodeName
+                place.isEnding = !isReady
                 if isReady { hints.append((found.count, endpoint.hints)) }
                 found.append(place)
             }

@@ -24,6 +24,7 @@ struct OCIRuntimeChoice: Equatable, Sendable {
         }
         // Only Martlet's shim takes the precautions that crun needs, and it needs Linux 5.12 for them.
         let suitsCrun = !configuration.usesForeignShim && kernel >= (5, 12)
-        (self.usual, self.fallback) = (suitsCrun ? find("crun") ?? fallback : fallback, fallback)
+        self.usual = suitsCrun ? find("crun") ?? fallback : fallback
+        self.fallback = fallback
     }
 }

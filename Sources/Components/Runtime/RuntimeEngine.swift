@@ -24,7 +24,8 @@ final class RuntimeEngine: Sendable {
         let context = try RuntimeContext(configuration, clock: clock, logger: logger)
         let records = try RecordStore(paths: context.paths)
         try context.paths.restrict()
-        (self.context, self.records) = (context, records)
+        self.context = context
+        self.records = records
         self.images = try ImageStore(directory: context.paths.images, clock: context.clock, logger: logger)
         self.handlers = RuntimeHandlers(try OCIRuntimeChoice(configuration), others: configuration.handlers)
         let shims = ShimTable(

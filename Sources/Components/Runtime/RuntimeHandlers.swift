@@ -12,7 +12,10 @@ final class RuntimeHandlers: Sendable {
     private let features = Mutex<[CRI.RuntimeHandler]?>(nil)
 
     /// - Parameter others: further programs by name.
-    init(_ choice: OCIRuntimeChoice, others: [String: String]) { (self.choice, self.others) = (choice, others) }
+    init(_ choice: OCIRuntimeChoice, others: [String: String]) {
+        self.choice = choice
+        self.others = others
+    }
 
     var names: [String] {
         let programs = [self.choice.usual, self.choice.fallback].map(Self.name)

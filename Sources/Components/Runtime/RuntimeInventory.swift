@@ -9,7 +9,8 @@ package struct RuntimeInventory: Sendable {
 
     /// Takes the answers of a runtime that runs.
     package init(sandboxes: [CRI.PodSandbox], containers: [CRI.Container]) {
-        (self.sandboxes, self.containers) = (sandboxes, containers)
+        self.sandboxes = sandboxes
+        self.containers = containers
     }
 
     /// Reads the records, and leaves out those that are damaged.
@@ -20,7 +21,11 @@ package struct RuntimeInventory: Sendable {
             guard var record = try? JSONFile.read(SandboxRecord.self, at: paths.sandboxRecord(id)) else { continue }
             if !Files.exists(paths.sandbox(id)) { record.isReady = false }
             self.sandboxes.append(
-                CRI.PodSandbox { ($0.id, $0.metadata, $0.state) = (id, record.config.metadata, record.state) }
+                CRI.PodSandbox {
+                    $0.id = id
+                    $0.metadata = record.config.metadata
+                    $0.state = record.state
+                }
             )
         }
         for id in (try? Files.names(in: paths.containerRecords)) ?? [] {
@@ -30,7 +35,9 @@ package struct RuntimeInventory: Sendable {
             }
             self.containers.append(
                 CRI.Container {
-                    ($0.id, $0.podSandboxId, $0.metadata) = (id, record.sandboxID, record.config.metadata)
+                    $0.id = id
+                    $0.podSandboxId = record.sandboxID
+                    $0.metadata = record.config.metadata
                     $0.state = isAlive && record.state == .running ? .containerRunning : .containerExited
                 }
             )

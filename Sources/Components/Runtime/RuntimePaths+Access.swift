@@ -16,7 +16,8 @@ extension RuntimePaths {
     /// Creates a container's bundle and its root directory, and returns the root directory.
     /// - Parameter users: the ID mappings of the pod's user namespace, whose root user must reach the directory.
     func makeBundle(_ id: String, users: IdentityMap?) throws -> String {
-        let (bundle, root) = (self.bundle(id), self.bundle(id) + "/rootfs")
+        let bundle = self.bundle(id)
+        let root = self.bundle(id) + "/rootfs"
         try Files.makeRestricted(bundle)
         try Files.makeDirectories(root, mode: 0o711)
         guard let group = users?.root?.group else { return root }

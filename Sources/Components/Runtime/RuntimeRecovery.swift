@@ -72,7 +72,7 @@ struct RuntimeRecovery: Sendable {
         do {
             try await self.sandboxes.placeShim(of: record)
         } catch {
-            self.context.logger.failed(to: "move shim to its scope", record.id, cause: error, patience: .zero)
+            self.context.logger.failed(to: "move shim to its scope", record.id, cause: error, logAfter: .zero)
         }
     }
 
@@ -111,7 +111,7 @@ struct RuntimeRecovery: Sendable {
                     to: "write sandbox and container records",
                     cause: error,
                     level: .error,
-                    patience: .zero
+                    logAfter: .zero
                 )
             }
         }

@@ -57,7 +57,9 @@ package final class Scheduler: Sendable {
 
     /// A scheduler; nothing runs yet.
     package init(_ configuration: Configuration) {
-        let (client, clock, logger) = (configuration.client, configuration.clock, configuration.logger)
+        let client = configuration.client
+        let clock = configuration.clock
+        let logger = configuration.logger
         self.configuration = configuration
         self.machine = Mutex(SchedulerMachine(configuration.settings, seed: configuration.seed))
         self.metrics = SchedulerMetrics(in: client.metrics)
@@ -98,14 +100,16 @@ package final class Scheduler: Sendable {
     }
 
     private func runLoops() async throws {
-        let (registry, name) = (self.configuration.client.metrics, "scheduler_pending_pods")
+        let registry = self.configuration.client.metrics
+        let name = "scheduler_pending_pods"
         registry.collect(name) { self.writeGauges(to: &$0) }
         defer { registry.collect(name, nil) }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await self.informers.run() }
             for recorder in self.recorders.values { group.addPart("event recorder") { await recorder.run() } }
             group.addPart("scheduling") {
-                let (extenders, logger) = (self.configuration.settings.extenders, self.configuration.logger)
+                let extenders = self.configuration.settings.extenders
+                let logger = self.configuration.logger
                 try await Extenders.with(extenders, logger: logger) { await self.schedule(with: $0) }
             }
             try await group.next()
@@ -142,7 +146,10 @@ package final class Scheduler: Sendable {
                 // Only the name is read, so that the deletion of any pod gets through.
                 let key = ObjectKey(change.metadata)
                 let pod = ScheduledPod(
-                    CoreV1.Pod { ($0.metadata.namespace, $0.metadata.name) = (key.namespace, key.name) }
+                    CoreV1.Pod {
+                        $0.metadata.namespace = key.namespace
+                        $0.metadata.name = key.name
+                    }
                 )
                 return self.update { $0.podChanged(from: nil, to: pod, isGone: true, now: $1) }
             }
@@ -195,7 +202,8 @@ package final class Scheduler: Sendable {
             _ set: @escaping @Sendable (ClusterState, (key: ObjectKey, old: Part?, new: Part?)) -> Void
         ) {
             self.observe(resource) { (machine, change: Change<Object>) in
-                let (old, new) = (change.old.flatMap(read), change.new.flatMap(read))
+                let old = change.old.flatMap(read)
+                let new = change.new.flatMap(read)
                 if old != new { machine.selectionChanged { set($0, (change.key, old, new)) } }
             }
         }
@@ -232,7 +240,9 @@ package final class Scheduler: Sendable {
             func visible(_ object: Message?) -> Object? {
                 object.flatMap { GuardedWork(scheduling: $0).isSkipped ? nil : Object(underlying: $0) }
             }
-            let (key, old, new) = (ObjectKey(change.metadata), visible(change.old), visible(change.new))
+            let key = ObjectKey(change.metadata)
+            let old = visible(change.old)
+            let new = visible(change.new)
             guard let work = (new ?? old).map({ GuardedWork(scheduling: $0.underlying) }) else { return }
             self.update { machine, now in work.run { input(&machine, Change(key: key, old: old, new: new, now: now)) } }
         }
@@ -393,7 +403,10 @@ package final class Scheduler: Sendable {
             for var reservation in reservations {
                 if let mappings = reservation.mappings {
                     reservation.claim = try await self.create(reservation.claim)
-                    extended = .init { ($0.resourceClaimName, $0.requestMappings) = (reservation.key.name, mappings) }
+                    extended = .init {
+                        $0.resourceClaimName = reservation.key.name
+                        $0.requestMappings = mappings
+                    }
                 }
                 if reservation.isNew {
                     reservation.allocation.allocationTimestamp = MetaV1.Time(self.configuration.clock.now())
@@ -421,7 +434,8 @@ package final class Scheduler: Sendable {
 
     /// Creates a claim for extended resources, under a name that the API server generates.
     private func create(_ planned: ResourceV1.ResourceClaim) async throws -> ResourceV1.ResourceClaim {
-        var (claim, status) = (planned, "failure")
+        var claim = planned
+        var status = "failure"
         defer { self.metrics.claimCreations.add(to: [status]) }
         claim.metadata.name = ""
         claim = try await self.configuration.client.create(claim)
@@ -478,7 +492,8 @@ package final class Scheduler: Sendable {
     }
 
     private func end(_ victim: ScheduledPod, for pod: ScheduledPod, on node: String) async throws {
-        let (key, name) = (victim.key, pod.pod.spec.schedulerName)
+        let key = victim.key
+        let name = pod.pod.spec.schedulerName
         do {
             if !PreemptionCondition.isSet(on: victim.pod) {
                 let patch = PreemptionCondition.patch(

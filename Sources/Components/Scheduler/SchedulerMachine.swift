@@ -60,7 +60,8 @@ struct SchedulerMachine: ~Copyable {
     mutating func podChanged(from old: CoreV1.Pod?, to pod: ScheduledPod, isGone: Bool, now: Instant) {
         // After a relist, a pod and its successor of the same name come as one change.
         let isReplaced = old.map { $0.metadata.uid != pod.uid } ?? false
-        let (node, status) = (pod.pod.spec.nodeName, pod.pod.status)
+        let node = pod.pod.spec.nodeName
+        let status = pod.pod.status
         let hasEnded = isGone || status.phase == .succeeded || status.phase == .failed
         if isReplaced || hasEnded { self.remove(pod.key) }
         guard !hasEnded else { return }

@@ -93,7 +93,8 @@ struct SchedulingCycle {
     func search() -> [NodeSlot] {
         let order = self.named ?? self.cluster.order
         let wanted = self.feasibleWanted(of: order.count)
-        var (feasible, seen) = ([NodeSlot](), 0)
+        var feasible = [NodeSlot]()
+        var seen = 0
         while seen < order.count, feasible.count < wanted {
             let start = (self.cluster.searchStart + seen) % order.count
             // The fewer have passed so far, the more are needed for the rest.
@@ -173,7 +174,8 @@ struct SchedulingCycle {
     // MARK: Diagnosis
 
     private func diagnose(_ verdict: ExtenderVerdict?, random: inout SeededGenerator) -> Diagnosis {
-        let (order, states) = (self.cluster.order, self.cluster.nodes)
+        let order = self.cluster.order
+        let states = self.cluster.nodes
         guard !order.isEmpty else { return Diagnosis(reasons: "no nodes available to schedule pods") }
         var reasons = ReasonHistogram()
         var plugins: Set<SchedulerPlugin> = []

@@ -8,7 +8,8 @@ struct LogTime: Equatable {
     /// From nanoseconds since the Unix epoch.
     init(nanosecondsSinceEpoch: Int64) {
         let time = Instant(nanosecondsSinceEpoch: nanosecondsSinceEpoch)
-        let (seconds, nanoseconds) = (time.secondsSinceEpoch, time.nanosecondOfSecond)
+        let seconds = time.secondsSinceEpoch
+        let nanoseconds = time.nanosecondOfSecond
         var text: [UInt8] = []
         text.reserveCapacity(30)
         TimeText.append(seconds: seconds, nanoseconds: nanoseconds, fraction: .nanoseconds, to: &text)

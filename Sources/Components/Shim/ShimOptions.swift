@@ -16,7 +16,9 @@ struct ShimOptions: Equatable {
             switch options.typeUrl {
             case "containerd.runc.v1.Options":
                 let given = try RuncOptions.Options(protobuf: options.value)
-                (self.binary, self.root, self.systemdCgroup) = (given.binaryName, given.root, given.systemdCgroup)
+                self.binary = given.binaryName
+                self.root = given.root
+                self.systemdCgroup = given.systemdCgroup
             case "runtimeoptions.v1.Options":
                 let given = try RuntimeOptions.Options(protobuf: options.value)
                 let file = given.configPath.isEmpty ? nil : Files.line(given.configPath)

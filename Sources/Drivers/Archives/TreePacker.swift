@@ -46,9 +46,11 @@ package final class TreePacker {
     /// libarchive takes less than 2 GiB in a call.
     private static let zeroBytes = 1 << 30
     /// A tree gets five seconds in all to give up its leases. The kernel would wait 45 seconds for each file.
-    private static let (leaseWaitsMax, leaseWaitMicroseconds): (Int, UInt32) = (500, 10_000)
+    private static let leaseWaitsMax: Int = 500
+    private static let leaseWaitMicroseconds: UInt32 = 10_000
     /// `SEEK_DATA` and `SEEK_HOLE`, which Glibc's module hides.
-    private static let (seekData, seekHole): (Int32, Int32) = (3, 4)
+    private static let seekData: Int32 = 3
+    private static let seekHole: Int32 = 4
 
     private let tar: TarWriter
     private let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 20, alignment: 16)
@@ -86,7 +88,9 @@ package final class TreePacker {
     /// - Returns: nil if there is nothing at the path.
     package func add(_ path: String, as name: String) throws -> Set<Remark>? {
         guard let top = try Self.handle(of: RawPath(text: path), in: AT_FDCWD, flags: []) else { return nil }
-        (self.links, self.remarks, self.leaseWaits) = ([:], [], Self.leaseWaitsMax)
+        self.links = [:]
+        self.remarks = []
+        self.leaseWaits = Self.leaseWaitsMax
         var levels: [Level] = []
         if let level = try self.add(top, at: RawPath(text: name)) { levels.append(level) }
         while !levels.isEmpty {
@@ -94,7 +98,8 @@ package final class TreePacker {
                 levels.removeLast()
                 continue
             }
-            let (directory, parent) = (levels[levels.count - 1].handle, levels[levels.count - 1].path)
+            let directory = levels[levels.count - 1].handle
+            let parent = levels[levels.count - 1].path
             let path = RawPath(parts: [parent, name])
             if path.bytes.count > Self.pathBytesMax {
                 self.remarks.insert(.longPaths)

@@ -106,7 +106,8 @@ package final class TreeUnpacker {
 
     /// Opens the directory of a path, and returns it with the last name as a C string.
     private func place(_ parts: [RawPath]) throws -> (directory: Descriptor, name: [CChar]) {
-        let (above, name) = (Array(parts.dropLast()), parts.last?.terminated ?? [0])
+        let above = Array(parts.dropLast())
+        let name = parts.last?.terminated ?? [0]
         if let last = self.lastParent, last.parts == above { return (last.directory, name) }
         var directory = self.root
         for part in above {
@@ -120,7 +121,9 @@ package final class TreeUnpacker {
 
     /// Writes the current entry's content, and leaves its holes out.
     private static func fill(_ file: Descriptor, at parts: [RawPath], size: Int64, from tar: TarEntries) throws {
-        var (start, count, offset): (UnsafeRawPointer?, Int, Int64) = (nil, 0, 0)
+        var start: UnsafeRawPointer? = nil
+        var count: Int = 0
+        var offset: Int64 = 0
         while case let status = archive_read_data_block(tar.raw, &start, &count, &offset), status != ARCHIVE_EOF {
             guard status == ARCHIVE_OK else { throw ArchiveError(tar.raw, "read \(RawPath(parts: parts).text)") }
             try Self.check(lseek(file.number, Int(offset), SEEK_SET) < 0 ? -1 : 0, "lseek", at: parts)
@@ -155,7 +158,9 @@ package final class TreeUnpacker {
 
     private static func attributes(of header: OpaquePointer) -> [(name: RawPath, value: [UInt8])] {
         var attributes: [(name: RawPath, value: [UInt8])] = []
-        var (name, value, size): (UnsafePointer<CChar>?, UnsafeRawPointer?, Int) = (nil, nil, 0)
+        var name: UnsafePointer<CChar>? = nil
+        var value: UnsafeRawPointer? = nil
+        var size: Int = 0
         archive_entry_xattr_reset(header)
         while archive_entry_xattr_next(header, &name, &value, &size) == ARCHIVE_OK {
             let bytes = Array(UnsafeRawBufferPointer(start: value, count: size))
@@ -166,7 +171,8 @@ package final class TreeUnpacker {
 
     /// Both GNU tar and libarchive write some bytes of an attribute's name as `%XX`, and libarchive reads them as that.
     private static func unescaped(_ name: RawPath) -> RawPath {
-        var (rest, bytes) = (name.bytes[...], [CChar]())
+        var rest = name.bytes[...]
+        var bytes = [CChar]()
         while let byte = rest.popFirst() {
             let digits = RawPath(rest.prefix(2))
             if byte == CChar(UInt8(ascii: "%")), digits.bytes.count == 2, let code = UInt8(digits.text, radix: 16) {

@@ -23,7 +23,10 @@ final class BlockingCall: Sendable {
     let scope: BlockingWork.Scope?
     private let state = Mutex(State())
 
-    init(lane: CallLedger.Lane, scope: BlockingWork.Scope?) { (self.lane, self.scope) = (lane, scope) }
+    init(lane: CallLedger.Lane, scope: BlockingWork.Scope?) {
+        self.lane = lane
+        self.scope = scope
+    }
 
     /// Sets the work and its caller.
     func prepare<Value: Sendable>(

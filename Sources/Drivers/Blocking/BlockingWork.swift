@@ -49,7 +49,7 @@ package enum BlockingWork {
         /// The activity with its object.
         let description: String
         /// The stall after which a call that is not needed is given up.
-        let patience: Duration
+        let timeout: Duration
         let isNeeded: @Sendable () -> Bool
     }
 
@@ -89,7 +89,7 @@ package enum BlockingWork {
         body: () async throws -> Value
     ) async rethrows -> Value {
         let lane = CallLedger.Lane(pod: pod.uid, name: "\(activity)", threadsMax: Self.threadsPerActivityMax)
-        let scope = Scope(pod: pod, lane: lane, description: lane.name, patience: Self.stallMax, isNeeded: isNeeded)
+        let scope = Scope(pod: pod, lane: lane, description: lane.name, timeout: Self.stallMax, isNeeded: isNeeded)
         return try await Self.$scope.withValue(scope) { try await body() }
     }
 
@@ -97,18 +97,18 @@ package enum BlockingWork {
     /// - Parameters:
     ///   - activity: a phrase that follows "to". It is constant, which bounds the threads of a pod.
     ///   - object: the end of that phrase in messages.
-    ///   - patience: the stall after which a call throws a `Stall`, and goes on without its caller. Until it has
+    ///   - timeout: the stall after which a call throws a `Stall`, and goes on without its caller. Until it has
     ///     returned, further calls throw at once.
     package static func attempt<Value>(
         _ activity: StaticString,
         _ object: String = "",
         for pod: Pod,
-        patience: Duration,
+        timeout: Duration,
         body: () async throws -> Value
     ) async rethrows -> Value {
         let lane = CallLedger.Lane(pod: pod.uid, name: "\(activity)", threadsMax: 1)
         let description = object.isEmpty ? lane.name : "\(lane.name) \(object)"
-        let scope = Scope(pod: pod, lane: lane, description: description, patience: patience, isNeeded: { false })
+        let scope = Scope(pod: pod, lane: lane, description: description, timeout: timeout, isNeeded: { false })
         return try await Self.$scope.withValue(scope) { try await body() }
     }
 

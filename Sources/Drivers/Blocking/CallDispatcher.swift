@@ -12,7 +12,7 @@ final class CallDispatcher: Sendable {
     /// Stalls are counted in reviews and not by a clock, so that a machine that was suspended has none.
     private static let reviewSeconds = 1
     /// The stall after which a cancelled task stops waiting, so that no pod keeps its component from stopping.
-    private static let patienceWhenCancelled = Duration.seconds(2)
+    private static let timeoutWhenCancelled = Duration.seconds(2)
 
     private let threads = ElasticThreads()
     private let state = Mutex(State())
@@ -86,8 +86,8 @@ final class CallDispatcher: Sendable {
 
     private func giveUpIfStalled(_ call: BlockingCall) {
         guard let scope = call.scope, let stall = self.stall(of: call) else { return }
-        let isUnwanted = stall.duration >= scope.patience && !scope.isNeeded()
-        guard isUnwanted || (call.isCancelled && stall.duration >= Self.patienceWhenCancelled) else { return }
+        let isUnwanted = stall.duration >= scope.timeout && !scope.isNeeded()
+        guard isUnwanted || (call.isCancelled && stall.duration >= Self.timeoutWhenCancelled) else { return }
         self.withdraw(call)
         call.fail(with: stall)
     }

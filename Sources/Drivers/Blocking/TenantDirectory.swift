@@ -108,7 +108,8 @@ package struct TenantDirectory {
     package func create(_ path: String, flags: OpenFlags, mode: UInt32) throws -> File {
         var names = try Self.names(in: path)
         guard let name = names.popLast() else { throw IrregularFile(path: path, isWhiteout: false) }
-        let (parent, flags) = (try self.descend(names), flags.union(.writeOnly))
+        let parent = try self.descend(names)
+        let flags = flags.union(.writeOnly)
         do throws(SyscallError) {
             return File(descriptor: try Descriptor(in: parent, name: name, [flags, .create, .exclusive], mode: mode))
         } catch {

@@ -83,14 +83,16 @@ struct AccountPublicKey: Sendable {
         let named = #""kid":"\#(self.keyID)""#
         func curve(_ name: String, _ parameters: ECDSAParameters?) throws(IdentityError) -> String {
             guard let parameters else { throw IdentityError(.invalidKey, "describe the key \(self.keyID)") }
-            let (x, y) = (Base64.urlSafe(parameters.x), Base64.urlSafe(parameters.y))
+            let x = Base64.urlSafe(parameters.x)
+            let y = Base64.urlSafe(parameters.y)
             return start + #""EC",\#(named),"crv":"\#(name)","alg":"\#(self.algorithm)","x":"\#(x)","y":"\#(y)"}"#
         }
         switch self.material {
         case .rsa(let key):
             do {
                 let numbers = try key.getKeyPrimitives()
-                let (n, e) = (Base64.encodeURL(Array(numbers.modulus)), Base64.encodeURL(Array(numbers.publicExponent)))
+                let n = Base64.encodeURL(Array(numbers.modulus))
+                let e = Base64.encodeURL(Array(numbers.publicExponent))
                 return start + #""RSA",\#(named),"alg":"RS256","n":"\#(n)","e":"\#(e)"}"#
             } catch {
                 throw IdentityError(.invalidKey, "describe the key \(self.keyID)", cause: error)

@@ -25,7 +25,10 @@ package struct BootstrapToken: Hashable, Sendable {
         self.secret = String(parts[1])
     }
 
-    private init(id: String, secret: String) { (self.id, self.secret) = (id, secret) }
+    private init(id: String, secret: String) {
+        self.id = id
+        self.secret = secret
+    }
 
     /// A new token from the system's random number generator.
     package init() {

@@ -29,7 +29,9 @@ package enum JailLauncher {
                 throw SyscallError(call: "find", object: "\(words[4]) or its user", errno: ErrorNumber.noEntry)
             }
             var jail = ServerJail(user: user, directories: [words[3]])
-            (jail.bindsLowPorts, jail.resolvesNames, jail.program) = (true, false, program.path)
+            jail.bindsLowPorts = true
+            jail.resolvesNames = false
+            jail.program = program.path
             _ = try jail.enter()
             try program.replaceProcess(Array(words.dropFirst(5)))
         } catch {

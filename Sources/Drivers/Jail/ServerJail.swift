@@ -23,14 +23,18 @@ package struct ServerJail {
     /// The program that the process is going to execute; nil if it can execute none.
     package var program: String?
 
-    package init(user: ServiceUser, directories: [String]) { (self.user, self.directories) = (user, directories) }
+    package init(user: ServiceUser, directories: [String]) {
+        self.user = user
+        self.directories = directories
+    }
 
     /// Confines this process, which must have a single thread, as far as the kernel can.
     /// - Returns: the measures that this machine does not allow, each with the reason.
     /// - Throws: `SyscallError` if the process cannot give up root.
     package func enter() throws -> [String] {
         var gaps: [String] = []
-        let (present, executes) = (self.directories.filter(Files.exists), self.program != nil)
+        let present = self.directories.filter(Files.exists)
+        let executes = self.program != nil
         let rules = self.makeRules()
         try require("setresuid", martlet_jail_become_user(self.user.id, self.user.group))
         let hidden = present.first { access($0, X_OK) != 0 }

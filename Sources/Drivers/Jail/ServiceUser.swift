@@ -7,10 +7,12 @@ package struct ServiceUser: Hashable, Sendable {
 
     /// Looks an account up; nil if the machine has none of this name.
     package init?(named name: String) {
-        var (entry, buffer) = (passwd(), [CChar](repeating: 0, count: 16 << 10))
+        var entry = passwd()
+        var buffer = [CChar](repeating: 0, count: 16 << 10)
         var found: UnsafeMutablePointer<passwd>?
         guard getpwnam_r(name, &entry, &buffer, buffer.count, &found) == 0, found != nil else { return nil }
-        (self.id, self.group) = (entry.pw_uid, entry.pw_gid)
+        self.id = entry.pw_uid
+        self.group = entry.pw_gid
     }
 
     /// Takes the first of some numbers that is neither an account's nor a group's, or else the last. The process must

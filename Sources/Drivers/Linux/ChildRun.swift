@@ -96,7 +96,8 @@ private struct PipeExchange {
         defer { withExtendedLifetime((process, stop)) {} }
         while true {
             var poller = Poller()
-            let (exit, stop) = (poller.add(process.descriptor, for: .reading), poller.add(stop, for: .reading))
+            let exit = poller.add(process.descriptor, for: .reading)
+            let stop = poller.add(stop, for: .reading)
             _ = try self.step(&poller, milliseconds: -1)
             guard poller.readiness(at: exit).isEmpty else { return }
             guard poller.readiness(at: stop).isEmpty else { throw self.failure("wait", ECANCELED) }

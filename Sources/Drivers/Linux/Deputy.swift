@@ -35,8 +35,11 @@ package final class Deputy: Sendable {
         package var bytes: [UInt8]
 
         package init(_ action: Action, _ path: String, flags: Int32 = 0, mode: UInt32 = 0, bytes: [UInt8] = []) {
-            (self.action, self.path) = (action, path)
-            (self.flags, self.mode, self.bytes) = (flags, mode, bytes)
+            self.action = action
+            self.path = path
+            self.flags = flags
+            self.mode = mode
+            self.bytes = bytes
         }
     }
 
@@ -44,11 +47,14 @@ package final class Deputy: Sendable {
         package var bytes: [UInt8]
         package var file: Descriptor?
 
-        package init(bytes: [UInt8] = [], file: Descriptor? = nil) { (self.bytes, self.file) = (bytes, file) }
+        package init(bytes: [UInt8] = [], file: Descriptor? = nil) {
+            self.bytes = bytes
+            self.file = file
+        }
     }
 
     /// The time after which a deputy is taken to wait for a disk. Requests then fail at once until it has answered.
-    private static let patienceMilliseconds: Int32 = 10_000
+    private static let timeoutMilliseconds: Int32 = 10_000
     private static let bytesMax = 64 << 20
     private static let installed = Mutex<Deputy?>(nil)
 
@@ -85,7 +91,7 @@ package final class Deputy: Sendable {
             try self.socket.writeAll(numbers.flatMap(Netlink.bytes) + path + request.bytes)
             var poller = Poller()
             _ = poller.add(self.socket, for: .reading)
-            isOverdue = try poller.wait(milliseconds: Self.patienceMilliseconds) == 0
+            isOverdue = try poller.wait(milliseconds: Self.timeoutMilliseconds) == 0
             if isOverdue { throw timeout }
             return try self.receiveReply(to: request)
         }
@@ -104,12 +110,14 @@ package final class Deputy: Sendable {
     /// Answers the requests at a socket, until its other end is closed or sends something that is no request.
     package static func serve(_ socket: Descriptor, by answer: (Request) throws -> Reply) {
         while let request = try? Self.receiveRequest(from: socket) {
-            var (reply, failure) = (Reply(), Int32(0))
+            var reply = Reply()
+            var failure = Int32(0)
             do {
                 reply = try answer(request)
             } catch {
                 let known = error as? SyscallError
-                (reply.bytes, failure) = (Array((known?.call ?? "\(error)").utf8), known?.errno ?? EIO)
+                reply.bytes = Array((known?.call ?? "\(error)").utf8)
+                failure = known?.errno ?? EIO
             }
             let numbers = [Int(failure), reply.file == nil ? 0 : 1, reply.bytes.count].map { UInt32(clamping: $0) }
             guard (try? socket.writeAll(numbers.flatMap(Netlink.bytes) + reply.bytes)) != nil else { return }
@@ -119,7 +127,8 @@ package final class Deputy: Sendable {
 
     private static func receiveRequest(from socket: Descriptor) throws(SyscallError) -> Request? {
         let numbers = try Self.numbers(5, from: socket)
-        let (path, bytes) = (try Self.bytes(numbers[3], from: socket), try Self.bytes(numbers[4], from: socket))
+        let path = try Self.bytes(numbers[3], from: socket)
+        let bytes = try Self.bytes(numbers[4], from: socket)
         // The kernel would take a path to end at a zero, and so differently from whoever checks it.
         guard let action = Action(rawValue: numbers[0]), !path.contains(0) else { return nil }
         let text = String(decoding: path, as: UTF8.self)

@@ -39,7 +39,8 @@ package struct HostRoute: Hashable, Sendable {
     package static func destinations() throws(SyscallError) -> [(range: CIDR, protocolNumber: UInt8, link: UInt32)] {
         let size = MemoryLayout<rtmsg>.size
         return try Netlink.ask(.route, type: RTM_GETROUTE, [UInt8](repeating: 0, count: size)).compactMap { message in
-            let (head, attributes) = (Array(message.prefix(size)), NetlinkAttributes(message.dropFirst(size)))
+            let head = Array(message.prefix(size))
+            let attributes = NetlinkAttributes(message.dropFirst(size))
             guard head.count == size, head[7] == UInt8(RTN_UNICAST),
                 let address = attributes.value(RTA_DST).flatMap({ IPAddress(bytes: Array($0)) }),
                 let range = CIDR(address: address, prefixLength: Int(head[1]))
@@ -66,7 +67,8 @@ package struct HostRoute: Hashable, Sendable {
     private var message: [UInt8] {
         let family = UInt8(self.destination.address.isIPv4 ? AF_INET : AF_INET6)
         let length = UInt8(clamping: self.destination.prefixLength)
-        let (scope, type) = (UInt8(RT_SCOPE_UNIVERSE.rawValue), UInt8(RTN_UNICAST))
+        let scope = UInt8(RT_SCOPE_UNIVERSE.rawValue)
+        let type = UInt8(RTN_UNICAST)
         let head: [UInt8] = [family, length, 0, 0, Self.mainTable, self.protocolNumber, scope, type, 0, 0, 0, 0]
         return head + Netlink.attribute(RTA_DST, bytes: self.destination.address.bytes)
             + Netlink.attribute(RTA_GATEWAY, bytes: self.gateway.bytes)

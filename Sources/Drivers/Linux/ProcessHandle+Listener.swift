@@ -20,7 +20,8 @@ extension ProcessHandle {
     }
 
     private static func listeningPort(of socket: Descriptor) -> Int? {
-        var (isListening, size) = (Int32(0), socklen_t(MemoryLayout<Int32>.size))
+        var isListening = Int32(0)
+        var size = socklen_t(MemoryLayout<Int32>.size)
         guard getsockopt(socket.number, SOL_SOCKET, SO_ACCEPTCONN, &isListening, &size) == 0, isListening != 0 else {
             return nil
         }

@@ -184,7 +184,8 @@ package struct TreeWriter {
     private mutating func open(_ path: String, afterLinks links: Int = 0) throws(SyscallError) -> Descriptor {
         if let directory = try self.present(path) { return directory }
         guard links < Self.linksMax else { throw SyscallError(call: "openat2", object: path, errno: ELOOP) }
-        var (directory, parent) = (self.root, "")
+        var directory = self.root
+        var parent = ""
         for name in Self.parts(path).map(String.init) {
             let place = parent.isEmpty ? name : "\(parent)/\(name)"
             // A `..` is always found here, by the only lookup that knows where it has to stop.

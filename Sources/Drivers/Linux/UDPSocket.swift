@@ -79,7 +79,9 @@ package struct DatagramBatch: ~Copyable {
 
     /// Replaces the batch with the pending datagrams, if any.
     package mutating func receive(from socket: UDPSocket) {
-        let (number, count, stride) = (socket.descriptor.number, Int32(Self.countMax), UInt16(self.stride))
+        let number = socket.descriptor.number
+        let count = Int32(Self.countMax)
+        let stride = UInt16(self.stride)
         self.count = max(0, Int(martlet_receive_datagrams(number, self.envelopes, count, self.payloads, stride)))
     }
 
@@ -103,7 +105,8 @@ package struct DatagramBatch: ~Copyable {
 
     /// Sends the replies, once every datagram has been taken.
     package func sendReplies(by socket: UDPSocket) {
-        let (number, stride) = (socket.descriptor.number, UInt16(self.stride))
+        let number = socket.descriptor.number
+        let stride = UInt16(self.stride)
         martlet_send_datagrams(number, self.envelopes, Int32(self.count), self.payloads, stride)
     }
 }

@@ -19,13 +19,15 @@ package struct VethPair: Sendable {
 
     /// Names a link in the network namespace that a file holds; nothing is changed yet.
     package init(name: String, networkNamespace path: String) {
-        (self.inner, self.namespace) = (End(name: name), path)
+        self.inner = End(name: name)
+        self.namespace = path
     }
 
     /// Makes the pair, as a port in hairpin mode, and gives the inner end its addresses and a default route through
     /// each gateway. After a failure, `remove` takes away what was made.
     package func make(on bridge: HostLinks.Link, mtu: UInt32?, addresses: [CIDR], gateways: [IPAddress]) throws {
-        let (host, pod) = (try Netlink.Channel(.route), try Netlink.Channel(networkNamespace: self.namespace))
+        let host = try Netlink.Channel(.route)
+        let pod = try Netlink.Channel(networkNamespace: self.namespace)
         try self.create(on: bridge, mtu: mtu, through: host)
         // A port needs no IPv6 of its own, and must never take routes from a pod. The kernel may lack IPv6.
         for (name, value) in [("accept_ra", "0"), ("disable_ipv6", "1")] {
@@ -89,7 +91,10 @@ package struct VethPair: Sendable {
 
     private static func link(_ end: End, raises: Bool = false) -> [UInt8] {
         var header = ifinfomsg()
-        if raises { (header.ifi_flags, header.ifi_change) = (UInt32(IFF_UP), UInt32(IFF_UP)) }
+        if raises {
+            header.ifi_flags = UInt32(IFF_UP)
+            header.ifi_change = UInt32(IFF_UP)
+        }
         return Self.bytes(of: header) + Netlink.attribute(IFLA_IFNAME, end.name)
     }
 
@@ -101,7 +106,8 @@ package struct VethPair: Sendable {
     private static func addition(of network: CIDR, link: UInt32) -> [UInt8] {
         var header = ifaddrmsg()
         header.ifa_family = Self.family(of: network.address)
-        (header.ifa_prefixlen, header.ifa_index) = (UInt8(network.prefixLength), link)
+        header.ifa_prefixlen = UInt8(network.prefixLength)
+        header.ifa_index = link
         if network.family == .ipv6 { header.ifa_flags = UInt8(IFA_F_NODAD) }
         var body = Self.bytes(of: header) + Netlink.attribute(IFA_LOCAL, bytes: network.address.bytes)
         if network.family == .ipv4, let broadcast = network.address(at: (1 << network.hostBits) - 1) {
@@ -112,8 +118,10 @@ package struct VethPair: Sendable {
 
     private static func defaultRoute(through gateway: IPAddress, link: UInt32) -> [UInt8] {
         var header = rtmsg()
-        (header.rtm_family, header.rtm_table) = (Self.family(of: gateway), UInt8(RT_TABLE_MAIN.rawValue))
-        (header.rtm_protocol, header.rtm_type) = (UInt8(RTPROT_BOOT), UInt8(RTN_UNICAST))
+        header.rtm_family = Self.family(of: gateway)
+        header.rtm_table = UInt8(RT_TABLE_MAIN.rawValue)
+        header.rtm_protocol = UInt8(RTPROT_BOOT)
+        header.rtm_type = UInt8(RTN_UNICAST)
         let way = Netlink.attribute(RTA_GATEWAY, bytes: gateway.bytes) + Netlink.attribute(RTA_OIF, link)
         return Netlink.message(type: RTM_NEWROUTE, flags: NLM_F_CREATE | NLM_F_EXCL, body: Self.bytes(of: header) + way)
     }

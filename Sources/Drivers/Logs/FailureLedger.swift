@@ -2,7 +2,7 @@ internal import Core
 
 /// A pure state machine that decides which failures of one activity, such as pulling images, are worth a line.
 ///
-/// An object whose failures outlast their patience joins the incident of its cause. An incident gets a line when it
+/// An object whose failures outlast their `logAfter` joins the incident of its cause. An incident gets a line when it
 /// begins, summaries at growing intervals, and a line when its last object has left it.
 struct FailureLedger: Sendable {
     /// The facts for one line.
@@ -52,14 +52,15 @@ struct FailureLedger: Sendable {
     var isEmpty: Bool { self.failing.isEmpty }
 
     /// Records a failed attempt, and returns the line that is due, if any.
-    /// - Parameter patience: the time for which the object must have been failing before that counts.
-    mutating func fail(_ object: String, cause: String, patience: Duration, now: Instant) -> Report? {
+    /// - Parameter logAfter: the time for which the object must have been failing before that counts.
+    mutating func fail(_ object: String, cause: String, logAfter: Duration, now: Instant) -> Report? {
         self.sweep(now: now)
         guard self.failing[object] != nil || self.failing.count < Self.objectsMax else { return nil }
         var entry = self.failing[object] ?? Failing(since: now, last: now)
-        (entry.last, entry.failures) = (now, entry.failures + 1)
+        entry.failures = entry.failures + 1
+        entry.last = now
         defer { self.failing[object] = entry }
-        guard entry.incident != nil || now - entry.since >= patience else { return nil }
+        guard entry.incident != nil || now - entry.since >= logAfter else { return nil }
         let key = entry.incident ?? String(cause.prefix(Self.causeLengthMax))
         var incident = self.incidents[key] ?? Incident(since: entry.since)
         defer { self.incidents[key] = incident }

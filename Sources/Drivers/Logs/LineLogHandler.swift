@@ -11,7 +11,8 @@ struct LineLogHandler: LogHandler {
     var metadata: Logger.Metadata = [:] {
         didSet {
             guard let name = self.metadata.removeValue(forKey: LogKey.component)?.description else { return }
-            (self.component, self.componentHash) = (name, LogLevelFile.hash(name))
+            self.component = name
+            self.componentHash = LogLevelFile.hash(name)
         }
     }
 

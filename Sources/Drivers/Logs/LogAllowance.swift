@@ -13,7 +13,10 @@ struct LogAllowance: Sendable {
 
     /// Counts a line. Returns nil if it is one too many, and else the number of lines refused since the last one.
     mutating func take(now: Instant) -> Int? {
-        if self.windowStart.map({ now - $0 >= Self.window }) ?? true { (self.windowStart, self.lines) = (now, 0) }
+        if self.windowStart.map({ now - $0 >= Self.window }) ?? true {
+            self.windowStart = now
+            self.lines = 0
+        }
         guard self.lines < self.linesMax else {
             self.refusals += 1
             return nil

@@ -62,7 +62,8 @@ package final class LogSink: Sendable {
     /// Writes a line, unless it is a warning or an error that has come too often.
     func log(_ message: String, level: Logger.Level, component: String, fields: [String: String]) {
         guard level >= .warning else { return self.put(message, level: level, component: component, fields: fields) }
-        let (topic, now) = (Topic(component: component, text: message), self.clock.steady())
+        let topic = Topic(component: component, text: message)
+        let now = self.clock.steady()
         let suppressed = self.allowances.withLock { all in
             if all.count >= Self.topicsMax { all = [:] }
             return all[topic, default: LogAllowance(linesMax: Self.repeatsPerMinuteMax)].take(now: now)
@@ -81,17 +82,18 @@ package final class LogSink: Sendable {
     }
 
     /// Records a failure in the ledger of its activity.
-    func fail(_ object: String, in topic: Topic, cause: String, patience: Duration) -> FailureLedger.Report? {
+    func fail(_ object: String, in topic: Topic, cause: String, logAfter: Duration) -> FailureLedger.Report? {
         let now = self.clock.steady()
         return self.ledgers.withLock {
-            $0[topic, default: FailureLedger()].fail(object, cause: cause, patience: patience, now: now)
+            $0[topic, default: FailureLedger()].fail(object, cause: cause, logAfter: logAfter, now: now)
         }
     }
 
     /// Takes an object out of the ledger of an activity. The object is only evaluated if that has failures.
     func end(_ object: () -> String, in topic: Topic) -> FailureLedger.Report? {
         guard self.ledgers.withLock({ $0[topic]?.isEmpty == false }) else { return nil }
-        let (object, now) = (object(), self.clock.steady())
+        let object = object()
+        let now = self.clock.steady()
         return self.ledgers.withLock { ledgers in
             defer { ledgers[topic]?.sweep(now: now) }
             return ledgers[topic]?.end(object, now: now)

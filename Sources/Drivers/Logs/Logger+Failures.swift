@@ -22,19 +22,19 @@ extension Logger {
     /// Reports a failed attempt. Failures of a cancelled task do not count.
     /// - Parameters:
     ///   - object: the name of the thing that was worked on, if the activity has several.
-    ///   - patience: the time for which attempts may fail without a line, as they do while a node starts or stops.
+    ///   - logAfter: the time for which attempts may fail without a line, as they do while a node starts or stops.
     package func failed(
         to activity: StaticString,
         _ object: String = "",
         cause: Any,
         level: Level = .warning,
-        patience: Duration = .seconds(3)
+        logAfter: Duration = .seconds(3)
     ) {
         guard !Task.isCancelled, !(cause is CancellationError) else { return }
         let cause = "\(cause)"
         var fields: Metadata = [LogKey.error: .string(cause)]
         if !object.isEmpty { fields["object"] = .string(object) }
-        guard let report = self.sink.fail(object, in: self.topic(activity), cause: cause, patience: patience)
+        guard let report = self.sink.fail(object, in: self.topic(activity), cause: cause, logAfter: logAfter)
         else { return self.debug("attempt to \(activity) failed", metadata: fields) }
         if !report.isFirst { fields.merge(report.fields) { $1 } }
         if report.objects > 1 { fields["objects"] = "\(report.objects)" }

@@ -47,12 +47,15 @@ final class BusConnection {
     @discardableResult
     func call(_ service: BusService, method: String, _ arguments: [BusValue] = []) throws -> BusMessage {
         var pointer: OpaquePointer?
-        let (name, path, interface) = (service.name, service.path, service.interface)
+        let name = service.name
+        let path = service.path
+        let interface = service.interface
         let status = sd_bus_message_new_method_call(self.bus, &pointer, name, path, interface, method)
         try BusError.check(status, method)
         guard let request = pointer.map(BusMessage.init) else { throw BusError(call: method, message: "no message") }
         for argument in arguments { try request.append(argument) }
-        var (error, reply) = (sd_bus_error(), OpaquePointer?.none)
+        var error = sd_bus_error()
+        var reply = OpaquePointer?.none
         defer { sd_bus_error_free(&error) }
         _ = withExtendedLifetime(request) { sd_bus_call(self.bus, request.pointer, 0, &error, &reply) }
         if let reply { return BusMessage(taking: reply) }

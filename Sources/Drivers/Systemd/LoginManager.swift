@@ -40,7 +40,8 @@ package struct LoginManager: Sendable {
     /// - Throws: `BusError` if the connection fails, as it does when the bus restarts.
     package func watch(_ receive: @escaping @Sendable (Event) -> Void) async throws {
         let (interrupt, trigger) = try Descriptor.pipe()
-        let (login, member) = (BusService.login, "PrepareForShutdown")
+        let login = BusService.login
+        let member = "PrepareForShutdown"
         let rule = "type='signal',sender='\(login.name)',interface='\(login.interface)',member='\(member)'"
         try await withTaskCancellationHandler {
             try await BusConnection.with(socket: self.socket, on: DispatchQueue(label: "logind signals")) {

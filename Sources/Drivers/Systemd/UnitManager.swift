@@ -26,7 +26,8 @@ package struct UnitManager: Sendable {
     /// Creates a unit that lasts until it stops, and returns when it has started. It does not wait for other units, and
     /// starts none. If the unit exists, `BusError.name` ends in `UnitExists`.
     package func startTransient(_ unit: String, _ properties: Properties) async throws {
-        let (mode, others) = (BusValue.string("ignore-dependencies"), BusValue.array(of: "(sa(sv))", []))
+        let mode = BusValue.string("ignore-dependencies")
+        let others = BusValue.array(of: "(sa(sv))", [])
         try await self.run {
             let answer = try $0.call(
                 .manager,
@@ -88,7 +89,9 @@ package struct UnitManager: Sendable {
         while let message = try connection.receive(by: deadline) {
             guard message.isSignal("JobRemoved", of: .manager) else { continue }
             let _: UInt32 = try message.number("u")
-            let (path, _, result) = (try message.text("o"), try message.text(), try message.text())
+            let path = try message.text("o")
+            let _ = try message.text()
+            let result = try message.text()
             guard path == job else { continue }
             guard result != "done" else { return }
             throw BusError(call: "start \(unit)", message: "\(result); see `journalctl -u \(unit)`")

@@ -76,7 +76,8 @@ package final class X509Certificate: Sendable {
 
     /// True unless the extended key usage names only other purposes.
     package func allows(_ purpose: Purpose) -> Bool {
-        let (named, wanted) = (self.extensions.purposes, [1, 3, 6, 1, 5, 5, 7, 3, purpose.rawValue])
+        let named = self.extensions.purposes
+        let wanted = [1, 3, 6, 1, 5, 5, 7, 3, purpose.rawValue]
         return named.isEmpty || named.contains { $0 == Self.anyPurpose || $0.oidComponents == wanted }
     }
 

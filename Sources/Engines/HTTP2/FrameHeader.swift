@@ -26,7 +26,8 @@ struct FrameHeader {
         else { return nil }
         self.length = Int(start >> 8)
         self.type = UInt8(truncatingIfNeeded: start)
-        (self.flags, self.streamID) = (flags, streamID)
+        self.flags = flags
+        self.streamID = streamID
     }
 
     var endsHead: Bool { self.flags & Self.endHeaders != 0 }
@@ -49,7 +50,8 @@ struct FrameHeader {
 
     /// Splits a header block into HEADERS and CONTINUATION frames, with the stream ID and END_STREAM flag of `first`.
     static func frames(of block: [UInt8], like first: FrameHeader) -> ByteBuffer {
-        var (frames, rest) = (ByteBuffer(), block[...])
+        var frames = ByteBuffer()
+        var rest = block[...]
         repeat {
             let payload = rest.prefix(Self.payloadBytesMax)
             rest = rest.dropFirst(payload.count)

@@ -8,7 +8,8 @@ enum HeaderBlock {
 
     /// Returns the block with its overlong strings replaced; nil if it has none or is malformed.
     static func cut(_ block: [UInt8]) -> [UInt8]? {
-        var (index, copied) = (0, 0)
+        var index = 0
+        var copied = 0
         var result: [UInt8] = []
         while index < block.count {
             let byte = block[index]
@@ -53,7 +54,8 @@ enum HeaderBlock {
 
     /// Encodes a string without Huffman coding (§5.2).
     private static func string(of bytes: [UInt8]) -> [UInt8] {
-        var (length, rest) = ([UInt8(127)], bytes.count - 127)
+        var length = [UInt8(127)]
+        var rest = bytes.count - 127
         while rest >= 128 {
             length.append(UInt8(rest & 0x7F | 0x80))
             rest >>= 7

@@ -104,7 +104,8 @@ struct LongFieldFilter {
         guard count > HeaderBlock.stringBytesMax, let first = FrameHeader(bytes, at: bytes.readerIndex) else {
             return nil
         }
-        var (block, offset) = ([UInt8](), 0)
+        var block = [UInt8]()
+        var offset = 0
         while offset < count, let frame = FrameHeader(bytes, at: bytes.readerIndex + offset) {
             let start = bytes.readerIndex + offset + FrameHeader.size
             let payload = bytes.getBytes(at: start, length: frame.length) ?? []

@@ -138,7 +138,9 @@ struct RaftLog: Sendable {
 
     /// Traps unless base ≤ handed out ≤ committed, durable ≤ last.
     func checkInvariants() {
-        let (applied, committed, durable) = (self.handedOutIndex, self.commitIndex, self.durableIndex)
+        let applied = self.handedOutIndex
+        let committed = self.commitIndex
+        let durable = self.durableIndex
         let last = self.lastIndex
         precondition(self.base.index <= applied, "compacted \(self.base.index), but handed out \(applied)")
         precondition(applied <= committed, "handed out \(applied), but committed \(committed)")

@@ -23,7 +23,9 @@ extension [MetaV1.Condition] {
         let status: MetaV1.ConditionStatus = isTrue.map { $0 ? .true : .false } ?? .unknown
         var condition = self[type: type] ?? MetaV1.Condition { $0.type = type }
         if condition.status != status { condition.lastTransitionTime = MetaV1.Time(now) }
-        (condition.status, condition.reason, condition.message) = (status, reason, message)
+        condition.status = status
+        condition.reason = reason
+        condition.message = message
         condition.observedGeneration = observedGeneration
         guard let place = self.firstIndex(where: { $0.type == type }) else { return self.append(condition) }
         self[place] = condition

@@ -126,13 +126,13 @@ final class ControllerRunner<C: Controller>: Sendable {
             if decision.warning == nil { self.logger.succeeded(to: "reconcile", "\(key)") }
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: false)
         } catch {
-            self.logger.failed(to: "reconcile", "\(key)", cause: error, patience: self.patience(with: error, decision))
+            self.logger.failed(to: "reconcile", "\(key)", cause: error, logAfter: self.logDelay(for: error, decision))
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: true)
         }
     }
 
     /// The time for which a key may fail without a line in the log. Stale caches and waiting are part of normal work.
-    private func patience(with error: any Error, _ decision: Reconciliation) -> Duration {
+    private func logDelay(for error: any Error, _ decision: Reconciliation) -> Duration {
         if let wait = error as? WriteExecutor.NotYet, wait.description != decision.failure { return .seconds(300) }
         guard let status = error as? StatusError else { return .seconds(5) }
         let creates = decision.writes.contains {
@@ -222,7 +222,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     private func report(_ decision: Reconciliation, on key: C.Key) {
         for event in decision.events { self.record(event) }
         guard let warning = decision.warning else { return }
-        self.logger.failed(to: "reconcile", "\(key)", cause: warning, patience: .zero)
+        self.logger.failed(to: "reconcile", "\(key)", cause: warning, logAfter: .zero)
     }
 
     private func execute(_ decision: Reconciliation) async throws {

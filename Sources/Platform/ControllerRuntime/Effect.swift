@@ -47,7 +47,10 @@ extension Reconciliation {
         } catch {
             next = Reconciliation(failure: "\(error)")
         }
-        if next.failure == nil { (next.writes, next.failure) = (next.writes + self.writes, self.failure) }
+        if next.failure == nil {
+            next.writes = next.writes + self.writes
+            next.failure = self.failure
+        }
         if next.conclusion == nil { next.conclusion = self.conclusion }
         if let moment = self.requeueAt { next.requeue(at: moment) }
         return next

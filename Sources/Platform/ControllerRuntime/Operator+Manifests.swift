@@ -64,8 +64,11 @@ extension Operator {
         var container = CoreV1.Container(name: "operator", image: image)
         container.resources.requests = ["cpu": "10m", "memory": "32Mi"]
         container.securityContext = CoreV1.SecurityContext {
-            ($0.runAsNonRoot, $0.runAsUser, $0.runAsGroup) = (true, 65532, 65532)
-            ($0.allowPrivilegeEscalation, $0.readOnlyRootFilesystem) = (false, true)
+            $0.runAsNonRoot = true
+            $0.runAsUser = 65532
+            $0.runAsGroup = 65532
+            $0.allowPrivilegeEscalation = false
+            $0.readOnlyRootFilesystem = true
             $0.capabilities = CoreV1.Capabilities(drop: ["ALL"])
             $0.seccompProfile = CoreV1.SeccompProfile(type: .runtimeDefault)
         }
@@ -89,7 +92,8 @@ extension Watch {
     /// The permissions that follow from the watch.
     fileprivate var rules: [RBACV1.PolicyRule] {
         guard let resource = self.resource else { return [] }
-        let (reading, changing) = (["get", "list", "watch"], ["update", "patch"])
+        let reading = ["get", "list", "watch"]
+        let changing = ["update", "patch"]
         switch self.role {
         case .read:
             return [RBACV1.PolicyRule(reading, on: resource)]

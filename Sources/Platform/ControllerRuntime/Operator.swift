@@ -196,7 +196,8 @@ extension Operator {
         private let informers: SharedInformers
 
         init(of owner: Operator, informers: SharedInformers) {
-            (self.owner, self.informers) = (owner, informers)
+            self.owner = owner
+            self.informers = informers
         }
 
         func serve(port: UInt16) async {

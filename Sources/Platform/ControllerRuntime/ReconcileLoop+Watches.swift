@@ -17,8 +17,10 @@ extension ReconcileLoop {
             let whole = T(underlying: message)
             var kept = T()
             kept.objectMeta = MetaV1.ObjectMeta {
-                ($0.namespace, $0.name) = (whole.objectMeta.namespace, whole.objectMeta.name)
-                ($0.uid, $0.resourceVersion) = (whole.objectMeta.uid, whole.objectMeta.resourceVersion)
+                $0.namespace = whole.objectMeta.namespace
+                $0.name = whole.objectMeta.name
+                $0.uid = whole.objectMeta.uid
+                $0.resourceVersion = whole.objectMeta.resourceVersion
             }
             keep(whole, &kept)
             return kept.underlying

@@ -82,7 +82,8 @@ public struct Watch<Key: Hashable & Comparable & Sendable>: Sendable {
         keys: @escaping @Sendable (ObjectChange, borrowing World) -> [Key]
     ) {
         self.init(type.resource, indexes: indexes, keys: keys)
-        (self.objectType, self.role) = (type, role)
+        self.objectType = type
+        self.role = role
     }
 
     private init(

@@ -102,7 +102,8 @@ public struct Write: Hashable, Sendable {
         onFailure: EventNote? = nil
     ) -> Write {
         var write = Write(encoding: object, Action.create)
-        (write.onSuccess, write.onFailure) = (onSuccess, onFailure)
+        write.onSuccess = onSuccess
+        write.onFailure = onFailure
         return write
     }
 
@@ -162,7 +163,8 @@ public struct Write: Hashable, Sendable {
         subresource: String? = nil,
         manager: String
     ) -> Write {
-        let (metadata, schema) = (object.metadata, object.underlying.schema)
+        let metadata = object.metadata
+        let schema = object.underlying.schema
         var body = fields
         let version = [schema.group?.nonEmpty, schema.version].compactMap { $0 }.joined(separator: "/")
         body["apiVersion"] = .string(version)

@@ -17,7 +17,8 @@ struct WriteExecutor: Sendable {
         try write.check(in: self.informers.world)
         guard let resource = write.customResource else { return try await self.execute(write.action) }
         var custom = self
-        (custom.client, custom.served) = (self.client.inJSON, self.informers.servedResource(for: resource))
+        custom.client = self.client.inJSON
+        custom.served = self.informers.servedResource(for: resource)
         return try await custom.execute(write.action)
     }
 
@@ -48,7 +49,8 @@ struct WriteExecutor: Sendable {
             return try await self.patch(resource, key, by: (.merge, patch), subresource: subresource)
         case .apply(let resource, let key, let fields, let subresource, let manager):
             var options = WriteOptions()
-            (options.fieldManager, options.force) = (manager ?? self.fieldManager, true)
+            options.fieldManager = manager ?? self.fieldManager
+            options.force = true
             return try await self.patch(resource, key, by: (.apply, fields), subresource: subresource, options: options)
         case .fail(let error):
             throw error

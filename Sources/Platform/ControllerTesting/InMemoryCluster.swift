@@ -95,9 +95,8 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
             let (place, object) = self.store.changes.removeFirst()
             let watches = self.controller.watches.filter { $0.resource == place.resource }
             guard let type = watches.first?.objectType else { continue }
-            let (scope, message) = (
-                InformerScope(type), try object.map { try type.init(decoding: $0.encoded()).encoded() }
-            )
+            let scope = InformerScope(type)
+            let message = try object.map { try type.init(decoding: $0.encoded()).encoded() }
             let change =
                 if let message { self.world[scope].upsert(message) } else { self.world[scope].remove(place.key) }
             guard let change else { continue }
@@ -113,7 +112,8 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
             self.events += decision.events
             if let warning = decision.warning { self.failures.append(warning) }
             guard case .effect(let effect) = decision.inquiry else { return decision }
-            let (client, work) = (KubernetesClient(transport: NoServer()), GuardedWork(Tested.name, key: "\(key)"))
+            let client = KubernetesClient(transport: NoServer())
+            let work = GuardedWork(Tested.name, key: "\(key)")
             decision = await decision.resumed(after: effect, client: client, clock: SystemWallClock(), as: work)
         }
     }

@@ -54,7 +54,8 @@ struct MemoryStore: Sendable {
         guard self.objects[place] == nil else {
             throw StatusError.alreadyExists(resource.groupResource, place.key.name)
         }
-        (object.metadata.uid, object.metadata.generation) = ("uid-\(self.version)", 1)
+        object.metadata.uid = "uid-\(self.version)"
+        object.metadata.generation = 1
         object.metadata.creationTimestamp = MetaV1.Time(self.now)
         self.store(object, at: place)
         return place.key.name
@@ -63,15 +64,18 @@ struct MemoryStore: Sendable {
     private mutating func update(_ place: Place, isStatus: Bool = false, _ change: (JSONValue) -> JSONValue) throws
         -> String
     {
-        let (resource, name) = (place.resource.groupResource, place.key.name)
+        let resource = place.resource.groupResource
+        let name = place.key.name
         guard let old = self.objects[place] else { throw StatusError.notFound(resource, name) }
-        let (given, known) = (try DynamicObject(json: change(old.json)), old.metadata)
+        let given = try DynamicObject(json: change(old.json))
+        let known = old.metadata
         guard ["", known.resourceVersion].contains(given.metadata.resourceVersion) else {
             throw StatusError.conflict(resource, name, StatusError.modified)
         }
         var new = isStatus ? old : given
         new["status"] = (isStatus ? given : old)["status"]
-        (new.metadata.uid, new.metadata.resourceVersion) = (known.uid, known.resourceVersion)
+        new.metadata.uid = known.uid
+        new.metadata.resourceVersion = known.resourceVersion
         new.metadata.creationTimestamp = known.creationTimestamp
         new.metadata.deletionTimestamp = known.deletionTimestamp
         new.metadata.generation = known.generation + (new["spec"] == old["spec"] ? 0 : 1)
@@ -88,7 +92,8 @@ struct MemoryStore: Sendable {
             object.metadata.deletionTimestamp = MetaV1.Time(self.now)
             return self.store(object, at: place)
         }
-        (self.objects[place], self.applied[place]) = (nil, nil)
+        self.objects[place] = nil
+        self.applied[place] = nil
         self.changes.append((place, nil))
         let living = Set(self.objects.values.map(\.metadata.uid))
         let orphans = self.objects.filter { _, dependent in

@@ -77,7 +77,8 @@ public struct TestAPIServer: Sendable {
         configuration.headers.append(("impersonate-user", "system:serviceaccount:default:\(tested.name)"))
         let client = try KubernetesClient(configuration, logger: tested.logger)
         var tested = tested
-        (tested.client, tested.monitoringPort) = (client, nil)
+        tested.client = client
+        tested.monitoringPort = nil
         try await Self.race(closing: client, { [tested] in try await tested.run() }, against: body)
     }
 
@@ -133,13 +134,16 @@ public struct TestAPIServer: Sendable {
 
     /// Writes the server's key and the kubeconfig, and returns the server's flags.
     private static func prepare(_ directory: String) async throws -> [String] {
-        let (certificate, key, tokens) = ("\(directory)/tls.crt", "\(directory)/tls.key", "\(directory)/tokens.csv")
+        let certificate = "\(directory)/tls.crt"
+        let key = "\(directory)/tls.key"
+        let tokens = "\(directory)/tokens.csv"
         let request = [
             "openssl", "req", "-x509", "-nodes", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-subj",
             "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", certificate,
         ]
         try await Self.execute(request, as: "openssl")
-        let (token, port) = (Self.makeSecret(), try Self.freePort())
+        let token = Self.makeSecret()
+        let port = try Self.freePort()
         try Files.write(Array("\(token),admin,admin,system:masters\n".utf8), to: tokens)
         var cluster = Kubeconfig.Cluster(server: "https://127.0.0.1:\(port)")
         cluster.certificateAuthorityPath = certificate

@@ -96,7 +96,8 @@ package final class AccessReviewer: Sendable {
     /// Returns true if a user may do something, and nil if the review failed. `system:masters` needs no review.
     package func allows(_ user: AuthenticationV1.UserInfo, _ action: Action) async -> Bool? {
         if user.groups.contains("system:masters") { return true }
-        let (question, now) = (Question(user: user, action: action), self.clock.steady())
+        let question = Question(user: user, action: action)
+        let now = self.clock.steady()
         if let known = self.state.withLock({ $0.decisions.answer(to: question, at: now) }) { return known }
         guard let client = self.client else { return false }
         do {

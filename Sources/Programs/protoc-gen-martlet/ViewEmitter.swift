@@ -46,7 +46,8 @@ struct ViewEmitter {
     /// Everything is inlinable, so that a comparison in another module compiles to one with a string literal.
     private func view(_ enumeration: OpenEnumModel, isPublic: Bool, _ indent: String) -> String {
         let fields = enumeration.fields.map { "`\($0)`" }.joined(separator: ", ")
-        let (stored, inlined) = (Self.access(isPublic: isPublic, isInlined: true), Self.access(isPublic: isPublic))
+        let stored = Self.access(isPublic: isPublic, isInlined: true)
+        let inlined = Self.access(isPublic: isPublic)
         var out = documentation(["The values of \(fields)."], indent)
         out += "\(indent)\(stored) struct \(enumeration.name): OpenEnum {\n"
         out += "\(indent)    \(stored) let rawValue: String\n"
@@ -144,13 +145,15 @@ struct ViewEmitter {
             type += "?"
             access = "optional: " + access
         }
-        var (read, written) = ("self.underlying[\(access)]", "newValue")
+        var read = "self.underlying[\(access)]"
+        var written = "newValue"
         // An open enum is accessed as a string, for which the subscripts are specialized.
         if let openEnum, field.isRepeated || type.hasSuffix("?") {
             read += ".map(\(openEnum).init(rawValue:))"
             written += field.isRepeated ? ".map { $0.rawValue }" : "?.rawValue"
         } else if let openEnum {
-            (read, written) = ("\(openEnum)(rawValue: \(read))", "newValue.rawValue")
+            read = "\(openEnum)(rawValue: \(read))"
+            written = "newValue.rawValue"
         }
         return Property(
             name: escaped(propertyName(field)),
@@ -207,9 +210,13 @@ struct ViewEmitter {
 private func documentation(_ paragraphs: [String?], _ indent: String) -> String {
     let start = indent + "///"
     return paragraphs.compactMap { $0 }.map { paragraph in
-        var (out, line) = ("", start)
+        var out = ""
+        var line = start
         for word in paragraph.split(separator: " ") {
-            if line != start, line.count + 1 + word.count > 120 { (out, line) = (out + line + "\n", start) }
+            if line != start, line.count + 1 + word.count > 120 {
+                out = out + line + "\n"
+                line = start
+            }
             line += " " + word
         }
         return out + line + "\n"

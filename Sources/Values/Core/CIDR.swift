@@ -51,7 +51,8 @@ package struct CIDR: Hashable, Sendable, CustomStringConvertible {
 
     /// Returns true if the range contains the address; always false for the other IP family.
     package func contains(_ address: IPAddress) -> Bool {
-        let (own, other) = (self.address.bytes, address.bytes)
+        let own = self.address.bytes
+        let other = address.bytes
         let (whole, rest) = self.prefixLength.quotientAndRemainder(dividingBy: 8)
         guard own.count == other.count, own.prefix(whole) == other.prefix(whole) else { return false }
         return rest == 0 || (own[whole] ^ other[whole]) >> UInt8(8 - rest) == 0

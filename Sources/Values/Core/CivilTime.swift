@@ -19,7 +19,8 @@ package struct CivilTime: Hashable, Sendable {
     private let daysSinceEpoch: Int
 
     package init(secondsSinceEpoch seconds: Int64) {
-        let (days, rest) = (Int(seconds / 86_400), Int(seconds % 86_400))
+        let days = Int(seconds / 86_400)
+        let rest = Int(seconds % 86_400)
         self.daysSinceEpoch = rest < 0 ? days - 1 : days
         self.secondOfDay = rest < 0 ? rest + 86_400 : rest
         let shifted = self.daysSinceEpoch + 719_468  // from 0000-03-01

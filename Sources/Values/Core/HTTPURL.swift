@@ -106,7 +106,8 @@ package struct HTTPURL: Hashable, Sendable {
     /// The text between brackets: an IPv6 address, and optionally `%25` and a zone (RFC 6874).
     private static func ipv6Host(_ literal: ArraySlice<UInt8>) -> String? {
         let bytes = literal.prefix { $0 != UInt8(ascii: "%") }
-        let (address, zone) = (String(decoding: bytes, as: UTF8.self), literal[bytes.endIndex...])
+        let address = String(decoding: bytes, as: UTF8.self)
+        let zone = literal[bytes.endIndex...]
         guard IPAddress(keepingMapped: address)?.isIPv4 == false else { return nil }
         guard !zone.isEmpty else { return address }
         return zone.starts(with: "%25".utf8) ? Self.name(zone.dropFirst(3)).map { "\(address)%\($0)" } : nil

@@ -82,7 +82,8 @@ package struct IPAddress: Hashable, Sendable {
     /// The special range that contains the address; nil for an ordinary address.
     package var specialRange: SpecialRange? {
         let bytes = self.unmapped.bytes
-        let (first, second) = (bytes[0], bytes[1])
+        let first = bytes[0]
+        let second = bytes[1]
         if bytes.allSatisfy({ $0 == 0 }) { return .unspecified }
         if bytes.count == 4 {
             if first == 127 { return .loopback }
@@ -102,7 +103,8 @@ extension IPAddress: CustomStringConvertible {
         if self.isMapped { return "::ffff:\(self.unmapped)" }
         var groups: [String] = []
         // The first of the longest runs of two or more zero groups is left out.
-        var (gap, start) = (0..<0, 0)
+        var gap = 0..<0
+        var start = 0
         for index in 0..<8 {
             let group = UInt16(self.bytes[2 * index]) << 8 | UInt16(self.bytes[2 * index + 1])
             groups.append(String(group, radix: 16))

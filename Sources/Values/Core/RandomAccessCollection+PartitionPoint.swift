@@ -3,7 +3,8 @@ extension RandomAccessCollection {
     /// precede the others.
     @inlinable
     package func partitionPoint(where isBehind: (Element) throws -> Bool) rethrows -> Index {
-        var (place, count) = (self.startIndex, self.count)
+        var place = self.startIndex
+        var count = self.count
         while count > 0 {
             let half = count / 2
             let middle = self.index(place, offsetBy: half)

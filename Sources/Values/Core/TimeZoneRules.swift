@@ -54,7 +54,11 @@ package struct TimeZoneRules: Sendable {
             func count() -> Int { bigEndian(take(4)) }
 
             guard bytes.count >= 44, take(20).starts(with: "TZif".utf8) else { return nil }
-            let (indicators, leaps, times, types, names) = (count() + count(), count(), count(), count(), count())
+            let indicators = count() + count()
+            let leaps = count()
+            let times = count()
+            let types = count()
+            let names = count()
             let usedBytes: Int = times * (timeBytes + 1) + types * 6
             let unusedBytes: Int = names + leaps * (timeBytes + 4) + indicators
             guard usedBytes + unusedBytes <= rest.count else { return nil }

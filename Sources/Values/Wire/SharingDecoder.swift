@@ -58,7 +58,9 @@ package struct SharingDecoder {
     {
         guard depth <= MessageLimits.depthMax / 4 else { return nil }
         let base = self.entries.count
-        var (position, previous, unknown) = (range.lowerBound, UInt64(0), [UInt8]())
+        var position = range.lowerBound
+        var previous = UInt64(0)
+        var unknown = [UInt8]()
         while position < range.upperBound {
             let start = position
             guard let record = Self.record(at: &position, end: range.upperBound, of: bytes), record.tag >> 3 < 1 << 29
@@ -76,9 +78,11 @@ package struct SharingDecoder {
                 self.entries.append(Message.Entry(number: Int32(previous), value: value))
                 continue
             }
-            var (next, count) = (position, 1)
+            var next = position
+            var count = 1
             while Self.record(at: &next, end: range.upperBound, of: bytes)?.tag == record.tag {
-                (position, count) = (next, count + 1)
+                position = next
+                count = count + 1
             }
             let value = self.remembering(field, isCollection: true, at: start..<position, of: bytes) {
                 $0.collection(of: field, count: count, at: start..<position, of: bytes, depth: depth)
@@ -105,7 +109,9 @@ package struct SharingDecoder {
         of bytes: Bytes,
         depth: Int
     ) -> Value? {
-        var (position, list, map) = (range.lowerBound, [Value](), TextMap<Value>())
+        var position = range.lowerBound
+        var list = [Value]()
+        var map = TextMap<Value>()
         if field.label == .repeated { list.reserveCapacity(count) }
         while let record = Self.record(at: &position, end: range.upperBound, of: bytes) {
             guard field.label == .map else {
@@ -125,7 +131,8 @@ package struct SharingDecoder {
     }
 
     private mutating func value(of field: FieldSchema, in record: Record, of bytes: Bytes, depth: Int) -> Value? {
-        let (kind, range) = (field.kind, record.payload)
+        let kind = field.kind
+        let range = record.payload
         switch kind {
         case .bool where record.isVarint && range.count == 1: return .bool(record.number != 0)
         case .int32 where record.isVarint: return .int(Int64(Int32(truncatingIfNeeded: record.number)))
@@ -171,7 +178,8 @@ package struct SharingDecoder {
     /// The hash need not resist attacks, since a collision only costs the sharing of one value.
     private static func place(of part: Bytes, in field: FieldSchema) -> Int {
         let factor: UInt64 = 0x9E37_79B9_7F4A_7C15
-        var (hash, position) = (UInt64(UInt(bitPattern: field.table)), 0)
+        var hash = UInt64(UInt(bitPattern: field.table))
+        var position = 0
         while position < part.count {
             let isWord = position + 8 <= part.count
             let next = isWord ? part.loadUnaligned(fromByteOffset: position, as: UInt64.self) : UInt64(part[position])

@@ -26,7 +26,11 @@ struct ClusterIPTests {
     }
 
     private func service(_ name: String, at address: String) -> CoreV1.Service {
-        CoreV1.Service { ($0.metadata.namespace, $0.metadata.name, $0.spec.clusterIP) = ("default", name, address) }
+        CoreV1.Service {
+            $0.metadata.namespace = "default"
+            $0.metadata.name = name
+            $0.spec.clusterIP = address
+        }
     }
 
     @Test func aSecondRangeServesWhenTheFirstIsFull() async throws {
@@ -58,7 +62,8 @@ struct ClusterIPTests {
     /// The test acts as a server of 1.32, which writes only Services and the bitmap.
     @Test func noAddressIsGivenTwiceBesideAnOlderServer() async throws {
         let store = MemoryStore()
-        let (key, range) = ("/registry/ranges/serviceips", "10.96.0.0/24")
+        let key = "/registry/ranges/serviceips"
+        let range = "10.96.0.0/24"
         let bitmap = NumberAllocator(store: store, key: key, range: range, count: 254, reserved: 0, random: { 0 })
         try await bitmap.allocate(4)
         try await TestServer.run(store: store) {
@@ -86,7 +91,8 @@ struct ClusterIPTests {
         for (number, name) in [(1, "right"), (2, "former"), (3, "gone"), (4, "foreign")] {
             let address = try #require(IPAddress("10.1.0.\(number)"))
             var record = NetworkingV1.IPAddress(clusterIP: address, of: self.service(name, at: "").metadata)
-            (record.metadata.creationTimestamp, record.metadata.resourceVersion) = (MetaV1.Time(start), "7")
+            record.metadata.creationTimestamp = MetaV1.Time(start)
+            record.metadata.resourceVersion = "7"
             if name == "foreign" { record.metadata.labels = [:] }
             repair.add(record)
         }

@@ -250,7 +250,8 @@ struct PartAdmissionTests {
 extension TestServer {
     /// Allows a user one verb on one resource of the core group.
     fileprivate func grant(_ user: String, verb: String, on resource: String) async throws {
-        let (path, name) = ("/apis/rbac.authorization.k8s.io/v1/", #""name":"\#(verb)""#)
+        let path = "/apis/rbac.authorization.k8s.io/v1/"
+        let name = #""name":"\#(verb)""#
         let rule = #"{"apiGroups":[""],"resources":["\#(resource)"],"verbs":["\#(verb)"]}"#
         try await self.make(path + "clusterroles", #"{"metadata":{\#(name)},"rules":[\#(rule)]}"#)
         let binding = #""roleRef":{"kind":"ClusterRole",\#(name)},"subjects":[{"kind":"User","name":"\#(user)"}]"#

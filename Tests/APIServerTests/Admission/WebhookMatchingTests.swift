@@ -163,7 +163,8 @@ struct WebhookMatchingTests {
                     core + "limitranges",
                     #"{"metadata":{"name":"l"},"spec":{"limits":[{"type":"Container","default":{"cpu":"1"}}]}}"#
                 )
-                let (again, pods) = (#","reinvocationPolicy":"IfNeeded""#, #""pods""#)
+                let again = #","reinvocationPolicy":"IfNeeded""#
+                let pods = #""pods""#
                 let plural = "mutatingwebhookconfigurations"
                 try await server.install(plural, "c", [hooks.entry("/last", resources: pods, again)])
                 try await server.install(plural, "b", [hooks.entry("/inject", resources: pods)])

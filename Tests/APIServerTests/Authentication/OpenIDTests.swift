@@ -13,7 +13,8 @@ struct OpenIDTests {
     }
 
     @Test func eachProviderHasItsOwnNames() async throws {
-        let (one, two) = (OpenIDKey(id: "1"), OpenIDKey(id: "1"))
+        let one = OpenIDKey(id: "1")
+        let two = OpenIDKey(id: "1")
         try await OpenIDProvider.run([one]) { first in
             try await OpenIDProvider.run([two]) { second in
                 let mappings: JSONValue = [
@@ -89,7 +90,8 @@ struct OpenIDTests {
     }
 
     @Test func newKeysAreTakenAndOldOnesForgotten() async throws {
-        let (old, new) = (OpenIDKey(id: "old"), OpenIDKey(id: "new"))
+        let old = OpenIDKey(id: "old")
+        let new = OpenIDKey(id: "new")
         try await OpenIDProvider.run([old]) { provider in
             try await Self.run(OpenIDProvider.file(provider.entry())) { server in
                 let before = try old.token(provider.url, [("sub", "jane")])
@@ -111,7 +113,8 @@ struct OpenIDTests {
 
     /// What a provider has said holds while it is away; what it has not said waits until it is back.
     @Test func providersMayBeAway() async throws {
-        let (known, unknown) = (OpenIDKey(id: "known"), OpenIDKey(id: "unknown"))
+        let known = OpenIDKey(id: "known")
+        let unknown = OpenIDKey(id: "unknown")
         try await OpenIDProvider.run([known]) { provider in
             provider.setBroken(true)
             try await Self.run(OpenIDProvider.file(provider.entry())) { server in

@@ -19,7 +19,8 @@ struct ReloadTests {
     }
 
     @Test func providersComeAndGo() async throws {
-        let (one, two) = (OpenIDKey(id: "1"), OpenIDKey(id: "2"))
+        let one = OpenIDKey(id: "1")
+        let two = OpenIDKey(id: "2")
         try await OpenIDProvider.run([one]) { first in
             try await OpenIDProvider.run([two]) { second in
                 let text = OpenIDProvider.file(first.entry())

@@ -110,7 +110,8 @@ struct CustomConversionTests {
 
     /// A write that changes nothing stores the object again only if the storage version has changed.
     private func changeStorageVersion(_ server: TestServer) async throws {
-        let (path, version) = (self.other + "/a", "metadata.resourceVersion")
+        let path = self.other + "/a"
+        let version = "metadata.resourceVersion"
         let before = try await server.mergePatch(path, "{}")[version]
         #expect(try await server.mergePatch(path, "{}")[version] == before)
         let definition = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/crontabs.stable.example.com"

@@ -116,7 +116,8 @@ struct KeyPluginTests {
     }
 
     @Test func pluginsMayBeAwayForAWhile() async throws {
-        let (store, clock) = (MemoryStore(), HandClock())
+        let store = MemoryStore()
+        let clock = HandClock()
         try await KeyPlugin.run { plugin in
             try await Self.run(Self.file(plugin.entry(timeout: "2s")), store: store, clock: clock) { server, _ in
                 #expect(try await Self.create(server, "a").status == 201)

@@ -36,7 +36,8 @@ struct FlowControlTests {
     }
 
     @Test func formerDefaultsGoUnlessTakenOver() async throws {
-        let (store, schemas) = (MemoryStore(), self.group + "/flowschemas")
+        let store = MemoryStore()
+        let schemas = self.group + "/flowschemas"
         try await TestServer.run(store: store) { server in
             for (name, follows) in [("endpoint-controller", false), ("workload-leader-election", true)] {
                 let schema = """

@@ -119,7 +119,8 @@ struct FlowDispatcherTests {
 
     @Test func levelsThatAreGoneEndWithTheirLastRequest() {
         var dispatcher = FlowDispatcher()
-        let (old, new) = (self.level("old", shares: 1, queues: 4), self.level("new", shares: 1))
+        let old = self.level("old", shares: 1, queues: 4)
+        let new = self.level("new", shares: 1)
         _ = dispatcher.configure([old, new], totalSeats: 2, now: .zero)
         #expect(dispatcher.arrive(self.arrival(1, "old"), now: .zero).outcome == .starts)
         #expect(dispatcher.arrive(self.arrival(2, "old"), now: .zero).outcome == .waits)

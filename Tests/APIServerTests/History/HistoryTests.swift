@@ -73,7 +73,8 @@ struct HistoryTests {
     }
 
     @Test func theJournalSurvivesARestartAndItsGapsLoseNoVersion() async throws {
-        let (store, key) = (MemoryStore(), Array("/registry/configmaps/default/a".utf8))
+        let store = MemoryStore()
+        let key = Array("/registry/configmaps/default/a".utf8)
         var time = ""
         try await Self.run(store: store) { server in
             try await Self.write("a", "one", server)
@@ -95,7 +96,8 @@ struct HistoryTests {
 
     @Test func thePastNeedsARightOfItsOwnAndEndsAtANamespacesCreation() async throws {
         try await Self.run { server in
-            let (team, rbac) = ("/api/v1/namespaces/team", "/apis/rbac.authorization.k8s.io/v1/namespaces/team")
+            let team = "/api/v1/namespaces/team"
+            let rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/team"
             try await server.make("/api/v1/namespaces", #"{"metadata":{"name":"team"}}"#)
             let former = try await Self.write("a", "former", in: team + "/configmaps", server)
             for key in ["configmaps/team/a", "namespaces/team"] {

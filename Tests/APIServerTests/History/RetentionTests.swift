@@ -24,7 +24,8 @@ struct RetentionTests {
             clock: ManualWallClock = ManualWallClock()
         ) {
             let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
-            (self.store, self.clock) = (store, clock)
+            self.store = store
+            self.clock = clock
             self.history = StoreHistory(store: store, retention: retention, serverID: "a", clock: clock, logger: logger)
             self.compactor = Compactor(history: self.history, clock: clock, logger: logger)
         }

@@ -58,7 +58,8 @@ struct ParityClient {
 
     private func send(_ request: String) async throws -> TestResponse {
         let words = request.split(separator: " ").map(String.init)
-        let (verb, path) = (words[0], words[1])
+        let verb = words[0]
+        let path = words[1]
         let fields = words.dropFirst(2).prefix { $0.hasPrefix("@") }
         let body = Array(words.dropFirst(2 + fields.count).joined(separator: " ").utf8)
         var headers: HTTPHeaders = ["user-agent": "parity"]

@@ -19,7 +19,8 @@ struct ParityRecording {
     init(_ name: String) throws {
         self.file = Self.folder.appending(path: "\(name).txt")
         for line in try Data(contentsOf: self.file).split(separator: UInt8(ascii: "\n")) {
-            let (rest, last) = (Array(line.dropFirst(2)), self.exchanges.count - 1)
+            let rest = Array(line.dropFirst(2))
+            let last = self.exchanges.count - 1
             switch line.first {
             case UInt8(ascii: "="): self.exchanges[last].answer = try JSONParser.parse(rest)
             case UInt8(ascii: "!"): self.exchanges[last].deviation = String(decoding: rest, as: UTF8.self)

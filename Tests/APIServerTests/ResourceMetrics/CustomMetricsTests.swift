@@ -64,7 +64,8 @@ struct CustomMetricsTests {
         var pod = CoreV1.Pod {
             $0.metadata.annotations = ["prometheus.io/scrape": "true"]
             $0.spec.containers = [CoreV1.Container { $0.ports = [CoreV1.ContainerPort { $0.containerPort = 80 }] }]
-            ($0.status.phase, $0.status.podIP) = ("Running", "10.244.0.7")
+            $0.status.phase = "Running"
+            $0.status.podIP = "10.244.0.7"
         }
         change(&pod)
         return ScrapeTarget(pod).map { "\($0.address):\($0.port)\($0.path)" }

@@ -5,11 +5,14 @@ import Testing
 
 /// The judgements of `martlet status`, `check` and `support-bundle`, for faults that no namespace can have.
 struct FindingTests {
-    private static let (now, day) = (Int64(1_800_000_000), Int64(86_400))
+    private static let now = Int64(1_800_000_000)
+    private static let day = Int64(86_400)
 
     private func findings(_ change: (inout NodeStatus) -> Void) -> [String] {
         var status = NodeStatus(name: "one", role: "single", address: "192.0.2.1", time: Self.now)
-        (status.process, status.startedAt, status.host.uplink) = (7, Self.now - Self.day, "eth0")
+        status.process = 7
+        status.startedAt = Self.now - Self.day
+        status.host.uplink = "eth0"
         change(&status)
         return status.findings.map(\.what)
     }
@@ -17,7 +20,10 @@ struct FindingTests {
     @Test func faultsOfTheHostAreNamed() {
         #expect(self.findings { _ in } == [])
         #expect(
-            self.findings { ($0.host.trackedConnections, $0.host.trackedConnectionsMax) = (950, 1000) }
+            self.findings {
+                $0.host.trackedConnections = 950
+                $0.host.trackedConnectionsMax = 1000
+            }
                 == ["the conntrack table has 950 of 1000 entries"]
         )
         #expect(
@@ -25,7 +31,10 @@ struct FindingTests {
                 == ["the kernel's memory cgroup is off, so containers have no such limits"]
         )
         #expect(
-            self.findings { ($0.host.podMTU, $0.host.podMTUMax) = (1450, 1350) }
+            self.findings {
+                $0.host.podMTU = 1450
+                $0.host.podMTUMax = 1350
+            }
                 == ["pods have an MTU of 1450, but eth0 carries only 1350 for them"]
         )
         #expect(self.findings { $0.host.disks = [.init(path: "/", freeBytes: 11 << 30, capacityBytes: 1 << 40)] } == [])
@@ -34,7 +43,8 @@ struct FindingTests {
     @Test func aLostMemberIsRemovedByRecoveryIfThereIsNoQuorum() {
         func remedy(members: Int) -> String {
             var status = NodeStatus(name: "one", role: "control-plane", address: "192.0.2.1", time: Self.now)
-            (status.process, status.host.uplink) = (7, "eth0")
+            status.process = 7
+            status.host.uplink = "eth0"
             status.store = (0..<members).map { .init(name: "\($0)", failure: $0 == 1 ? "no answer" : nil) }
             return status.findings.first?.remedy ?? ""
         }
@@ -52,9 +62,16 @@ struct FindingTests {
 
     @Test func aWorkerNamesAKubeletThatCannotServe() {
         #expect(self.findings { $0.awaitsServingCertificate = true }.first?.hasPrefix("the kubelet has no") == true)
-        #expect(self.findings { ($0.awaitsServingCertificate, $0.startedAt) = (true, Self.now) } == [])
+        #expect(
+            self.findings {
+                $0.awaitsServingCertificate = true
+                $0.startedAt = Self.now
+            } == []
+        )
         let cutOff = self.findings {
-            ($0.role, $0.apiFailure, $0.awaitsServingCertificate) = ("worker", "i/o timeout", true)
+            $0.role = "worker"
+            $0.apiFailure = "i/o timeout"
+            $0.awaitsServingCertificate = true
             $0.components = [.init(name: "runtime", failure: "its socket does not answer")]
         }
         #expect(cutOff == ["the API does not serve", "runtime is unhealthy"])
@@ -67,7 +84,10 @@ struct FindingTests {
 
     @Test func aWrongClockIsNamed() {
         #expect(
-            self.findings { ($0.role, $0.clockSkewSeconds) = ("worker", -7200) }
+            self.findings {
+                $0.role = "worker"
+                $0.clockSkewSeconds = -7200
+            }
                 == ["this machine's clock is 2h behind the control plane's"]
         )
         #expect(
@@ -83,7 +103,8 @@ struct FindingTests {
 
     @Test func eitherOfTwoClocksMayBeTheWrongOne() {
         var status = NodeStatus(name: "one", role: "worker", address: "192.0.2.1", time: Self.now)
-        (status.process, status.clockSkewSeconds) = (7, -7200)
+        status.process = 7
+        status.clockSkewSeconds = -7200
         #expect(
             status.findings.filter { $0.kind == .clockWrong }.map { RemedyStep.sentence($0.steps) }
                 == ["run `timedatectl set-ntp true` here, then do the same on the control planes"]
@@ -104,9 +125,8 @@ struct FindingTests {
         #expect(certificate(daysLeft: 3) == ["the certificate a expires in 3d"])
         func backup(hoursAgo: Int64) -> [String] {
             self.findings {
-                ($0.backupIntervalSeconds, $0.lastBackup) = (
-                    Self.day, .init(time: Self.now - hoursAgo * 3600, path: "/b")
-                )
+                $0.backupIntervalSeconds = Self.day
+                $0.lastBackup = .init(time: Self.now - hoursAgo * 3600, path: "/b")
             }
         }
         #expect(backup(hoursAgo: 24) == [])

@@ -67,7 +67,8 @@ struct RemedyTests {
         func sponsor(_ others: NodeStatus.Member...) -> String? {
             MemberRebuild.sponsor(among: others, clusterID: 1)?.name
         }
-        var (damaged, learner) = (Self.led("damaged"), Self.led("learner"))
+        var damaged = Self.led("damaged")
+        var learner = Self.led("learner")
         damaged.isDamaged = true
         learner.isLearner = true
         #expect(sponsor(Self.led("two"), Self.led("three")) == "two")

@@ -8,7 +8,8 @@ struct FileGrantsTests {
         let fixture = try BackupFixture()
         defer { withExtendedLifetime(fixture) {} }
         var options = try fixture.options()
-        let (layout, root) = (ClusterLayout(options), fixture.root)
+        let layout = ClusterLayout(options)
+        let root = fixture.root
         let files = [
             "admission.yaml": "plugins: [{path: hook.yaml}]", "hook.yaml": "key: \(root)/hook.key", "hook.key": "",
             "other.key": "",

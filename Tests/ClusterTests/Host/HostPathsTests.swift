@@ -16,7 +16,8 @@ final class HostPathsTests {
             podRange: try #require(CIDR("10.244.0.0/16")),
             serviceRange: try #require(CIDR("10.96.0.0/12"))
         )
-        (options.dataDirectory, options.stateDirectory) = ("\(self.root)/data", "\(self.root)/state")
+        options.dataDirectory = "\(self.root)/data"
+        options.stateDirectory = "\(self.root)/state"
         self.paths = HostPaths(options: options, root: self.root)
         for path in ["data", "var/lib", "var/log"] { try Files.makeDirectories("\(self.root)/\(path)") }
     }

@@ -9,7 +9,8 @@ struct LogRotationTests {
     @Test func otherProcessesFollowToTheNewLog() throws {
         let path = FileManager.default.temporaryDirectory.path + "/martlet-\(UUID().uuidString).log"
         defer { for end in ["", ".1"] { try? FileManager.default.removeItem(atPath: path + end) } }
-        let (own, other) = (try Descriptor(path: path, [.writeOnly, .create]), try Descriptor(path: path, .writeOnly))
+        let own = try Descriptor(path: path, [.writeOnly, .create])
+        let other = try Descriptor(path: path, .writeOnly)
         try other.writeAll(Array("before the rotation".utf8))
         try LogRotation(path: path, sizeBytesMax: 10, outputs: [own.number]).rotateIfLarge()
         try LogRotation(path: path, sizeBytesMax: 10, outputs: [other.number]).reopenIfRotated()

@@ -82,7 +82,8 @@ struct PreflightTests {
     }
 
     @Test func aFlagThatIsLeftOutAtItsDefaultIsComparedToo() {
-        let (plain, more) = (["--dns-port": "1"], ["--dns-port": "1", "--local-volumes": "false"])
+        let plain = ["--dns-port": "1"]
+        let more = ["--dns-port": "1", "--local-volumes": "false"]
         let lines = [(plain, more), (more, plain)].flatMap {
             RunningCluster.differences(asked: $0, running: $1, among: ["--local-volumes"])
         }

@@ -10,7 +10,8 @@ struct RoamingDecisionTests {
     /// Returns the seconds at which a node moves, if its machine has the address 192.0.2.N for each digit N, one per
     /// second. The node starts at 1, and 0 stands for no address.
     private func moves(_ digits: String) -> [Int] {
-        var (settling, current) = (AddressSettling(), IPAddress("192.0.2.1"))
+        var settling = AddressSettling()
+        var current = IPAddress("192.0.2.1")
         return digits.enumerated().compactMap { second, digit in
             let present = IPAddress("192.0.2.\(digit)")
             let moves = settling.observe(

@@ -37,7 +37,12 @@ struct SpareFilesTests {
         #expect(self.repaired { $0["sa-previous.pub"] = nil } == [])
         #expect(self.repaired { $0["encryption.yaml"] = "providers:\n- aesgcm: {}\n" } == [])
         #expect(self.repaired { $0["generation"] = "2" } == [])
-        #expect(self.repaired { ($0["ca.crt"], $0["ca.key"]) = (nil, nil) } == [])
+        #expect(
+            self.repaired {
+                $0["ca.crt"] = nil
+                $0["ca.key"] = nil
+            } == []
+        )
     }
 
     @Test func aLostCopyIsWrittenAgain() throws {
@@ -75,7 +80,8 @@ struct SpareFilesTests {
     @Test func damagedSettingsAreNeverUsed() throws {
         let directory = FileManager.default.temporaryDirectory.path + "/spare-\(UUID().uuidString)"
         defer { try? Files.removeTree(directory) }
-        let (saved, path) = (SavedFlags(dataDirectory: directory), directory + "/node-flags")
+        let saved = SavedFlags(dataDirectory: directory)
+        let path = directory + "/node-flags"
         let flags = ["--node-name": "one", "--role": "worker"]
         try saved.write(flags)
         let sound = try Files.read(path)

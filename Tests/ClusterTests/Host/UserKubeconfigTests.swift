@@ -39,7 +39,8 @@ struct UserKubeconfigTests {
             contexts: [{name: martlet-local, context: {cluster: martlet-local, user: martlet-local, namespace: shop}}]
             current-context: work
             """
-        let (old, entries) = (try Self.document(text), try Self.document(Self.entries))
+        let old = try Self.document(text)
+        let entries = try Self.document(Self.entries)
         let merged = UserKubeconfig.adding(.object(entries), to: old)
         #expect(merged["clusters"] == entries["clusters"] && merged["users"] == entries["users"])
         #expect(merged["contexts"] == old["contexts"] && merged["current-context"] == "work")

@@ -76,7 +76,8 @@ struct ManifestKeeperTests {
             _ = try await scene.client.create(CoreV1.Node { $0.metadata.name = "worker" })
             _ = try await scene.client.create(
                 CoreV1.ConfigMap {
-                    ($0.metadata.namespace, $0.metadata.name) = ("default", "x")
+                    $0.metadata.namespace = "default"
+                    $0.metadata.name = "x"
                     $0.metadata.annotations = [ManifestClaims.annotation: "worker=2000,no/name=2000"]
                 }
             )
@@ -126,7 +127,8 @@ struct ManifestKeeperTests {
             for name in ["a", "b"] {
                 _ = try await scene.client.create(
                     CoreV1.Node {
-                        ($0.metadata.name, $0.metadata.labels) = (name, [NodeTrust.controlPlaneLabel: ""])
+                        $0.metadata.name = name
+                        $0.metadata.labels = [NodeTrust.controlPlaneLabel: ""]
                     }
                 )
             }

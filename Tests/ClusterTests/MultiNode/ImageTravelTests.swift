@@ -12,9 +12,17 @@ struct ImageTravelTests {
         func node(_ name: String, address: String = "192.0.2.1", isReady: Bool = true) -> CoreV1.Node {
             var node = CoreV1.Node { $0.metadata.name = name }
             node.metadata.labels = name == "first" ? [NodeTrust.controlPlaneLabel: ""] : [:]
-            node.status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = (.internalIP, address) }]
+            node.status.addresses = [
+                CoreV1.NodeAddress {
+                    $0.type = .internalIP
+                    $0.address = address
+                }
+            ]
             node.status.conditions = [
-                CoreV1.NodeCondition { ($0.type, $0.status) = (.ready, isReady ? .true : .false) }
+                CoreV1.NodeCondition {
+                    $0.type = .ready
+                    $0.status = isReady ? .true : .false
+                }
             ]
             node.status.daemonEndpoints.kubeletEndpoint.port = 10250
             return node

@@ -64,7 +64,8 @@ struct LocalClusterTests {
 
     @Test func aMissingDirectoryOfTheHostKeepsItsObjectsFromBeingPruned() throws {
         try Self.withHost { host, node in
-            let (files, directory) = (HostFiles(layout: ClusterLayout(host)), ManifestDirectory(node))
+            let files = HostFiles(layout: ClusterLayout(host))
+            let directory = ManifestDirectory(node)
             try files.linkManifests(into: ClusterLayout(node))
             let text = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
             try Files.replace("\(files.layout.manifests)/shop.yaml", with: Array(text.utf8))
@@ -77,7 +78,8 @@ struct LocalClusterTests {
 
     @Test func aNodesArchivesFollowThoseOfTheHost() throws {
         try Self.withHost { host, node in
-            let (files, own) = (HostFiles(layout: ClusterLayout(host)), ClusterLayout(node))
+            let files = HostFiles(layout: ClusterLayout(host))
+            let own = ClusterLayout(node)
             for directory in [files.layout.images, own.images] {
                 try Files.makeDirectories(directory)
                 try Files.replace("\(directory)/a.tar", with: [])

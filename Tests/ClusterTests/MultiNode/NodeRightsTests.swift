@@ -16,7 +16,8 @@ struct NodeRightsTests {
 
     @Test(arguments: Self.workers)
     func joinNamesTheFlagOfWhatIsReserved(name: String, address: String, flag: String?) throws {
-        let (pods, services) = (try #require(CIDR("10.244.0.0/16")), try #require(CIDR("10.96.0.0/12")))
+        let pods = try #require(CIDR("10.244.0.0/16"))
+        let services = try #require(CIDR("10.96.0.0/12"))
         var options = ClusterOptions(nodeName: name, nodeAddress: address, podRange: pods, serviceRange: services)
         options.role = .worker
         let flags = [
@@ -38,7 +39,10 @@ struct NodeRightsTests {
         func remaining(_ nodes: KeyValuePairs<String, [String: String]>, _ bound: [RBACV1.Subject]) -> [RBACV1.Subject]
         {
             let nodes = nodes.map { name, annotations in
-                CoreV1.Node { ($0.metadata.name, $0.metadata.annotations) = (name, annotations) }
+                CoreV1.Node {
+                    $0.metadata.name = name
+                    $0.metadata.annotations = annotations
+                }
             }
             return PolicyObjects.notUpgraded(among: nodes, boundAs: bound)
         }

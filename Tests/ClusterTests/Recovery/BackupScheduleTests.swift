@@ -33,7 +33,8 @@ struct BackupScheduleTests {
 
     /// Adds an empty file to the series of a control plane that keeps one backup.
     private func add(seconds: Int64, revision: Int64) throws {
-        let (series, name) = (try self.series(role: .controlPlane), "martlet-w-\(seconds).tar")
+        let series = try self.series(role: .controlPlane)
+        let name = "martlet-w-\(seconds).tar"
         try series.add(.init(name: name, seconds: seconds, sizeBytes: 0, revision: revision, volumesInode: 0))
         try Files.write([], to: "\(self.directory)/\(name)")
         try series.prune(keeping: 1)
@@ -47,7 +48,8 @@ struct BackupScheduleTests {
     /// - Parameter martlet: the script that stands for `martlet backup`.
     @discardableResult
     private func pass(martlet: String = "echo called >> calls", command: String? = nil) async throws -> [Finding] {
-        let (options, root) = (try self.fixture.options(), self.fixture.root)
+        let options = try self.fixture.options()
+        let root = self.fixture.root
         // A child of another test could inherit a descriptor of this process, and so keep the script from running.
         try await self.fixture.shell("cat > martlet << 'END'\n#!/bin/sh\ncd \(root)\n\(martlet)\nEND\nchmod +x martlet")
         var schedule = BackupSchedule(directory: self.directory, intervalSeconds: 3600, retention: 2)
@@ -89,7 +91,8 @@ struct BackupScheduleTests {
     @Test func truncatedAndForeignFilesNeitherCountNorGo() async throws {
         let foreign = ["martlet-w-1.tar", "martlet-w-9999999999.tar"]
         try await self.fixture.shell("cd backups; touch \(foreign.joined(separator: " "))")
-        let (good, cut) = (try await self.backUp(), try await self.backUp())
+        let good = try await self.backUp()
+        let cut = try await self.backUp()
         try await self.fixture.shell("truncate -s 1000 backups/\(cut)")
         let newer = try await self.backUp()
         #expect(Set(try self.files().map(\.name)) == Set(foreign + [good, cut, newer]))

@@ -37,7 +37,8 @@ final class BackupTests {
     private func decrypted(_ bytes: [UInt8], passphrase: String = BackupTests.passphrase) throws -> [UInt8] {
         try Files.write(bytes, to: "\(self.root)/in")
         let reader = try AgeFile.Reader(Descriptor(path: "\(self.root)/in", .readOnly), passphrase: passphrase)
-        var (plain, buffer) = ([UInt8](), [UInt8](repeating: 0, count: 50_000))
+        var plain = [UInt8]()
+        var buffer = [UInt8](repeating: 0, count: 50_000)
         while case let count = try buffer.withUnsafeMutableBytes(reader.read), count > 0 { plain += buffer[..<count] }
         return plain
     }

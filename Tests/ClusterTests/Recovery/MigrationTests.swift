@@ -11,7 +11,8 @@ struct MigrationTests {
 
     private func configMap(_ text: String) -> Message {
         CoreV1.ConfigMap {
-            ($0.metadata.namespace, $0.metadata.name) = ("kube-system", "kubeadm-config")
+            $0.metadata.namespace = "kube-system"
+            $0.metadata.name = "kubeadm-config"
             $0.data["ClusterConfiguration"] = text
         }.underlying
     }

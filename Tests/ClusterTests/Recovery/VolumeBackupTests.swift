@@ -137,7 +137,8 @@ struct VolumeBackupTests {
         let files = try ["first", "second"].map {
             try Descriptor(path: "\(self.fixture.root)/data/volumes/a/data/\($0)", .readOnly)
         }
-        let (setSignal, setLease): (Int32, Int32) = (10, 1024)
+        let setSignal: Int32 = 10
+        let setLease: Int32 = 1024
         for file in files {
             // The holder is told of a breaking lease by a signal, and this one is ignored by default.
             try #require(fcntl(file.number, setSignal, SIGURG) == 0 && fcntl(file.number, setLease, F_WRLCK) == 0)
@@ -224,7 +225,8 @@ struct VolumeBackupTests {
 
     @Test(arguments: [false, true]) func aChangedOrTruncatedBackupIsFound(isEncrypted: Bool) async throws {
         try await self.fixture.shell("volume a; seq 50000 > data/volumes/a/data/f; printf %040d 7 > key")
-        let (path, keyFile) = ("\(self.fixture.root)/backup.tar", isEncrypted ? "\(self.fixture.root)/key" : nil)
+        let path = "\(self.fixture.root)/backup.tar"
+        let keyFile = isEncrypted ? "\(self.fixture.root)/key" : nil
         try await self.fixture.backUp(key: keyFile.map(BackupKey.init))
         _ = try await self.fixture.verify(keyFile: keyFile)
         let whole = try Files.read(path)

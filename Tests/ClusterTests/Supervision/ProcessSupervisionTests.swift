@@ -19,7 +19,8 @@ struct ProcessSupervisionTests {
     /// However long the pause between two checks is, as after a suspension, it counts once.
     @Test(arguments: [(1, 121), (5, 25), (3600, 25)])
     func theWatchdogCountsChecksWithoutAHeartbeat(seconds: Int, checks: Int) {
-        var (watchdog, now) = (Watchdog(), self.begin)
+        var watchdog = Watchdog()
+        var now = self.begin
         for heartbeat in ["a", "b"] {
             for _ in 1..<checks {
                 watchdog.check([heartbeat], now: now)
@@ -33,7 +34,8 @@ struct ProcessSupervisionTests {
 
     @Test(arguments: [(false, [0.5, 1, 2, 4, 8]), (true, [0.5, 1, 2, 2, 2])])
     func onlyTheProcessThatCrashedIsRestartedWithBackOff(hasSuspect: Bool, seconds: [Double]) {
-        var (schedule, now) = (self.started(), self.begin)
+        var schedule = self.started()
+        var now = self.begin
         for pause in seconds.map(Duration.seconds) {
             #expect(schedule.ended(.controllers, .signal(4, hasSuspect: hasSuspect), now: now) == pause)
             #expect(schedule.takeDue(now: now) == [])

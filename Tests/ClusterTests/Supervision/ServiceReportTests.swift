@@ -20,7 +20,7 @@ struct ServiceReportTests {
     @Test func aNodeThatWaitsForOthersDoesNotHoldTheBootUp() {
         var report = ServiceReport(watchdogTimeout: nil, now: self.begin)
         _ = report.update(.starting(["martlet-node"]), now: self.begin)
-        #expect(report.update(.starting(["martlet-node"]), now: self.begin + ServiceReport.patience) == ["READY=1"])
+        #expect(report.update(.starting(["martlet-node"]), now: self.begin + ServiceReport.startTimeout) == ["READY=1"])
         #expect(report.update(.ready, now: self.begin + .seconds(3600)) == ["STATUS=Ready"])
     }
 

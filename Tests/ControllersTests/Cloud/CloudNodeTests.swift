@@ -14,7 +14,9 @@ struct CloudNodeTests {
         $0.state = .instanceStateRunning
         $0.providerId = "fake://a"
         $0.addresses = FakeCloud.addresses("InternalIP 10.0.0.9", "ExternalIP 192.0.2.1", "InternalIP 10.0.0.1")
-        ($0.zone, $0.region, $0.instanceType) = ("z", "r", "small")
+        $0.zone = "z"
+        $0.region = "r"
+        $0.instanceType = "small"
         $0.labels = ["rack": "7", "own": "provider", "node-role.kubernetes.io/control-plane": ""]
     }
 
@@ -23,12 +25,22 @@ struct CloudNodeTests {
         $0.metadata.labels = ["own": "user"]
         $0.metadata.annotations = ["alpha.kubernetes.io/provided-node-ip": "10.0.0.1"]
         $0.spec.taints = [Self.uninitialized, "other"].map { key in CoreV1.Taint { $0.key = key } }
-        $0.status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = ("Hostname", "a") }]
+        $0.status.addresses = [
+            CoreV1.NodeAddress {
+                $0.type = "Hostname"
+                $0.address = "a"
+            }
+        ]
     }
 
     private static func setReady(_ status: String, in cluster: inout Simulation) {
         cluster.change(CoreV1.Node.self, Self.key) {
-            $0.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = ("Ready", .init(rawValue: status)) }]
+            $0.status.conditions = [
+                CoreV1.NodeCondition {
+                    $0.type = "Ready"
+                    $0.status = .init(rawValue: status)
+                }
+            ]
         }
         cluster.settle()
     }
@@ -100,9 +112,17 @@ struct CloudNodeTests {
             return cluster.world.get(CoreV1.Node.self, Self.key)?.spec.taints.map { "\($0.key):\($0.effect)" }
         }
         func answer(_ state: CloudV1.InstanceState, id: String = "fake://a") -> CloudV1.GetInstanceResponse {
-            CloudV1.GetInstanceResponse { ($0.state, $0.providerId) = (state, id) }
+            CloudV1.GetInstanceResponse {
+                $0.state = state
+                $0.providerId = id
+            }
         }
-        cluster.create(CoreV1.Node { ($0.metadata.name, $0.spec.providerID) = ("a", "fake://a") })
+        cluster.create(
+            CoreV1.Node {
+                $0.metadata.name = "a"
+                $0.spec.providerID = "fake://a"
+            }
+        )
         Self.setReady("Unknown", in: &cluster)
         #expect(taints(after: nil) == [])
         #expect(taints(after: CloudV1.GetInstanceResponse()) == [])
@@ -130,7 +150,10 @@ struct CloudNodeTests {
                 + conditions.map { "\($0.type)=\($0.status) \($0.reason)" }
         }
         self.cloud.routes = ["10.244.1.0/24", "10.0.0.0/8", "nonsense"].map { text in
-            CloudV1.Route { ($0.destinationCidr, $0.target.name) = (text, "former") }
+            CloudV1.Route {
+                $0.destinationCidr = text
+                $0.target.name = "former"
+            }
         }
         let foreign = ["10.0.0.0/8 former 0", "nonsense former 0"]
         self.cloud.failing = ["CreateRoute"]

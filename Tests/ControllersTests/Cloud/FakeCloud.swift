@@ -61,7 +61,10 @@ final class FakeCloud {
     static func addresses(_ texts: String...) -> [CloudV1.NodeAddress] {
         texts.map { text in
             let parts = text.split(separator: " ").map(String.init)
-            return CloudV1.NodeAddress { ($0.type, $0.address) = (parts[0], parts[1]) }
+            return CloudV1.NodeAddress {
+                $0.type = parts[0]
+                $0.address = parts[1]
+            }
         }
     }
 }

@@ -10,9 +10,16 @@ import Wire
 struct LoadBalancerTests {
     private static let key = ObjectKey(namespace: "default", name: "web")
     private static let service = CoreV1.Service {
-        ($0.metadata.namespace, $0.metadata.name) = ("default", "web")
+        $0.metadata.namespace = "default"
+        $0.metadata.name = "web"
         $0.spec.type = "LoadBalancer"
-        $0.spec.ports = [CoreV1.ServicePort { ($0.protocol, $0.port, $0.nodePort) = ("TCP", 80, 30080) }]
+        $0.spec.ports = [
+            CoreV1.ServicePort {
+                $0.protocol = "TCP"
+                $0.port = 80
+                $0.nodePort = 30080
+            }
+        ]
     }
 
     private let cloud = FakeCloud()
@@ -69,7 +76,8 @@ struct LoadBalancerTests {
         #expect(self.step() == Self.deleted)
         #expect(self.ingress == [] && self.web?.metadata.finalizers == [])
         self.cluster.change(CoreV1.Service.self, Self.key) {
-            ($0.spec.type, $0.spec.loadBalancerClass) = ("LoadBalancer", "example.com/other")
+            $0.spec.type = "LoadBalancer"
+            $0.spec.loadBalancerClass = "example.com/other"
         }
         #expect(self.step() == [])
         #expect(self.web?.metadata.finalizers == [])
@@ -85,7 +93,8 @@ struct LoadBalancerTests {
     }
 
     @Test mutating func backendsFollowTheNodes() {
-        let (a, updated) = (ObjectKey(name: "a"), ["EnsureLoadBalancer", "UpdatedLoadBalancer"])
+        let a = ObjectKey(name: "a")
+        let updated = ["EnsureLoadBalancer", "UpdatedLoadBalancer"]
         self.cluster.create(Self.service)
         _ = self.step()
         self.cluster.create(CoreV1.Node { $0.metadata.name = "b" })
@@ -120,7 +129,12 @@ struct LoadBalancerTests {
         self.cloud.failing = []
         let nonsense: [[CloudV1.Ingress]] = [
             [], [CloudV1.Ingress()], [CloudV1.Ingress { $0.ip = "1.2.3" }], [CloudV1.Ingress { $0.hostname = "a b" }],
-            [CloudV1.Ingress { ($0.ip, $0.ipMode) = ("192.0.2.1", "Magic") }],
+            [
+                CloudV1.Ingress {
+                    $0.ip = "192.0.2.1"
+                    $0.ipMode = "Magic"
+                }
+            ],
         ]
         for ingress in nonsense {
             self.cloud.ingress = ingress

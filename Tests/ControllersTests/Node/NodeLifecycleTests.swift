@@ -149,9 +149,8 @@ struct NodeLifecycleTests {
 
     @Test func ofSeveralTolerationsTheFirstCounts() {
         var nodes = SimulatedNodes(["a"])
-        let (patient, hasty) = (
-            SimulatedNodes.toleration(of: "maintenance", seconds: nil), SimulatedNodes.toleration(seconds: 10)
-        )
+        let patient = SimulatedNodes.toleration(of: "maintenance", seconds: nil)
+        let hasty = SimulatedNodes.toleration(seconds: 10)
         nodes.simulation.create(SimulatedNodes.pod("patient", on: "a", tolerations: [patient, hasty]))
         nodes.simulation.create(SimulatedNodes.pod("hasty", on: "a", tolerations: [hasty, patient]))
         nodes.taint("a", "maintenance")

@@ -151,9 +151,8 @@ struct SimulatedNodes {
         guard !["Succeeded", "Failed"].contains(pod.status.phase) else { return }
         let step = min(2, self.progress[pod.metadata.uid].map { $0 + 1 } ?? 0)
         self.progress[pod.metadata.uid] = step
-        let (phase, readiness): (CoreV1.PodPhase, MetaV1.ConditionStatus) = (
-            step > 0 ? .running : .pending, step > 1 ? .true : .false
-        )
+        let phase: CoreV1.PodPhase = step > 0 ? .running : .pending
+        let readiness: MetaV1.ConditionStatus = step > 1 ? .true : .false
         let old = pod.status.conditions.first { $0.type == "Ready" }
         guard pod.status.phase != phase || old?.status != readiness else { return }
         let now = MetaV1.Time(self.simulation.now)

@@ -59,7 +59,8 @@ struct CSIRecordTests {
             try Self.write("v2", of: "a", attachment: "csi-2", below: root)
             try Files.makeDirectories("\(root)/pods/b/volumes/kubernetes.io~csi/v2/vol_data.json")
             let records = try CSIRecord.all(ofPod: root + "/pods/a").map(\.record)
-            let (sound, doubtful) = (records.first { $0.handle == "v1" }, records.first { $0.handle == "v2" })
+            let sound = records.first { $0.handle == "v1" }
+            let doubtful = records.first { $0.handle == "v2" }
             #expect(try sound?.otherUsers(below: root) == [])
             #expect(throws: SyscallError.self) { try doubtful?.otherUsers(below: root) }
             #expect(VolumesInUse(below: root).list(after: []).count == 2)

@@ -51,7 +51,8 @@ struct CSIVolumeTests {
         Case(mode: "ReadWriteMany", plain: .multiNodeMultiWriter, exact: .multiNodeMultiWriter),
     ]) func accessModesAreTheDrivers(_ example: Case) throws {
         let volume = try self.volume([example.mode])
-        let (plain, exact) = (try self.driver([]), try self.driver([.singleNodeMultiWriter]))
+        let plain = try self.driver([])
+        let exact = try self.driver([.singleNodeMultiWriter])
         #expect(volume.capability(of: plain, group: nil).accessMode.mode == example.plain)
         #expect(volume.capability(of: exact, group: nil).accessMode.mode == example.exact)
     }

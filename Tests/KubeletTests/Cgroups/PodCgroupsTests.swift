@@ -119,7 +119,8 @@ struct PodCgroupsTests {
     @Test func podsComeAndGo() async throws {
         let (cgroups, _, _) = self.make()
         try await cgroups.start()
-        let (a, b) = (Self.pod("a", cpu: "1"), Self.pod("b", cpu: nil))
+        let a = Self.pod("a", cpu: "1")
+        let b = Self.pod("b", cpu: nil)
         for pod in [a, b] { try await cgroups.make(for: pod) }
         #expect(self.groups["/kubepods/burstable/poda"]?.cpuShares == 1024)
         #expect(self.groups["/kubepods/besteffort/podb"]?.cpuShares == 2)

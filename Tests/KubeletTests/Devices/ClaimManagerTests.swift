@@ -24,9 +24,19 @@ final class ClaimManagerTests: Sendable {
 
     private static func pod(_ name: String, claim: String = "shared", request: String = "") -> CoreV1.Pod {
         CoreV1.Pod {
-            ($0.metadata.namespace, $0.metadata.name, $0.metadata.uid) = ("ns", name, name)
-            $0.spec.resourceClaims = [CoreV1.PodResourceClaim { ($0.name, $0.resourceClaimName) = ("gpu", claim) }]
-            let use = CoreV1.ResourceClaim { ($0.name, $0.request) = ("gpu", request) }
+            $0.metadata.namespace = "ns"
+            $0.metadata.name = name
+            $0.metadata.uid = name
+            $0.spec.resourceClaims = [
+                CoreV1.PodResourceClaim {
+                    $0.name = "gpu"
+                    $0.resourceClaimName = claim
+                }
+            ]
+            let use = CoreV1.ResourceClaim {
+                $0.name = "gpu"
+                $0.request = request
+            }
             $0.spec.containers = [CoreV1.Container { $0.resources.claims = [use] }]
         }
     }
@@ -34,13 +44,21 @@ final class ClaimManagerTests: Sendable {
     /// A manager as after a start of the kubelet.
     private func manager(withDriver: Bool = true) async throws -> ClaimManager {
         let drivers = DRADrivers(clock: SystemWallClock(), logger: self.logger)
-        let info = PluginRegistration.PluginInfo { ($0.name, $0.supportedVersions) = ("d.io", ["v1beta1.DRAPlugin"]) }
+        let info = PluginRegistration.PluginInfo {
+            $0.name = "d.io"
+            $0.supportedVersions = ["v1beta1.DRAPlugin"]
+        }
         if withDriver { try await drivers.handler.add(info, "\(self.directory)/driver.sock") }
         return try ClaimManager(directory: "\(self.directory)/claims", drivers: drivers) { key in
             ResourceV1.ResourceClaim {
-                ($0.metadata.namespace, $0.metadata.name, $0.metadata.uid) = ("ns", key.name, key.name)
+                $0.metadata.namespace = "ns"
+                $0.metadata.name = key.name
+                $0.metadata.uid = key.name
                 $0.status.reservedFor = ["a", "b", "c"].map { ResourceClaims.consumer(Self.pod($0)) }
-                let result = ResourceV1.DeviceRequestAllocationResult { ($0.driver, $0.device) = ("d.io", "d0") }
+                let result = ResourceV1.DeviceRequestAllocationResult {
+                    $0.driver = "d.io"
+                    $0.device = "d0"
+                }
                 $0.status.allocation = ResourceV1.AllocationResult { $0.devices.results = [result] }
             }
         }
@@ -48,14 +66,18 @@ final class ClaimManagerTests: Sendable {
 
     private func withDriver(_ body: () async throws -> Void) async throws {
         try Files.makeDirectories(self.directory)
-        let (router, beta) = (GRPCRouter(), DriverLedger.Instance(driver: "d.io", socket: "", version: "v1beta1"))
+        let router = GRPCRouter()
+        let beta = DriverLedger.Instance(driver: "d.io", socket: "", version: "v1beta1")
         router.register(beta.method(DRAPluginAPI.DRAPluginService.nodePrepareResources)) { request, _ in
             let uid = request.claims[0].uid
             self.calls.withLock { $0.append("prepare \(uid)") }
             let answer = DRAPluginAPI.NodePrepareResourceResponse {
                 $0.error = self.failure.withLock { $0 }
                 $0.devices = ["x", "y"].map { name in
-                    DRAPluginAPI.Device { ($0.requestNames, $0.cdiDeviceIds) = (["\(name)/sub"], ["d.io/gpu=\(name)"]) }
+                    DRAPluginAPI.Device {
+                        $0.requestNames = ["\(name)/sub"]
+                        $0.cdiDeviceIds = ["d.io/gpu=\(name)"]
+                    }
                 }
             }
             return DRAPluginAPI.NodePrepareResourcesResponse { $0.claims = [uid: answer] }
@@ -87,7 +109,8 @@ final class ClaimManagerTests: Sendable {
     @Test func aSharedClaimIsPreparedOnceAndUnpreparedAfterItsLastPod() async throws {
         try await self.withDriver {
             let manager = try await self.manager()
-            let (a, b) = (Self.pod("a"), Self.pod("b", request: "y"))
+            let a = Self.pod("a")
+            let b = Self.pod("b", request: "y")
             async let first = manager.cdiDevices(of: a.spec.containers[0], in: a)
             async let second = manager.cdiDevices(of: b.spec.containers[0], in: b)
             #expect(try await [first, second] == [["d.io/gpu=x", "d.io/gpu=y"], ["d.io/gpu=y"]])
@@ -108,9 +131,17 @@ final class ClaimManagerTests: Sendable {
 
     @Test func sharesAndAdminAccessAreInNobodysWay() {
         func record(_ uid: String, share: String? = nil, isAdmin: Bool? = nil) -> ClaimRecord {
-            let result = ResourceV1.DeviceRequestAllocationResult { ($0.shareID, $0.adminAccess) = (share, isAdmin) }
+            let result = ResourceV1.DeviceRequestAllocationResult {
+                $0.shareID = share
+                $0.adminAccess = isAdmin
+            }
             let allocation = ResourceV1.AllocationResult { $0.devices.results = [result] }
-            return ClaimRecord(ResourceV1.ResourceClaim { ($0.metadata.uid, $0.status.allocation) = (uid, allocation) })
+            return ClaimRecord(
+                ResourceV1.ResourceClaim {
+                    $0.metadata.uid = uid
+                    $0.status.allocation = allocation
+                }
+            )
         }
         #expect(record("a").isInTheWay(of: record("b")))
         #expect(!record("a").isInTheWay(of: record("b", isAdmin: true)))

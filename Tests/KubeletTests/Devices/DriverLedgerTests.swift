@@ -28,8 +28,12 @@ struct DriverLedgerTests {
     @Test func reportsExpireAndFitIntoAStatus() {
         var ledger = DriverLedger()
         for (name, seconds) in [("brief", Int64(-1)), ("lasting", .max)] {
-            var report = DRAHealthAPI.DeviceHealth { ($0.device.deviceName, $0.health) = (name, .unhealthy) }
-            (report.healthCheckTimeoutSeconds, report.message) = (seconds, String(repeating: "é", count: 600))
+            var report = DRAHealthAPI.DeviceHealth {
+                $0.device.deviceName = name
+                $0.health = .unhealthy
+            }
+            report.healthCheckTimeoutSeconds = seconds
+            report.message = String(repeating: "é", count: 600)
             ledger.report([report], of: "d", now: self.start)
         }
         #expect(ledger.health["d"]?["/brief"]?.message == String(repeating: "é", count: 510) + "...")
@@ -42,7 +46,12 @@ struct DriverLedgerTests {
         let holder = DeviceLedger.Holder(uid: "u", container: "c")
         ledger.connect("d.io/gpu", DevicePluginAPI.DevicePluginOptions())
         ledger.report(
-            ["Healthy", "Hot"].map { id in DevicePluginAPI.Device { ($0.id, $0.health) = (id, id) } },
+            ["Healthy", "Hot"].map { id in
+                DevicePluginAPI.Device {
+                    $0.id = id
+                    $0.health = id
+                }
+            },
             of: "d.io/gpu"
         )
         ledger.assignments[holder] = ["d.io/gpu": DeviceLedger.Assignment(devices: ["Healthy", "Hot"])]

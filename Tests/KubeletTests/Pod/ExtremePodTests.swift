@@ -73,7 +73,8 @@ struct ExtremePodTests {
         var pod = makePod("c")
         pod.status.containerStatuses = [
             CoreV1.ContainerStatus {
-                ($0.name, $0.containerID) = ("c", "a://b")
+                $0.name = "c"
+                $0.containerID = "a://b"
                 $0.resources = CoreV1.ResourceRequirements {
                     $0.requests["cpu"] = Resource.Quantity(Quantity(-Int64.max))
                 }
@@ -85,7 +86,10 @@ struct ExtremePodTests {
     // MARK: Expansion
 
     private static func variable(_ name: String, _ value: String) -> CoreV1.EnvVar {
-        CoreV1.EnvVar { ($0.name, $0.value) = (name, value) }
+        CoreV1.EnvVar {
+            $0.name = name
+            $0.value = value
+        }
     }
 
     private static func source(prefix: String = "") -> CoreV1.EnvFromSource {
@@ -105,7 +109,9 @@ struct ExtremePodTests {
         case "repeated": container.env = seven.map { Self.variable("A", $0) }
         case "envFrom": container.envFrom = seven.indices.map { Self.source(prefix: "P\($0)") }
         case "command": container.command = seven
-        default: (container.command, container.args) = (Array(seven[..<4]), Array(seven[4...]))
+        default:
+            container.command = Array(seven[..<4])
+            container.args = Array(seven[4...])
         }
         let failure = #expect(throws: StartFailure.self) { try Self.config(of: container) }
         #expect(failure?.stage == .config && failure?.message.contains("exceeds the limit of 6291456 bytes") == true)
@@ -122,7 +128,12 @@ struct ExtremePodTests {
         let references = ReferencedObjects(configMaps: ["big": CoreV1.ConfigMap { $0.data = ["A": Self.megabyte] }])
         let builder = PayloadBuilder(fields: Self.fields(makePod("c")), references: references)
         var map = CoreV1.ConfigMapVolumeSource { $0.localObjectReference.name = "big" }
-        map.items = (0..<128).map { index in CoreV1.KeyToPath { ($0.key, $0.path) = ("A", "\(index)") } }
+        map.items = (0..<128).map { index in
+            CoreV1.KeyToPath {
+                $0.key = "A"
+                $0.path = "\(index)"
+            }
+        }
         #expect(throws: OperationError.self) {
             try builder.payload(of: CoreV1.VolumeSource { $0.configMap = map }) != nil
         }

@@ -14,7 +14,10 @@ struct RestartRuleTests {
         pod.spec.containers[0].restartPolicyRules = [
             CoreV1.ContainerRestartRule {
                 $0.action = restartsAll ? .restartAllContainers : .restart
-                $0.exitCodes = CoreV1.ContainerRestartRuleOnExitCodes { ($0.operator, $0.values) = (.notIn, [0, 1]) }
+                $0.exitCodes = CoreV1.ContainerRestartRuleOnExitCodes {
+                    $0.operator = .notIn
+                    $0.values = [0, 1]
+                }
             }
         ]
         return pod

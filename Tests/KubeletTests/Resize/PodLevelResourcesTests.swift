@@ -11,7 +11,10 @@ struct PodLevelResourcesTests {
         var pod = makePod("a", "b")
         func memory(_ count: Int64) -> CoreV1.ResourceRequirements {
             let amounts = ["memory": Resource.Quantity(Quantity(count << 30))]
-            return CoreV1.ResourceRequirements { ($0.requests, $0.limits) = (amounts, amounts) }
+            return CoreV1.ResourceRequirements {
+                $0.requests = amounts
+                $0.limits = amounts
+            }
         }
         pod.spec.resources = memory(gibibytes)
         pod.spec.containers[1].resources = memory(1)

@@ -15,7 +15,10 @@ struct PodResizeTests {
         pod.metadata.generation = cpu
         pod.spec.containers[0].resources.requests["cpu"] = Resource.Quantity(Quantity(cpu))
         pod.spec.containers[0].resources.limits["memory"] = Resource.Quantity(Quantity(memory))
-        let policy = CoreV1.ContainerResizePolicy { ($0.resourceName, $0.restartPolicy) = ("cpu", .restartContainer) }
+        let policy = CoreV1.ContainerResizePolicy {
+            $0.resourceName = "cpu"
+            $0.restartPolicy = .restartContainer
+        }
         if restartsForCPU { pod.spec.containers[0].resizePolicy = [policy] }
         return pod
     }
@@ -115,7 +118,8 @@ struct PodResizeTests {
 
     @Test func aFailureIsShownAndRetried() {
         var pod = SimulatedPod(Self.pod(cpu: 1))
-        (pod.answers, pod.resizeFailures) = ([.granted], ["in use", "in use"])
+        pod.answers = [.granted]
+        pod.resizeFailures = ["in use", "in use"]
         pod.feed(.desired(Self.pod(cpu: 2, memory: 1)))
         #expect(pod.steps.last == "resize a if the memory is free")
         #expect(Self.state(pod) == "1 2 Error@2")
@@ -137,10 +141,13 @@ struct PodResizeTests {
     }
 
     @Test(arguments: ["busybox", "missing"]) func aNewKubeletDoesNotTakeWhatWasDeferred(image: String) {
-        var (old, wanted) = (Self.pod(cpu: 1), Self.pod(cpu: 2))
-        (old.spec.containers[0].image, wanted.spec.containers[0].image) = (image, image)
+        var old = Self.pod(cpu: 1)
+        var wanted = Self.pod(cpu: 2)
+        old.spec.containers[0].image = image
+        wanted.spec.containers[0].image = image
         var first = SimulatedPod(unseen: old)
-        (first.brokenImages, first.answers) = (["missing": "not found"], [Self.full])
+        first.brokenImages = ["missing": "not found"]
+        first.answers = [Self.full]
         first.feed(.desired(old))
         first.feed(.desired(wanted))
         wanted.status = first.status
@@ -155,7 +162,8 @@ struct PodResizeTests {
         stored.metadata.generation = 0
         let first = SimulatedPod(stored)
         stored.status = first.status
-        (stored.status.resources, stored.status.containerStatuses[0].resources) = (nil, nil)
+        stored.status.resources = nil
+        stored.status.containerStatuses[0].resources = nil
         let pod = SimulatedPod(stored, runtime: first.runtime)
         #expect(pod.log == ["mount"])
         #expect(Self.state(pod) == "1 1")

@@ -10,7 +10,8 @@ struct ResizeQueueTests {
     private static func pod(_ uid: String, cpu: Int64, priority: Int32 = 0, isGuaranteed: Bool = false) -> CoreV1.Pod {
         var pod = makePod("c")
         let amounts = ["cpu": Resource.Quantity(Quantity(cpu)), "memory": Resource.Quantity(Quantity(1))]
-        (pod.metadata.uid, pod.spec.priority) = (uid, priority)
+        pod.metadata.uid = uid
+        pod.spec.priority = priority
         pod.spec.containers[0].resources.requests = amounts
         if isGuaranteed { pod.spec.containers[0].resources.limits = amounts }
         return pod
@@ -42,7 +43,8 @@ struct ResizeQueueTests {
 
     @Test func exclusiveCPUsHaveNoQuotaAndCannotBeResized() {
         var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: ["10.0.0.1"], runtimeSocketPath: "")
-        let (old, new) = (Self.pod("p", cpu: 1, isGuaranteed: true), Self.pod("p", cpu: 2, isGuaranteed: true))
+        let old = Self.pod("p", cpu: 1, isGuaranteed: true)
+        let new = Self.pod("p", cpu: 2, isGuaranteed: true)
         #expect(PodAdmission.obstacle(toResize: old.spec, to: new.spec, configuration)?.label == nil)
         configuration.givesOutCPUs = true
         #expect(PodAdmission.obstacle(toResize: old.spec, to: new.spec, configuration)?.label != nil)

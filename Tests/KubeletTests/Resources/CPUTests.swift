@@ -145,9 +145,9 @@ struct CPUTests {
             try manager.allocate(4, to: "i", of: pod, from: nil)
             try manager.allocate(2, to: "a", of: pod, from: nil)
             try manager.allocate(2, to: "b", of: pod, from: nil)
-            let (i, a, b) = (
-                manager.cpus(for: "i", of: "p"), manager.cpus(for: "a", of: "p"), manager.cpus(for: "b", of: "p")
-            )
+            let i = manager.cpus(for: "i", of: "p")
+            let a = manager.cpus(for: "a", of: "p")
+            let b = manager.cpus(for: "b", of: "p")
             #expect(a.union(b) == i && a.intersection(b).isEmpty)
         }
     }

@@ -50,7 +50,8 @@ final class FakeLogind: Sendable {
     func serve() {
         let bus = self.connect()
         sd_bus_request_name(bus, Self.name, 0)
-        let (address, socket) = (Int(bitPattern: bus), sd_bus_get_fd(bus))
+        let address = Int(bitPattern: bus)
+        let socket = sd_bus_get_fd(bus)
         self.state.withLock { $0.bus = address }
         DispatchQueue(label: "logind").async {
             var request = pollfd(fd: socket, events: Int16(POLLIN), revents: 0)
@@ -95,7 +96,8 @@ final class FakeLogind: Sendable {
     }
 
     private static func signal(_ isBeginning: Bool, on bus: OpaquePointer?, to receiver: String?) {
-        var (message, flag) = (OpaquePointer?.none, Int32(isBeginning ? 1 : 0))
+        var message = OpaquePointer?.none
+        var flag = Int32(isBeginning ? 1 : 0)
         sd_bus_message_new_signal(
             bus,
             &message,
@@ -113,13 +115,16 @@ final class FakeLogind: Sendable {
     /// Answers the next call, if there is one. Returns false once the service has stopped.
     private static func answer(_ state: inout State) -> Bool {
         guard let bus = OpaquePointer(bitPattern: state.bus) else { return false }
-        var (call, reply) = (OpaquePointer?.none, OpaquePointer?.none)
+        var call = OpaquePointer?.none
+        var reply = OpaquePointer?.none
         sd_bus_process(bus, &call)
         defer { for message in [call, reply] { sd_bus_message_unref(message) } }
         guard call != nil, sd_bus_message_new_method_return(call, &reply) >= 0 else { return true }
         if sd_bus_message_is_method_call(call, "\(Self.name).Manager", "Inhibit") > 0 {
             guard let (reading, writing) = try? Descriptor.pipe() else { return false }
-            var (number, text, arguments) = (writing.number, UnsafePointer<CChar>?.none, [String]())
+            var number = writing.number
+            var text = UnsafePointer<CChar>?.none
+            var arguments = [String]()
             while sd_bus_message_read_basic(call, CChar(UInt8(ascii: "s")), &text) > 0, let text {
                 arguments.append(String(cString: text))
             }

@@ -52,14 +52,18 @@ struct ShutdownPlanTests {
         ("Always", "ReplicaSet", true, "replaced"), ("Always", "ReplicaSet", false, "resumed"),
     ]) func onlyPodsThatAreMeantToFinishFail(policy: String, owner: String, hasOtherNodes: Bool, fate: String) throws {
         var pod = makePod("a", restartPolicy: policy)
-        let reference = MetaV1.OwnerReference { ($0.kind, $0.controller) = (owner, true) }
+        let reference = MetaV1.OwnerReference {
+            $0.kind = owner
+            $0.controller = true
+        }
         if !owner.isEmpty { pod.metadata.ownerReferences = [reference] }
         #expect(try self.step([pod], hasOtherNodes: hasOtherNodes).stops.map { "\($0.fate)" } == [fate])
     }
 
     @Test func aSuspendedPodLeavesItsServicesStopsAndStays() {
         var pod = SimulatedPod(self.hooked)
-        (pod.log, pod.slowHooks) = ([], true)
+        pod.log = []
+        pod.slowHooks = true
         #expect(pod.condition(.ready)?.status == .true)
         pod.feed(.suspended(grace: .seconds(7)))
         #expect(pod.steps == ["hook a"])

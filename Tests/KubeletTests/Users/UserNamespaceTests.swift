@@ -31,7 +31,8 @@ struct UserNamespaceTests {
     @Test func noTwoPodsShareOne() async throws {
         try await Self.withNode(podsMax: 2) { root, make in
             let users = make()
-            let (a, b) = (try Self.pod("a", below: root), try Self.pod("b", below: root))
+            let a = try Self.pod("a", below: root)
+            let b = try Self.pod("b", below: root)
             let first = try #require(try await users.namespace(for: a))
             #expect(first.mode == .pod)
             #expect(first.uids == first.gids)
@@ -51,7 +52,8 @@ struct UserNamespaceTests {
     @Test func rangesOfAnotherSizeAreKeptAndAvoided() async throws {
         try await Self.withNode(podsMax: 9) { root, make in
             var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
-            (configuration.rootDirectory, configuration.userIDsPerPod) = (root, 131_072)
+            configuration.rootDirectory = root
+            configuration.userIDsPerPod = 131_072
             var ranges: [[UInt32]] = []
             let larger = UserNamespaces(configuration, random: { $0.lowerBound })
             for (uid, users) in [("a", larger), ("a", make()), ("b", make()), ("c", make())] {

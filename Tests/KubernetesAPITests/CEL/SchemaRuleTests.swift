@@ -83,7 +83,8 @@ struct SchemaRuleTests {
     @Test(arguments: Self.evaluations.indices) func isEvaluated(_ index: Int) throws {
         let (spec, rule, old, new, error) = Self.evaluations[index]
         let schema = StructuralSchema(try Self.resource(spec, ["rule": .string(rule)]), isRoot: true)
-        let (before, after) = (try JSONParser.parse(old), try JSONParser.parse(new))
+        let before = try JSONParser.parse(old)
+        let after = try JSONParser.parse(new)
         let errors = RuleChecker.errors(["spec": after], schema, from: ["spec": before])
         #expect(errors.map(\.detail) == [error].compactMap(\.self))
     }

@@ -25,7 +25,8 @@ struct DeviceAPITests {
                 )
                 return try #require(ResourceRegistry.known(kind))
             }
-            let (beta, stable) = (try resource("v1beta1"), try resource("v1"))
+            let beta = try resource("v1beta1")
+            let stable = try resource("v1")
             var object = try Message(beta.schema, json: sent.encoded)
             Defaults.apply(to: &object)
             let stored = try Message(beta.schema, protobuf: Base64.decode(answer["protobuf"]?.string ?? "").bytes ?? [])
@@ -88,8 +89,14 @@ struct DeviceAPITests {
                 """
             return try ResourceV1.ResourceClaim(json: Array(json.utf8))
         }
-        let classes = [ResourceV1.DeviceClass { ($0.metadata.name, $0.spec.extendedResourceName) = ("c", "d.io/gpu") }]
-        let (quota, now) = (DeviceQuota(classes: classes, claims: claims), Instant(nanosecondsSinceEpoch: 0))
+        let classes = [
+            ResourceV1.DeviceClass {
+                $0.metadata.name = "c"
+                $0.spec.extendedResourceName = "d.io/gpu"
+            }
+        ]
+        let quota = DeviceQuota(classes: classes, claims: claims)
+        let now = Instant(nanosecondsSinceEpoch: 0)
         #expect(claims.map { quota.usage(of: $0, pod: pod, now: now)["requests.d.io/gpu"]?.value } == [1, 3])
     }
 

@@ -56,7 +56,8 @@ struct ApplyStory {
 
     mutating func update(_ name: String, _ json: String) throws {
         self.seconds += 1
-        let (old, story) = (self.tree(self.object), self)
+        let old = self.tree(self.object)
+        let story = self
         let new = self.tree(try Self.config(json, "v1"))
         let key = FieldManagerKey(manager: name, operation: .update, apiVersion: "v1")
         try self.managers.update(key, apiVersion: "v1", now: self.now) { version in

@@ -25,7 +25,8 @@ struct DisabledFeatureTests {
         ),
     ])
     func aNewPodLosesWhatBelongsToThem(_ sent: String, _ kept: String) throws {
-        let (sent, kept) = (try Self.pod(sent), try Self.pod(kept))
+        let sent = try Self.pod(sent)
+        let kept = try Self.pod(kept)
         #expect(Self.dropped(sent) == kept)
         #expect(Self.dropped(kept) == kept)
         #expect(Self.dropped(sent, from: kept) == kept)

@@ -9,7 +9,9 @@ struct AddressFormTests {
 
     private func policy(_ cidrs: String...) -> Message {
         NetworkingV1.NetworkPolicy {
-            ($0.metadata.namespace, $0.metadata.name, $0.metadata.resourceVersion) = ("default", "a", "1")
+            $0.metadata.namespace = "default"
+            $0.metadata.name = "a"
+            $0.metadata.resourceVersion = "1"
             let peers = cidrs.map { cidr in NetworkingV1.NetworkPolicyPeer { $0.ipBlock = .init { $0.cidr = cidr } } }
             $0.spec.ingress = [NetworkingV1.NetworkPolicyIngressRule { $0.from = peers }]
         }.underlying
@@ -33,7 +35,9 @@ struct AddressFormTests {
     @Test func anAllowedFormHidesNoLoopbackAddress() throws {
         let kind = try #require(ResourceRegistry.builtIn.resource(of: DiscoveryV1.EndpointSlice.groupVersionKind))
         let slice = DiscoveryV1.EndpointSlice {
-            ($0.metadata.namespace, $0.metadata.name, $0.addressType) = ("default", "a", .ipv4)
+            $0.metadata.namespace = "default"
+            $0.metadata.name = "a"
+            $0.addressType = .ipv4
             $0.endpoints = [DiscoveryV1.Endpoint { $0.addresses = ["::ffff:127.0.0.1"] }]
         }
         let errors = Validation.create(slice.underlying, kind, features: self.lenient)

@@ -22,7 +22,8 @@ struct GatedPodTests {
     }
 
     @Test func gatesOnlyGo() throws {
-        let (one, two) = (#"{"name":"a"}"#, #"{"name":"a"},{"name":"b"}"#)
+        let one = #"{"name":"a"}"#
+        let two = #"{"name":"a"},{"name":"b"}"#
         #expect(try updateErrors(CoreV1.Pod.self, Self.pod("", gates: one), from: Self.pod("", gates: two)) == [])
         #expect(
             try updateErrors(CoreV1.Pod.self, Self.pod("", gates: two), from: Self.pod("", gates: one)) == [

@@ -24,7 +24,9 @@ extension PolicyCase {
     }
 
     private static let tcp80 = "{portNumber: {port: 80}}"
-    private static let (anywhere, y, z) = (namespaces(nil), namespaces("y"), namespaces("z"))
+    private static let anywhere = namespaces(nil)
+    private static let y = namespaces("y")
+    private static let z = namespaces("z")
 
     static let admin: [PolicyCase] = [
         .init("Deny beats a NetworkPolicy", policy(5, from("Deny", y)), ingress(nil, "{}")) { from, to, _ in

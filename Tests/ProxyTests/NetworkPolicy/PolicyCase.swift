@@ -34,7 +34,9 @@ struct PolicyCase: Sendable {
     let allows: Rule
 
     init(_ name: String, _ specs: String..., allows: @escaping Rule) {
-        (self.name, self.specs, self.allows) = (name, specs, allows)
+        self.name = name
+        self.specs = specs
+        self.allows = allows
     }
 
     static func object<Object: TypedMessage>(_ yaml: String) throws -> Object {

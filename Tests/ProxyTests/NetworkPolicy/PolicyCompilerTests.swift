@@ -26,7 +26,10 @@ struct PolicyCompilerTests {
     }
 
     private mutating func addNamespace(_ name: String) {
-        let namespace = CoreV1.Namespace { ($0.metadata.name, $0.metadata.labels) = (name, ["name": name]) }
+        let namespace = CoreV1.Namespace {
+            $0.metadata.name = name
+            $0.metadata.labels = ["name": name]
+        }
         self.inputs.update(from: nil, to: namespace)
     }
 
@@ -41,9 +44,12 @@ struct PolicyCompilerTests {
         -> Bool
     {
         var pod = CoreV1.Pod()
-        (pod.metadata.namespace, pod.metadata.name, pod.metadata.uid) = ("x", name, "uid-\(name)")
+        pod.metadata.namespace = "x"
+        pod.metadata.name = name
+        pod.metadata.uid = "uid-\(name)"
         pod.metadata.labels = ["pod": String(name.prefix(1))]
-        (pod.spec.nodeName, pod.status.podIP) = (address.hasPrefix("10.244.0.") ? "n0" : "other", address)
+        pod.spec.nodeName = address.hasPrefix("10.244.0.") ? "n0" : "other"
+        pod.status.podIP = address
         edit(&pod)
         return self.inputs.update(from: nil, to: pod)
     }
@@ -126,7 +132,8 @@ struct PolicyCompilerTests {
         ("{to: [{ipBlock: {cidr: 8.8.8.8/32}}]}", ""),
     ])
     mutating func theDNSServerCountsAsKubeDNSPods(rule: String, protocols: String) throws {
-        let (service, node) = (try #require(IPAddress("10.96.0.10")), try #require(IPAddress("192.0.2.1")))
+        let service = try #require(IPAddress("10.96.0.10"))
+        let node = try #require(IPAddress("192.0.2.1"))
         self.compiler.dns = .init(service: service, address: node, port: 10053)
         try self.setPolicy(PolicyCase.egress(nil, rule))
         self.setPod("a", at: "10.244.0.2")
@@ -147,7 +154,8 @@ struct PolicyCompilerTests {
         ),
     ])
     mutating func adminPoliciesSeeTheDNSServerAsAPodAlone(rules: String, verdicts: String) throws {
-        let (service, node) = (try #require(IPAddress("10.96.0.10")), try #require(IPAddress("192.0.2.1")))
+        let service = try #require(IPAddress("10.96.0.10"))
+        let node = try #require(IPAddress("192.0.2.1"))
         self.compiler.dns = .init(service: service, address: node, port: 10053)
         let yaml = "{metadata: {name: n0}, status: {addresses: [{address: 192.0.2.1}]}}"
         self.inputs.update(from: nil, to: try PolicyCase.object(yaml) as CoreV1.Node)
@@ -193,14 +201,20 @@ struct PolicyCompilerTests {
         let name = "martlet-test-\(UUID().uuidString.prefix(8).lowercased())"
         let range = try #require(CIDR("10.244.0.0/24"))
         self.compiler = PolicyCompiler(tableName: name, nodeName: "n0", nodePodRanges: [range], bridge: "martlet-none")
-        let (nft, clock) = (try NftClient(), ContinuousClock())
-        var (table, script, kernel) = (NftTable(name: name), "", KernelTable(nft))
+        let nft = try NftClient()
+        let clock = ContinuousClock()
+        var table = NftTable(name: name)
+        var script = ""
+        var kernel = KernelTable(nft)
         let compiling = clock.measure { table = self.compiler.table(for: self.inputs) }
         let printing = clock.measure { script = table.replacementScript() }
         let applying = try await clock.measure { try await nft.apply(script) }
         try await nft.remove(table: name, family: .inet)
         let putting = try await clock.measure { try await kernel.put(table) }
-        self.setPod("new", at: "10.244.200.1") { ($0.metadata.namespace, $0.metadata.labels) = ("s0", ["pod": "w1"]) }
+        self.setPod("new", at: "10.244.200.1") {
+            $0.metadata.namespace = "s0"
+            $0.metadata.labels = ["pod": "w1"]
+        }
         let updating = try await clock.measure { try await kernel.put(self.compiler.table(for: self.inputs)) }
         try await nft.remove(table: name, family: .inet)
         print("compile \(compiling), script \(printing), nft \(applying), put \(putting), one more pod \(updating)")
@@ -223,7 +237,8 @@ struct PolicyCompilerTests {
         }
         for number in 0..<5000 {
             self.setPod("p\(number)", at: "10.244.\(number / 110).\(number % 110 + 2)") {
-                ($0.metadata.namespace, $0.metadata.labels) = ("s\(number % 50)", ["pod": "w\(number / 50 % 10)"])
+                $0.metadata.namespace = "s\(number % 50)"
+                $0.metadata.labels = ["pod": "w\(number / 50 % 10)"]
             }
         }
     }

@@ -75,8 +75,10 @@ struct PolicyMatrixTests {
         let lines = try Self.probe(steps, in: layout)
         try #require(lines.count == steps.count, "\(lines.suffix(12).map { $0.prefix(300) })")
         for (index, entry) in PolicyCase.all.enumerated() {
-            let (seen, wanted) = (Set(lines[index].split(separator: ",").map(String.init)), Set(steps[index].expected))
-            let (leaked, blocked) = (seen.subtracting(wanted).sorted(), wanted.subtracting(seen).sorted())
+            let seen = Set(lines[index].split(separator: ",").map(String.init))
+            let wanted = Set(steps[index].expected)
+            let leaked = seen.subtracting(wanted).sorted()
+            let blocked = wanted.subtracting(seen).sorted()
             #expect(leaked.isEmpty && blocked.isEmpty, "\(entry.name): leaked \(leaked), blocked \(blocked)")
         }
     }

@@ -20,7 +20,9 @@ final class FillingClient: @unchecked Sendable {
     func run() async {
         // In the end it takes back what it filled, for the store may be full before anybody's write finds it so, and
         // stays until no member has found itself full for a while, or until nothing helps.
-        var (calmSince, tries, hasCleared) = (self.scheduler.now, 0, false)
+        var calmSince = self.scheduler.now
+        var tries = 0
+        var hasCleared = false
         while !self.simulation.isEnding
             || tries < 200 && (!hasCleared || self.scheduler.now - calmSince < Self.calm)
         {

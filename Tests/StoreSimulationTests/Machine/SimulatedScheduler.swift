@@ -69,7 +69,8 @@ final class SimulatedScheduler: TaskExecutor, @unchecked Sendable {
 
     /// A duration between two, in microseconds.
     func draw(_ range: ClosedRange<Duration>) -> Duration {
-        let (low, high) = (range.lowerBound.microseconds, range.upperBound.microseconds)
+        let low = range.lowerBound.microseconds
+        let high = range.upperBound.microseconds
         return .microseconds(low + Int64(self.random.below(Int(high - low + 1))))
     }
 

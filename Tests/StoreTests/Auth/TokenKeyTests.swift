@@ -65,7 +65,8 @@ import Wire
     @Test(.enabled(if: Self.hasOpenSSL, "openssl is not installed"), arguments: [SignedTokens.Method.rs256, .ps384])
     func aCertificateOfAnRSAKeyDoesToo(method: SignedTokens.Method) async throws {
         let directory = try TemporaryDirectory()
-        let (key, certificate) = (directory.path + "/key.pem", directory.path + "/certificate.pem")
+        let key = directory.path + "/key.pem"
+        let certificate = directory.path + "/certificate.pem"
         try await blocking {
             let process = Process()
             process.executableURL = URL(fileURLWithPath: Self.openssl)
@@ -85,7 +86,8 @@ import Wire
     }
 
     @Test func badKeysAreNamed() async throws {
-        let (one, other) = (try Self.pair(), try Self.pair())
+        let one = try Self.pair()
+        let other = try Self.pair()
         let cases: [(method: SignedTokens.Method, publicKey: String?, privateKey: String?, text: String)] = [
             (.es256, nil, nil, "ES256 takes a pub-key or a priv-key"),
             (.hs256, "a secret", nil, "HS256 takes a priv-key"),

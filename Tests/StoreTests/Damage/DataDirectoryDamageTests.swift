@@ -52,7 +52,8 @@ import Testing
     @Test func noDamageIsServed() async throws {
         let written = try await WrittenStore()
         var random = SeededGenerator(seed: 7)
-        var (started, refused) = (0, 0)
+        var started = 0
+        var refused = 0
         for name in try written.files() {
             for damage in Damage.allCases {
                 for attempt in 0..<damage.count {

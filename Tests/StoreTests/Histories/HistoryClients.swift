@@ -86,7 +86,8 @@ final class HistoryClients: Sendable {
     }
 
     private func write(_ key: Int, _ client: EtcdStore) async throws {
-        let (call, value) = (self.now(), self.makeValue())
+        let call = self.now()
+        let value = self.makeValue()
         do {
             _ = try await client.put(Self.bytes(key), Array(String(value).utf8), expectedModRevision: nil)
             self.add(.write(value), of: key, call: call, isAnswered: true)
@@ -98,7 +99,8 @@ final class HistoryClients: Sendable {
 
     /// The value of a revision is that of no other, so the revision stands for it.
     private func swap(_ key: Int, _ known: (value: Int?, revision: Int64), _ client: EtcdStore) async throws {
-        let (call, value) = (self.now(), self.makeValue())
+        let call = self.now()
+        let value = self.makeValue()
         func action(_ wasDone: Bool?) -> RegisterHistory.Action {
             .swap(expected: known.value, new: value, wasDone: wasDone)
         }

@@ -126,7 +126,8 @@ struct RegisterHistory: Sendable {
                     after.done[operation >> 6] |= bit
                     if tried.insert(after).inserted {
                         taken.append((event, value))
-                        (done, value) = (after.done, outcome)
+                        done = after.done
+                        value = outcome
                         events.take(event)
                         event = events.first
                         continue

@@ -76,7 +76,9 @@ struct RegisterHistoryTests {
             numbers = numbers &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
             return Int(numbers >> 33) % count
         }
-        var (value, history, reads) = (Int?.none, RegisterHistory(), [Int]())
+        var value = Int?.none
+        var history = RegisterHistory()
+        var reads = [Int]()
         for number in 1...300 {
             let moment = number * 10
             let action: RegisterHistory.Action

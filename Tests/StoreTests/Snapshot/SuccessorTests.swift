@@ -128,7 +128,8 @@ import Transport
     @Test(.enabled(if: MartletProcess.isBuilt, "martlet is not built"))
     func aMemberThatWasLeftBehindStopsAlthoughTheClusterHasANewID() async throws {
         try await StoreCluster(2).running { cluster in
-            let (survivor, other) = (cluster.members[0], cluster.members[1])
+            let survivor = cluster.members[0]
+            let other = cluster.members[1]
             try await cluster.stop()
             try await StoreMember.open(Self.forcing(survivor.directory.path), logger: silentLogger).shutdown()
             // The other member runs until it meets the survivor, so it is not its start that fails.

@@ -75,7 +75,8 @@ final class APIBenchServer {
         case .builtIn: return [["--data-dir", directory]]
         case .large: return [large]
         case .etcd(let count):
-            let (url, peer) = ("http://127.0.0.1:\(port + count)", "http://127.0.0.1:\(port + count + 1)")
+            let url = "http://127.0.0.1:\(port + count)"
+            let peer = "http://127.0.0.1:\(port + count + 1)"
             let urls = ["--listen-client-urls", url, "--advertise-client-urls", url, "--listen-peer-urls", peer]
             let etcd = ServerProcess("etcd", program: "/usr/bin/etcd", large + urls)
             self.processes.append(etcd)

@@ -57,7 +57,8 @@ struct APILoad: Sendable {
         case .discovery(let ofAll):
             return try await self.reads(row, ofAll ? "/apis" : "/apis/apps/v1", form: ofAll ? .discovery : .json)
         case .custom(let isList):
-            let (path, json) = (APIObjects.customObjects, APIForm.json.rawValue)
+            let path = APIObjects.customObjects
+            let json = APIForm.json.rawValue
             try await self.define(path, by: APIObjects.customDefinition)
             try await self.fill(path, count: self.sizes.objects) { name, client in
                 let object = APIObjects.custom(name)
@@ -123,7 +124,8 @@ struct APILoad: Sendable {
     /// Creates a CRD unless its collection is served, and waits until it is.
     func define(_ collection: String, by definition: String) async throws {
         if await self.exists(collection + "?limit=1") { return }
-        let (path, json) = ("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", APIForm.json.rawValue)
+        let path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+        let json = APIForm.json.rawValue
         try await self.target.send("POST", path: path, body: Array(definition.utf8), type: json, accept: .json)
         while await !self.exists(collection) { try await Task.sleep(for: .milliseconds(20)) }
     }

@@ -49,7 +49,9 @@ struct APIRow: Hashable, Sendable {
 
     /// All rows in the order in which they are measured: those on a small server first.
     static func all(_ sizes: APISizes) -> [APIRow] {
-        let (crowd, events, pods) = (sizes.crowd, sizes.events, sizes.pods)
+        let crowd = sizes.crowd
+        let events = sizes.events
+        let pods = sizes.pods
         let small = [1, 50].flatMap { clients in
             [
                 APIRow(kind: .create, name: "create", clients: clients),
@@ -79,9 +81,11 @@ struct APIRow: Hashable, Sendable {
     }
 
     private static func workloads(size: Int) -> [APIRow] {
-        let (all, none) = (Self.cached, "\(Self.cached)&\(Self.nothing)")
+        let all = Self.cached
+        let none = "\(Self.cached)&\(Self.nothing)"
         // kubectl asks for pages of the latest state. Changing all objects takes long, so those rows have fewer.
-        let (page, fewer) = ("?limit=500", max(size / 5, 1))
+        let page = "?limit=500"
+        let fewer = max(size / 5, 1)
         return [
             APIRow(kind: .listOf(.site, .json, query: none), name: "custom-nothing", size: size),
             APIRow(kind: .listOf(.site, .json, query: all), name: "custom-all", size: size),

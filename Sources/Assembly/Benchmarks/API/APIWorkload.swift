@@ -49,8 +49,12 @@ enum APIWorkload: String, Sendable {
         let labels = #"{"app":"\#(name)","tier":"web"}"#
         let (kind, spec): (String, String)
         switch self {
-        case .site: (kind, spec) = ("Site", #"{"replicas":3,"version":"\#(revision)","routes":[\#(Self.routes)]}"#)
-        case .pod: (kind, spec) = ("Pod", Self.podSpec(revision: revision))
+        case .site:
+            kind = "Site"
+            spec = #"{"replicas":3,"version":"\#(revision)","routes":[\#(Self.routes)]}"#
+        case .pod:
+            kind = "Pod"
+            spec = Self.podSpec(revision: revision)
         case .deployment:
             let template = #"{"metadata":{"labels":\#(labels)},"spec":\#(Self.podSpec(revision: revision))}"#
             kind = "Deployment"

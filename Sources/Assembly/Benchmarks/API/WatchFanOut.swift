@@ -113,7 +113,8 @@ extension WatchFanOut {
                         place += 1
                         guard self.headerBytes == 4 else { continue }
                         self.remaining = self.header
-                        (self.header, self.headerBytes) = (0, 0)
+                        self.header = 0
+                        self.headerBytes = 0
                     }
                 }
             }

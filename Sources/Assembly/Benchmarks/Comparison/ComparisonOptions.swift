@@ -20,7 +20,8 @@ struct ComparisonOptions: ParsableArguments {
 
     /// Returns those of the rows that were asked for. Throws if an unknown one was.
     func choose<Row>(from all: [Row], name: (Row) -> String) throws -> [Row] {
-        let (asked, known) = (self.rows.split(separator: ",").map(String.init), Set(all.map(name)))
+        let asked = self.rows.split(separator: ",").map(String.init)
+        let known = Set(all.map(name))
         if let unknown = asked.first(where: { !known.contains($0) }) {
             throw ValidationError("there is no row \(unknown): choose from \(known.sorted().joined(separator: ","))")
         }

@@ -6,7 +6,9 @@ internal import Linux
 /// etcd and the programs of Kubernetes as child processes, with default settings wherever those work.
 final class KubernetesServers {
     static let controlPlane = ["etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager"]
-    private static let (storeURL, peerURL, port) = ("http://127.0.0.1:23890", "http://127.0.0.1:23891", "23892")
+    private static let storeURL = "http://127.0.0.1:23890"
+    private static let peerURL = "http://127.0.0.1:23891"
+    private static let port = "23892"
 
     let directory: String
     private let programs: String?
@@ -101,7 +103,8 @@ final class KubernetesServers {
     }
 
     private func writeCredentials() async throws {
-        let (directory, now) = (self.directory, SystemWallClock().now())
+        let directory = self.directory
+        let now = SystemWallClock().now()
         let authority = try CertificateAuthority(commonName: "martlet-bench", now: now)
         let profiles = [
             CertificateProfile(commonName: "server", ipAddresses: ["127.0.0.1"], usages: [.server]),

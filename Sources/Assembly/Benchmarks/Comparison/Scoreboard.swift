@@ -62,7 +62,8 @@ struct Scoreboard {
             return Self.text(median) + (remark.map { " (a round \($0))" } ?? "")
         }
         let ratios = others.map { who -> String in
-            let (ours, theirs) = (values(.martlet), values(who))
+            let ours = values(.martlet)
+            let theirs = values(who)
             guard let own = Self.median(ours), let other = Self.median(theirs), other > 0 else { return "-" }
             func isWorse(_ own: Double, _ other: Double) -> Bool {
                 (measure == Reading.rate ? other / own : own / other) > Self.tolerance

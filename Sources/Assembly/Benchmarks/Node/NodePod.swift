@@ -66,7 +66,8 @@ struct NodePod: Sendable {
     /// Creates the sandbox and starts the container, and returns the times and their IDs.
     func start() async throws -> (Life, sandbox: String, container: String) {
         var life = Life()
-        var (sandbox, container) = ("", "")
+        var sandbox = ""
+        var container = ""
         life.sandbox = try await ContinuousClock().measure {
             sandbox = try await self.client.call(
                 Methods.runPodSandbox,

@@ -16,8 +16,10 @@ struct NodeRuntime: Sendable {
     /// Starts the runtime of a `martlet`, or else containerd, and returns when it answers.
     /// - Parameter layout: the OCI layout of an image to import.
     static func start(martlet: String?, image layout: String) async throws -> NodeRuntime {
-        let (directory, state) = (IsolatedRun.current.directory + "/runtime", IsolatedRun.current.stateDirectory)
-        let (socket, root) = (directory + "/cri.sock", directory + "/root")
+        let directory = IsolatedRun.current.directory + "/runtime"
+        let state = IsolatedRun.current.stateDirectory
+        let socket = directory + "/cri.sock"
+        let root = directory + "/root"
         for name in ["cni", "logs"] { try Files.makeDirectories("\(directory)/\(name)") }
         // As with `martlet up`, masquerading is not the work of each pod's start.
         let network = try NetworkTemplate.bridge(

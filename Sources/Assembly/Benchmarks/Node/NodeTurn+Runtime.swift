@@ -4,7 +4,9 @@ extension NodeTurn {
     /// Starts a container runtime, and measures it through its CRI.
     func measureRuntime() async throws {
         let runtime = try await NodeRuntime.start(martlet: self.martlet, image: Self.makeImage())
-        let (pods, pulls, together) = (self.options.pods, self.options.pulls, self.options.criTogether)
+        let pods = self.options.pods
+        let pulls = self.options.pulls
+        let together = self.options.criTogether
         // The first pod is slower, so it is not measured.
         _ = try await NodePod("first", runtime).live()
         try await self.measure("cri", "\(pods) pods") { try await Self.lives(of: pods, on: runtime) }

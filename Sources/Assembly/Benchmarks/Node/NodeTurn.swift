@@ -75,7 +75,8 @@ struct NodeTurn {
     }
 
     private func measurePods(_ client: KubernetesClient) async throws {
-        let (count, together) = (self.options.pods, self.options.together)
+        let count = self.options.pods
+        let together = self.options.together
         // With a grace period, a pod's object stays until the kubelet has cleaned up.
         let plain = PodLatency(client: client, image: NodeRuntime.image, graceSeconds: 1)
         let resizable = PodLatency(

@@ -19,7 +19,9 @@ struct HollowKubelet: Sendable {
         var configuration = load.servers[number % load.servers.count]
         configuration.userAgent = "kubelet"
         configuration.headers = [("impersonate-user", "system:node:\(name)"), ("impersonate-group", "system:nodes")]
-        (self.number, self.name, self.load) = (number, name, load)
+        self.number = number
+        self.name = name
+        self.load = load
         self.client = try KubernetesClient(configuration, logger: load.logger)
     }
 
@@ -58,11 +60,18 @@ struct HollowKubelet: Sendable {
 
     private func renewLease(ownedBy uid: String) async throws {
         var lease = CoordinationV1.Lease()
-        (lease.metadata.namespace, lease.metadata.name) = ("kube-node-lease", self.name)
+        lease.metadata.namespace = "kube-node-lease"
+        lease.metadata.name = self.name
         lease.metadata.ownerReferences = [
-            MetaV1.OwnerReference { ($0.apiVersion, $0.kind, $0.name, $0.uid) = ("v1", "Node", self.name, uid) }
+            MetaV1.OwnerReference {
+                $0.apiVersion = "v1"
+                $0.kind = "Node"
+                $0.name = self.name
+                $0.uid = uid
+            }
         ]
-        (lease.spec.holderIdentity, lease.spec.leaseDurationSeconds) = (self.name, 40)
+        lease.spec.holderIdentity = self.name
+        lease.spec.leaseDurationSeconds = 40
         lease = try await self.load.record.measure(.create) { try await self.client.create(lease) }
         try await ScaleLoad.every(.seconds(self.load.options.leaseSeconds)) {
             lease.spec.renewTime = MetaV1.MicroTime(self.clock.now())
@@ -96,7 +105,8 @@ struct HollowKubelet: Sendable {
     }
 
     private func start(_ pod: ObjectKey, address: JSONValue) async throws {
-        let (now, host) = (self.now, self.address(1))
+        let now = self.now
+        let host = self.address(1)
         let conditions = ["PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady"].map {
             type -> JSONValue in
             ["type": .string(type), "status": "True", "lastTransitionTime": now]

@@ -110,16 +110,22 @@ struct ScaleLoad: Sendable {
     private func store(_ number: Int) async throws {
         let deployment = try await self.createApplication(number)
         var set = AppsV1.ReplicaSet()
-        (set.spec.replicas, set.spec.template) = (deployment.spec.replicas, deployment.spec.template)
+        set.spec.replicas = deployment.spec.replicas
+        set.spec.template = deployment.spec.template
         set.spec.template.metadata.labels["pod-template-hash"] = "stored"
         let template = set.spec.template
         func metadata(under owner: MetaV1.ObjectMeta, kind: String) -> MetaV1.ObjectMeta {
             var metadata = template.metadata
-            (metadata.namespace, metadata.generateName) = (owner.namespace, owner.name + "-")
+            metadata.namespace = owner.namespace
+            metadata.generateName = owner.name + "-"
             metadata.ownerReferences = [
                 MetaV1.OwnerReference {
-                    ($0.apiVersion, $0.kind, $0.name, $0.uid) = ("apps/v1", kind, owner.name, owner.uid)
-                    ($0.controller, $0.blockOwnerDeletion) = (true, true)
+                    $0.apiVersion = "apps/v1"
+                    $0.kind = kind
+                    $0.name = owner.name
+                    $0.uid = owner.uid
+                    $0.controller = true
+                    $0.blockOwnerDeletion = true
                 }
             ]
             return metadata
@@ -128,7 +134,8 @@ struct ScaleLoad: Sendable {
         set.metadata = metadata(under: deployment.metadata, kind: "Deployment")
         set = try await self.record.measure(.create) { try await self.client.create(set) }
         var pod = CoreV1.Pod()
-        (pod.metadata, pod.spec) = (metadata(under: set.metadata, kind: "ReplicaSet"), template.spec)
+        pod.metadata = metadata(under: set.metadata, kind: "ReplicaSet")
+        pod.spec = template.spec
         for replica in 0..<Self.replicas {
             pod.spec.nodeName = HollowCluster.nodeName((number * Self.replicas + replica) % self.options.nodes)
             try await self.record.measure(.create) { try await self.client.create(pod) }
@@ -178,7 +185,8 @@ struct ScaleLoad: Sendable {
     }
 
     private func keepBusy() async throws {
-        let (client, record) = (self.client, self.record)
+        let client = self.client
+        let record = self.record
         try await withThrowingTaskGroup(of: Void.self) { group in
             for _ in 0..<self.options.churn {
                 group.addPart("churn") { try await Self.every(.seconds(1)) { try await self.deletePod() } }

@@ -73,7 +73,8 @@ struct HollowCluster: Sendable {
 
     static func metadata(_ name: String, _ more: JSONObject = [:]) -> JSONValue {
         var metadata = more
-        (metadata["name"], metadata["namespace"]) = (.string(name), .string(Self.namespace))
+        metadata["name"] = .string(name)
+        metadata["namespace"] = .string(Self.namespace)
         return .object(metadata)
     }
 

@@ -87,7 +87,8 @@ struct SchedulerBenchCommand: AsyncParsableCommand {
     }
 
     private func measure(_ load: SchedulerLoad, on cluster: HollowCluster, scheduler: Int32) async throws -> Result {
-        let (count, meter) = (load.podCount(asked: self.pods, nodes: self.nodes), ProcessMeter(pid: scheduler))
+        let count = load.podCount(asked: self.pods, nodes: self.nodes)
+        let meter = ProcessMeter(pid: scheduler)
         try await load.prepare(cluster, podCount: count)
         try await meter.waitUntilIdle()
         guard kill(scheduler, SIGSTOP) == 0 else { throw BenchError(message: "cannot stop process \(scheduler)") }
@@ -95,7 +96,8 @@ struct SchedulerBenchCommand: AsyncParsableCommand {
         try await cluster.forEach(count) { try await cluster.create(CoreV1.Pod.self, load.pod($0)) }
         let selection = ListOptions(labelSelector: "load=\(load.rawValue)", fieldSelector: "spec.nodeName!=")
         let none = try await cluster.client.list(CoreV1.Pod.self, selection)
-        let (before, start) = (meter.processorTime(), ContinuousClock.now)
+        let before = meter.processorTime()
+        let start = ContinuousClock.now
         kill(scheduler, SIGCONT)
         var options = WatchOptions(
             labelSelector: selection.labelSelector,

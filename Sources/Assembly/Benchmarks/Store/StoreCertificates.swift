@@ -24,7 +24,8 @@ struct StoreCertificates {
             now: now
         )
         let client = try authority.issue(CertificateProfile(commonName: "client", usages: [.client]), now: now)
-        let (certificate, key) = ("\(directory)/server.crt", "\(directory)/server.key")
+        let certificate = "\(directory)/server.crt"
+        let key = "\(directory)/server.key"
         let authorityPath = "\(directory)/ca.crt"
         try server.write(certificatePath: certificate, keyPath: key)
         try KeyFile.write(authority.certificatePEM, to: authorityPath, mode: 0o644)

@@ -106,7 +106,8 @@ struct StoreLoad: Sendable {
     private func mixed(_ row: StoreRow) async throws -> StoreResult {
         let puts = self.puts(row)
         let gets = self.gets(isSerializable: false)
-        let (put, range) = (Etcd.KVService.put.path, Etcd.KVService.range.path)
+        let put = Etcd.KVService.put.path
+        let range = Etcd.KVService.range.path
         return try await self.measure(row) { number in
             let client = self.target.client(number)
             return { step in

@@ -27,7 +27,11 @@ struct ControllerRole: Sendable {
             $0.metadata = self.role.metadata
             $0.roleRef = RBACV1.RoleRef(kind: "ClusterRole", name: self.role.metadata.name)
             $0.subjects = [
-                RBACV1.Subject { ($0.kind, $0.namespace, $0.name) = ("ServiceAccount", "kube-system", self.account) }
+                RBACV1.Subject {
+                    $0.kind = "ServiceAccount"
+                    $0.namespace = "kube-system"
+                    $0.name = self.account
+                }
             ]
         }
         try await DefaultObjects.keep(binding: binding, client, cache: self.bindings)

@@ -19,7 +19,8 @@ struct DNSObjects: Sendable {
 
     /// Creates the Service and the EndpointSlice if they are missing, and corrects them if they were changed.
     func keep(_ client: KubernetesClient, caches: Caches?) async throws {
-        let (service, slice) = (self.service, self.slice)
+        let service = self.service
+        let slice = self.slice
         let kept = try await DefaultObjects.keep(service, client, cache: caches?.service) { found in
             // A selector means that somebody has pointed the Service at other endpoints.
             guard found.spec.selector.isEmpty else { return found }

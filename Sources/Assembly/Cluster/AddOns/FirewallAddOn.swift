@@ -68,7 +68,8 @@ private struct FirewallPasses {
     private var advice: String?
 
     init(_ node: NodeComponents) throws {
-        (self.options, self.logger) = (node.options, node.logger.of("firewall"))
+        self.options = node.options
+        self.logger = node.logger.of("firewall")
         self.added = node.addedServiceRanges
         self.keeper = try FirewallKeeper(
             cluster: node.options.tableName,
@@ -96,7 +97,7 @@ private struct FirewallPasses {
             try await self.keeper.keep(traffic, addresses: isChosen ? self.options.nodeAddresses : [])
             self.logger.succeeded(to: "open the firewall for the cluster")
         } catch {
-            self.logger.failed(to: "open the firewall for the cluster", cause: error, level: .error, patience: .zero)
+            self.logger.failed(to: "open the firewall for the cluster", cause: error, level: .error, logAfter: .zero)
         }
     }
 
@@ -131,7 +132,8 @@ private struct FirewallPasses {
         traffic.publishedPorts = self.ingress.ports
         traffic.podPorts = Set([options.kubeletPort] + (options.isWorker ? [] : [options.securePort]))
         guard options.isMultiNode else { return traffic }
-        (traffic.tunnel, traffic.backend) = (options.tunnelName, options.networkBackend)
+        traffic.tunnel = options.tunnelName
+        traffic.backend = options.networkBackend
         traffic.nodePorts = [options.kubeletPort]
         traffic.admit(nodes)
         return traffic

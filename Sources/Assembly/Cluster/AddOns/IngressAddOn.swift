@@ -52,7 +52,9 @@ struct IngressAddOn: AddOn {
                 throw BootstrapError(.badOption, "--ingress-http-port and --ingress-https-port must be two valid ports")
             }
             var routing = IngressSettings()
-            (routing.httpPort, routing.httpsPort, routing.nodes) = (self.httpPort, self.httpsPort, try self.nodes())
+            routing.nodes = try self.nodes()
+            routing.httpsPort = self.httpsPort
+            routing.httpPort = self.httpPort
             routing.gatewayClass = self.ingressGatewayClass.nonEmpty
             if let name = routing.gatewayClass, let problem = NameRules.dnsSubdomain(name).first {
                 throw BootstrapError(.badOption, "--ingress-gateway-class \(name): \(problem)")
@@ -74,7 +76,8 @@ struct IngressAddOn: AddOn {
         }
 
         private func trustedProxies() throws -> [String] {
-            let (flag, texts) = ("--ingress-trusted-proxies", self.ingressTrustedProxies.split(separator: ","))
+            let flag = "--ingress-trusted-proxies"
+            let texts = self.ingressTrustedProxies.split(separator: ",")
             guard !texts.isEmpty || !self.ingressProxyProtocol else {
                 throw BootstrapError(.badOption, "--ingress-proxy-protocol needs the senders' CIDRs in \(flag)")
             }

@@ -23,10 +23,12 @@ struct IngressAddressService {
         }
         func corrected(_ found: CoreV1.Service) -> CoreV1.Service {
             var service = found
-            (service.metadata.namespace, service.metadata.name) = (Self.key.namespace, Self.key.name)
+            service.metadata.namespace = Self.key.namespace
+            service.metadata.name = Self.key.name
             service.metadata.labels[Self.proxyLabel] = Self.key.name
             service.metadata.annotations["metallb.io/loadBalancerIPs"] = FamilyList.text(addresses).nonEmpty
-            (service.spec.type, service.spec.ipFamilyPolicy) = (.loadBalancer, .preferDualStack)
+            service.spec.type = .loadBalancer
+            service.spec.ipFamilyPolicy = .preferDualStack
             service.spec.externalTrafficPolicy = .cluster
             service.spec.allocateLoadBalancerNodePorts = false
             // Nothing would enforce them.
@@ -34,7 +36,10 @@ struct IngressAddressService {
             let numbers = [self.settings.httpPort, self.settings.httpsPort].map { Int32($0) }
             guard service.spec.ports.map(\.port) != numbers else { return service }
             service.spec.ports = zip(["http", "https"], numbers).map { name, number in
-                CoreV1.ServicePort { ($0.name, $0.port) = (name, number) }
+                CoreV1.ServicePort {
+                    $0.name = name
+                    $0.port = number
+                }
             }
             return service
         }

@@ -103,14 +103,19 @@ enum IngressObjects {
         caches: Caches?
     ) async throws {
         let metadata = Self.metadata(name, namespace: PublishedTable.namespace)
-        let role = RBACV1.Role { ($0.metadata, $0.rules) = (metadata, rules) }
+        let role = RBACV1.Role {
+            $0.metadata = metadata
+            $0.rules = rules
+        }
         try await DefaultObjects.keep(role, client, cache: caches?.roles) { found in
             var right = found
             if found.metadata.annotations[DefaultObjects.autoupdate] != "false" { right.rules = rules }
             return right
         }
         let binding = RBACV1.RoleBinding {
-            ($0.metadata, $0.roleRef, $0.subjects) = (metadata, RBACV1.RoleRef(kind: "Role", name: name), subjects)
+            $0.metadata = metadata
+            $0.roleRef = RBACV1.RoleRef(kind: "Role", name: name)
+            $0.subjects = subjects
             $0.metadata.annotations[Self.choiceAnnotation] = "true"
         }
         try await DefaultObjects.keep(binding, client, cache: caches?.bindings) { found in
@@ -126,14 +131,18 @@ enum IngressObjects {
         async throws
     {
         let metadata = Self.metadata(Self.controllerRole, namespace: "")
-        let role = RBACV1.ClusterRole { ($0.metadata, $0.rules) = (metadata, IngressRoles.controller) }
+        let role = RBACV1.ClusterRole {
+            $0.metadata = metadata
+            $0.rules = IngressRoles.controller
+        }
         try await DefaultObjects.keep(role, client, cache: caches?.clusterRole) { found in
             var right = found
             if found.metadata.annotations[DefaultObjects.autoupdate] != "false" { right.rules = role.rules }
             return right
         }
         let binding = RBACV1.ClusterRoleBinding {
-            ($0.metadata, $0.subjects) = (metadata, [subject])
+            $0.metadata = metadata
+            $0.subjects = [subject]
             $0.roleRef = RBACV1.RoleRef(kind: "ClusterRole", name: Self.controllerRole)
         }
         try await DefaultObjects.keep(binding: binding, client, cache: caches?.clusterBindings)
@@ -141,7 +150,8 @@ enum IngressObjects {
 
     private static func metadata(_ name: String, namespace: String) -> MetaV1.ObjectMeta {
         MetaV1.ObjectMeta {
-            ($0.namespace, $0.name) = (namespace, name)
+            $0.namespace = namespace
+            $0.name = name
             $0.annotations = [DefaultObjects.autoupdate: "true"]
         }
     }

@@ -38,7 +38,8 @@ struct VolumesAddOn: AddOn {
     func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? {
         guard self.isEnabled else { return nil }
         let caches = try informers.map(StorageObjects.Caches.init)
-        let (account, rules) = (LocalVolumeControllers.account, LocalVolumeControllers.rules)
+        let account = LocalVolumeControllers.account
+        let rules = LocalVolumeControllers.rules
         let role = try ControllerRole(account: account, rules: rules, informers: informers)
         return {
             try await role.keep(controlPlane.ownClient)

@@ -14,7 +14,9 @@ internal import Linux
 ///     nonce (16) | chunks of 64 KiB, each with a ChaCha20-Poly1305 tag (16)
 enum AgeFile {
     private static let version = "age-encryption.org/v1"
-    private static let (chunkBytes, tagBytes, saltBytes) = (64 << 10, 16, 16)
+    private static let chunkBytes = 64 << 10
+    private static let tagBytes = 16
+    private static let saltBytes = 16
     /// The highest work factor that a file may ask for (1 GiB).
     private static let workFactorMax = 20
 
@@ -34,7 +36,9 @@ enum AgeFile {
         /// - Parameter workFactor: the scrypt work factor. The default (32 MiB) is lower than age's, because the
         ///   passphrase is a random key.
         init(_ file: Descriptor, passphrase: String, workFactor: Int = 15) throws {
-            let (fileKey, salt, nonce) = (SymmetricKey(size: .bits128), AgeFile.random(), AgeFile.random())
+            let fileKey = SymmetricKey(size: .bits128)
+            let salt = AgeFile.random()
+            let nonce = AgeFile.random()
             let key = try AgeFile.wrappingKey(passphrase, salt: salt, workFactor: workFactor)
             let sealed = try fileKey.withUnsafeBytes { try AgeFile.seal(Array($0), using: key, nonce: AgeFile.zeros) }
             let header = """
@@ -105,7 +109,8 @@ enum AgeFile {
                 guard let chunk = AgeFile.open(sealed, using: self.payload.key, nonce: nonce) else {
                     throw BootstrapError(.file, "its encrypted content was changed or truncated")
                 }
-                (self.plain, self.ahead) = (chunk[...], next.isEmpty ? nil : next)
+                self.plain = chunk[...]
+                self.ahead = next.isEmpty ? nil : next
             }
             let count = min(buffer.count, self.plain.count)
             self.plain.prefix(count).withUnsafeBytes { buffer.copyMemory(from: $0) }

@@ -16,10 +16,15 @@ internal import Store
 ///                    local nodes after `.nodes/NAME/`
 ///     SHA256SUMS     of all files but the snapshot, as sha256sum(1) writes it
 struct BackupFile {
-    static let (flagsName, sumsName, snapshotName) = ("node-flags", "SHA256SUMS", "store.db")
-    static let (membersName, volumeListName, partPrefix) = ("store-members", "volume-names", "volumes/")
+    static let flagsName = "node-flags"
+    static let sumsName = "SHA256SUMS"
+    static let snapshotName = "store.db"
+    static let membersName = "store-members"
+    static let volumeListName = "volume-names"
+    static let partPrefix = "volumes/"
     /// The directory and the file that an item consists of.
-    static let (dataName, recordName) = ("data", "record")
+    static let dataName = "data"
+    static let recordName = "record"
     private static let nodesName = ".nodes"
 
     let flags: [String: String]

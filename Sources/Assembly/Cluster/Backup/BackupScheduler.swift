@@ -7,7 +7,8 @@ internal import Logs
 /// The component that follows a `BackupSchedule`, and records its failures for `martlet status`.
 struct BackupScheduler: Sendable {
     /// The pause between two passes begins short, so that a restart shows its effect soon, and then doubles.
-    private static let (pauseSecondsMin, pauseSecondsMax): (Int64, Int64) = (5, 60)
+    private static let pauseSecondsMin: Int64 = 5
+    private static let pauseSecondsMax: Int64 = 60
     /// The exit status with which timeout(1) says that the time was up.
     private static let timedOutStatus: Int32 = 124
     /// The backups' directory may be a share that hangs.
@@ -27,7 +28,8 @@ struct BackupScheduler: Sendable {
     /// Follows a node's schedule as one of its components, until cancelled. Returns at once if it has none.
     static func run(_ options: ClusterOptions, under supervisor: Supervisor, logger: Logger) async throws {
         guard let schedule = options.backupSchedule else { return }
-        let (clock, logger) = (CoalescingClock.system, logger.of("backup"))
+        let clock = CoalescingClock.system
+        let logger = logger.of("backup")
         let backups = BackupScheduler(schedule: schedule, options: options, clock: clock, logger: logger)
         try await supervisor.run("backup", logger: logger, backups.run)
     }
@@ -51,7 +53,7 @@ struct BackupScheduler: Sendable {
             self.report(nil, as: .backupFailed)
         } catch {
             try Task.checkCancellation()
-            self.logger.failed(to: "make the scheduled backup", cause: error, level: .error, patience: .zero)
+            self.logger.failed(to: "make the scheduled backup", cause: error, level: .error, logAfter: .zero)
             let cause = "\(error)"
             let step =
                 cause.contains("(errno \(ErrorNumber.noSpace))")
@@ -66,7 +68,7 @@ struct BackupScheduler: Sendable {
             self.report(nil, as: .backupCommandFailed)
         } catch {
             try Task.checkCancellation()
-            self.logger.failed(to: "run --backup-command", cause: error, level: .error, patience: .zero)
+            self.logger.failed(to: "run --backup-command", cause: error, level: .error, logAfter: .zero)
             let what = "--backup-command fails, so the newest backup is only in \(self.schedule.directory)"
             let remedy = "mend the command or its destination; Martlet tries again every minute"
             self.report(
@@ -79,7 +81,8 @@ struct BackupScheduler: Sendable {
     /// Replaces the finding of one kind. The others stay, since their next attempt may take hours.
     private func report(_ finding: Finding?, as kind: Finding.Kind) {
         let record = FindingRecord(ClusterLayout(self.options), .backup)
-        let (own, other) = ([finding].compactMap(\.self), record.findings.filter { $0.kind != kind })
+        let own = [finding].compactMap(\.self)
+        let other = record.findings.filter { $0.kind != kind }
         record.write(kind == .backupFailed ? own + other : other + own)
     }
 
@@ -116,7 +119,8 @@ struct BackupScheduler: Sendable {
     /// Throws if the directory is no longer on the file system that it was on. The backups would otherwise go to the
     /// disk below, which is often the one that they are to insure against.
     private func checkDiskIsMounted() throws {
-        let (directory, table) = (self.schedule.directory, try LinuxSystemCalls().mountTable())
+        let directory = self.schedule.directory
+        let table = try LinuxSystemCalls().mountTable()
         let record = CheckedFile(path: "\(ClusterLayout(self.options).lastBackup.path).disk")
         let lines = record.lines
         let former = lines.first == directory ? lines.dropFirst().first : nil

@@ -119,7 +119,8 @@ struct BackupWriter {
         }
         guard !items.isEmpty else { return [] }
         // All numbers have the same number of digits, so that the parts' names sort in order.
-        var (number, part) = (100_000_000, [UInt8]())
+        var number = 100_000_000
+        var part = [UInt8]()
         func flush() throws {
             try add("\(BackupFile.partPrefix)\(number)", part)
             number += 1
@@ -129,7 +130,8 @@ struct BackupWriter {
             if part.count + bytes.count > Self.partBytes { try flush() }
             part += bytes
         }
-        var (names, warnings) = ("", [String]())
+        var names = ""
+        var warnings = [String]()
         for (id, path, name) in items {
             // The driver deletes the record first, so the data were whole if it is there after them.
             guard let remarks = try packer.add("\(path)/\(BackupFile.dataName)", as: "\(name)/\(BackupFile.dataName)"),

@@ -28,7 +28,8 @@ extension ClusterOptions {
             return NodeStatus.Record(time: seconds, path: "\(schedule.directory)/\(name)", keyFile: keyFile)
         }
         let series = BackupSeries(self, directory: schedule.directory)
-        let (entries, files) = (series.entries, series.files)
+        let entries = series.entries
+        let files = series.files
         let scheduled = entries.last.map { record(seconds: $0.seconds, name: $0.name) }
         let known = [noted, scheduled].compactMap(\.self).filter { $0.isGone != true }
         // A file's name proves nothing, but it is all there is if the store and the note are lost.

@@ -30,7 +30,8 @@ package struct ManualBackup {
     /// - Throws: `BootstrapError` if the control plane is not running, or if the path holds something else.
     package func run(_ options: ClusterOptions) async throws {
         if let cluster = LocalCluster(options) { return try await self.run(on: cluster.servingControlPlane()) }
-        let (store, nodes) = (try self.store(of: options), try self.nodes(with: options))
+        let store = try self.store(of: options)
+        let nodes = try self.nodes(with: options)
         let key = try self.keyFile.map(BackupKey.init)
         let (path, seconds) = try self.destination(node: options.nodeName, isEncrypted: key != nil)
         let series = self.retention == nil ? nil : BackupSeries(options, directory: self.path)

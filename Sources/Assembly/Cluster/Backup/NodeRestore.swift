@@ -28,7 +28,8 @@ package struct NodeRestore {
     /// The backup of a worker only brings its volumes back.
     /// - Throws: `BootstrapError` if the archive is unusable, contradicts the settings, or the store has a quorum.
     package func run(_ configuration: ClusterConfiguration) async throws {
-        let (console, logger) = (Console(), self.logger)
+        let console = Console()
+        let logger = self.logger
         if try BackupFile.isOfWorker(self.path, key: self.keyFile.map(BackupKey.init)) {
             return try await WorkerRestore(
                 path: self.path,
@@ -185,7 +186,8 @@ package struct NodeRestore {
         guard archive.keys.isOfCluster(in: pki) else {
             return ["Warning: the backup is of another cluster than this one."]
         }
-        let (before, after) = (installed.sharedFlags, restored.sharedFlags)
+        let before = installed.sharedFlags
+        let after = restored.sharedFlags
         var lines = Set(before.keys).union(after.keys).sorted().filter { before[$0] != after[$0] }.map {
             "The flag \($0) changes from \(before[$0] ?? "its default") to \(after[$0] ?? "its default")."
         }
@@ -270,13 +272,15 @@ package struct NodeRestore {
         where configuration.fileOrigin(of: flag) == nil || ClusterConfiguration.isNeeded(flag, in: .worker) {
             flags[flag] = value
         }
-        let (endpoint, vip) = ("--control-plane-endpoint", "--control-plane-vip")
+        let endpoint = "--control-plane-endpoint"
+        let vip = "--control-plane-vip"
         let hasMoved = configuration.isAsked(endpoint) || configuration.isAsked(vip)
         // The backups of a trial must not go where those of the real cluster go.
         if own.backupSchedule == nil, !hasMoved {
             flags.merge(backup.filter { $0.key.hasPrefix("--backup-") }) { own, _ in own }
         }
-        (flags["--has-store"], flags["--kubeadm-cluster"]) = ("true", nil)
+        flags["--has-store"] = "true"
+        flags["--kubeadm-cluster"] = nil
         // The node's address is of the backup's IP family, which may not be this machine's first.
         let isKept = configuration.isAsked("--node-ip") || own.families == former.families
         let address = isKept ? configuration.flags["--node-ip"] : nil
@@ -289,7 +293,8 @@ package struct NodeRestore {
                 configuration.isAsked(endpoint)
                 ? own.flags[endpoint] : flags[vip].map { "\($0.asURLHost):\(node.securePort)" }
         } else if former.role == .single {
-            (flags["--role"], flags["--node-ip"]) = (NodeRole.single.rawValue, address)
+            flags["--role"] = NodeRole.single.rawValue
+            flags["--node-ip"] = address
         } else if former.endpoint == former.ownEndpoint {
             flags[endpoint] = node.ownEndpoint.description
         }

@@ -27,10 +27,12 @@ struct RivalSearch {
         )
         let (place, advice): (String, String)
         if let address = await watcher {
-            (place, advice) = (address, QuorumRecovery.joiningAdvice)
+            place = address
+            advice = QuorumRecovery.joiningAdvice
         } else if isServed, let endpoint = self.options.endpoint {
             let trial = "To try the backup beside it, give this machine's address as --control-plane-endpoint"
-            (place, advice) = ("\(endpoint)", self.installed?.isWorker == false ? QuorumRecovery.joiningAdvice : trial)
+            place = "\(endpoint)"
+            advice = self.installed?.isWorker == false ? QuorumRecovery.joiningAdvice : trial
         } else {
             return
         }

@@ -6,7 +6,8 @@ extension SharedKeys {
     /// its keys already, and so may not have noticed that a file is damaged.
     func fault() async -> String? {
         for name in ClusterAuthority.allCases.map(\.rawValue) {
-            let (certificate, key) = (self.files["\(name).crt"] ?? "", self.files["\(name).key"] ?? "")
+            let certificate = self.files["\(name).crt"] ?? ""
+            let key = self.files["\(name).key"] ?? ""
             do {
                 _ = try CertificateAuthority(certificatePEM: certificate, privateKeyPEM: key)
             } catch {

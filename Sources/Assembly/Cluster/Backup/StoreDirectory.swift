@@ -8,7 +8,9 @@ internal import Store
 /// Its entries are moved one by one, because the directory itself may be a mount point. The file `identity` marks the
 /// directory as a store, so it is moved out first and moved in last.
 struct StoreDirectory {
-    private static let (identity, asidePrefix, stagingName) = ("identity", "replaced-", "restoring")
+    private static let identity = "identity"
+    private static let asidePrefix = "replaced-"
+    private static let stagingName = "restoring"
 
     let path: String
     private let record: StoreRecord

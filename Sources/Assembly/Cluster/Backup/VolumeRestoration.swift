@@ -17,7 +17,8 @@ struct VolumeRestoration {
     ///   - replaces: true to take those too that the node has.
     init(from file: BackupFile, of node: String, into root: String, replaces: Bool) throws {
         let directory = VolumeDirectory(root: root)
-        let (saved, own) = (file.volumes(of: node), Set(try directory.items()))
+        let saved = file.volumes(of: node)
+        let own = Set(try directory.items())
         self.unpacked = saved.filter { replaces || !own.contains($0) }
         self.present = saved.filter(own.contains)
         self.file = file

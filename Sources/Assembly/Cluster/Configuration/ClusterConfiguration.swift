@@ -39,7 +39,8 @@ package struct ClusterConfiguration: Sendable {
         }
         let directory = given.flags["--data-dir"] ?? named ?? SettingsFile.dataDirectory
         let saved = SavedFlags(dataDirectory: directory)
-        var (before, applied) = (saved.flagsOrThoseOfLastStart, saved.appliedFile)
+        var before = saved.flagsOrThoseOfLastStart
+        var applied = saved.appliedFile
         let state = given.flags["--state-dir"] ?? before["--state-dir"] ?? SettingsFile.stateDirectory
         // A second cluster, such as that of a test, must not get the first one's external etcd or backup directory.
         let isFirst = [ClusterOptions.defaultStateDirectory, SettingsFile.stateDirectory].contains(state)
@@ -47,7 +48,8 @@ package struct ClusterConfiguration: Sendable {
         self.filePath = given.filePath ?? formerPath ?? (isFirst ? SettingsFile.defaultPath : nil)
         self.file = try self.filePath.map(SettingsFile.init(path:)) ?? SettingsFile()
         self.savedRole = NodeRole(flags: before)
-        (self.commandLine, self.saved) = (given, saved)
+        self.commandLine = given
+        self.saved = saved
         before["--worker"] = nil
         // An endpoint that was derived from the node's address and port follows when those change.
         if self.savedRole == .controlPlane, before["--control-plane-endpoint"] == Self.derivedEndpoint(before) {

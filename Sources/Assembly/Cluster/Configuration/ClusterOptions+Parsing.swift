@@ -59,7 +59,8 @@ extension ClusterOptions {
         }
         guard self.role == .single else { return }
         let isRouted = ![.auto, .external].contains(self.networkBackend) && self.localNodes == nil
-        let (timing, usual) = (self.localNodes == nil ? self.storeTiming : .cluster, StoreTiming.cluster)
+        let timing = self.localNodes == nil ? self.storeTiming : .cluster
+        let usual = StoreTiming.cluster
         let unused = [
             ("--control-plane-endpoint", self.endpoint != nil), ("--control-plane-vip", self.virtualIP != nil),
             ("--network-backend", isRouted),

@@ -45,7 +45,8 @@ package struct NodeProxies {
 
     /// The lines that tell at a start which proxies are used. They contain no credentials.
     var summary: [String] {
-        let (settings, given) = (self.settings, ProxySettings(environment: CurrentProcess.environment(_:)))
+        let settings = self.settings
+        let given = ProxySettings(environment: CurrentProcess.environment(_:))
         let exempt = settings.variables["NO_PROXY"]?.nonEmpty.map { " and \($0)" } ?? ""
         return [("HTTPS", "HTTPS_PROXY"), ("HTTP", "HTTP_PROXY")].compactMap { scheme, name in
             let file = self.ofService[name] == nil ? self.file : self.serviceFile ?? self.file

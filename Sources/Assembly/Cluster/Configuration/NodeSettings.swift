@@ -85,7 +85,8 @@ package struct NodeSettings {
     package func unset(_ keys: [String]) throws {
         try HostRequirements.check()
         let saved = SavedFlags(dataDirectory: self.dataDirectory)
-        var (flags, applied) = (saved.flagsOrThoseOfLastStart, saved.appliedFile)
+        var flags = saved.flagsOrThoseOfLastStart
+        var applied = saved.appliedFile
         let reference = try SettingsReference()
         let named = try keys.filter { $0 != "config" }.flatMap(reference.entries).map(\.setting)
             .filter { flags[$0.flag] != nil && !["--role", "--data-dir"].contains($0.flag) }
@@ -96,7 +97,8 @@ package struct NodeSettings {
                 throw BootstrapError(.badOption, "the node cannot do without \(setting.path); nothing was changed")
             }
             // No file has this value, so that the next start counts the setting as changed.
-            (flags[setting.flag], applied[setting.flag]) = (nil, "(unset)")
+            flags[setting.flag] = nil
+            applied[setting.flag] = "(unset)"
             forgotten.append(setting.path)
         }
         guard !forgotten.isEmpty else {

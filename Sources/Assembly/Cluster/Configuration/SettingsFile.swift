@@ -8,7 +8,8 @@ internal import Linux
 package struct SettingsFile: Sendable {
     /// The path of the configuration file that is read unless `--config` names another.
     package static let defaultPath = "/etc/martlet/config.yaml"
-    static let (apiVersion, kind) = ("martlet.io/v1", "ClusterConfiguration")
+    static let apiVersion = "martlet.io/v1"
+    static let kind = "ClusterConfiguration"
     private static let bytesMax = 1 << 20
 
     /// The data directory of the machine's own cluster, for commands that are not told of another.
@@ -73,7 +74,8 @@ package struct SettingsFile: Sendable {
             let head = "`apiVersion: \(Self.apiVersion)` and `kind: \(Self.kind)`"
             throw BootstrapError(.badOption, "it must be one YAML document that begins with \(head)")
         }
-        (object["apiVersion"], object["kind"]) = (nil, nil)
+        object["apiVersion"] = nil
+        object["kind"] = nil
         var reader = Reader(directory: Files.parent(file))
         for member in object.members { try reader.read(member.value, at: member.key) }
         let known = Array(Reader.sections) + Setting.all.map(\.path)
@@ -81,8 +83,14 @@ package struct SettingsFile: Sendable {
             "\(path.prefix(200)) is not a key that Martlet supports\(Setting.hint(path, among: known))"
         }
         guard problems.isEmpty else { throw BootstrapError(.badOption, problems.joined(separator: "\n")) }
-        for flag in reader.cleared { (self.flags[flag], self.origins[flag]) = (nil, nil) }
-        for (flag, value) in reader.flags { (self.flags[flag], self.origins[flag]) = (value, file) }
+        for flag in reader.cleared {
+            self.flags[flag] = nil
+            self.origins[flag] = nil
+        }
+        for (flag, value) in reader.flags {
+            self.flags[flag] = value
+            self.origins[flag] = file
+        }
     }
 }
 

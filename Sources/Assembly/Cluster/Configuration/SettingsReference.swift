@@ -117,7 +117,8 @@ package struct SettingsReference {
         properties["kind"] = ["const": .string(SettingsFile.kind)]
         root["$schema"] = "http://json-schema.org/draft-07/schema#"
         root["title"] = .string(SettingsFile.kind)
-        (root["required"], root["properties"]) = (["apiVersion", "kind"], .object(properties))
+        root["required"] = ["apiVersion", "kind"]
+        root["properties"] = .object(properties)
         return .object(root)
     }
 

@@ -81,7 +81,10 @@ struct NodeQuestions: Sendable {
             }
             let sandboxes = try await client.call(CRI.RuntimeService.listPodSandbox, list).items
             guard let id = sandboxes.first(where: { $0.state == .sandboxReady })?.id else { return nil }
-            let request = CRI.PodSandboxStatusRequest { ($0.podSandboxId, $0.verbose) = (id, true) }
+            let request = CRI.PodSandboxStatusRequest {
+                $0.podSandboxId = id
+                $0.verbose = true
+            }
             let answer = try await client.call(CRI.RuntimeService.podSandboxStatus, request)
             let info = try YAMLReader.value(Array((answer.info["info"] ?? "{}").utf8))
             let namespaces = info["runtimeSpec"]?["linux"]?["namespaces"]?.array ?? []

@@ -13,6 +13,7 @@ struct FileStamp: Codable, Hashable, Sendable {
         let status = try FileStatus(of: file)
         guard status.kind == .file else { throw BootstrapError(.file, "\(path) is not a regular file") }
         self.inode = Files.identity(of: file)?.inode
-        (self.sizeBytes, self.modifiedSeconds) = (status.size, status.modifiedSeconds)
+        self.sizeBytes = status.size
+        self.modifiedSeconds = status.modifiedSeconds
     }
 }

@@ -7,7 +7,10 @@ package struct HostFirewall: Sendable {
     private let survey: FirewallSurvey
     private let options: ClusterOptions
 
-    init(_ survey: FirewallSurvey, options: ClusterOptions) { (self.survey, self.options) = (survey, options) }
+    init(_ survey: FirewallSurvey, options: ClusterOptions) {
+        self.survey = survey
+        self.options = options
+    }
 
     /// Reads the firewalls from the kernel, without starting a process. It needs root, but no running cluster.
     package static func examine(_ options: ClusterOptions) throws -> HostFirewall {

@@ -20,9 +20,8 @@ extension ClusterFlags {
             podRange: podRanges[0],
             serviceRange: serviceRanges[0]
         )
-        (options.secondPodRange, options.secondServiceRange) = (
-            podRanges.dropFirst().first, serviceRanges.dropFirst().first
-        )
+        options.secondPodRange = podRanges.dropFirst().first
+        options.secondServiceRange = serviceRanges.dropFirst().first
         for address in given ?? [] {
             guard address.isGlobalUnicast else {
                 let remedy = "leave the flag out, which also works on a machine without a network"
@@ -36,8 +35,10 @@ extension ClusterFlags {
                 )
             }
         }
-        let (primary, second) = (given?.first { $0.family == families[0] }, given?.first { $0.family != families[0] })
-        (options.isNodeAddressFixed, options.isSecondNodeAddressFixed) = (primary != nil, second != nil)
+        let primary = given?.first { $0.family == families[0] }
+        let second = given?.first { $0.family != families[0] }
+        options.isNodeAddressFixed = primary != nil
+        options.isSecondNodeAddressFixed = second != nil
         // A machine without a network is reached at the gateway of its pods.
         let address = primary ?? NodeAddress.detect(families[0], outside: options.nodePodRanges)
         options.nodeAddress = address?.description ?? options.podGateway
@@ -55,7 +56,8 @@ extension ClusterFlags {
 
     private static func check(podRanges: [CIDR], serviceRanges: [CIDR]) throws {
         guard podRanges.map(\.family) == serviceRanges.map(\.family) else {
-            let (pods, services) = (FamilyList.text(podRanges), FamilyList.text(serviceRanges))
+            let pods = FamilyList.text(podRanges)
+            let services = FamilyList.text(serviceRanges)
             throw BootstrapError(
                 .badOption,
                 "--pod-cidr \(pods) and --service-cidr \(services) must have the same IP families in the same order"
@@ -70,7 +72,8 @@ extension ClusterFlags {
             throw BootstrapError(.badOption, "--pod-cidr \(range) is not a CIDR of at least 8 addresses and /8 at most")
         }
         for range in serviceRanges where !(4...20).contains(range.hostBits) {
-            let (small, large) = (range.family.bits - 4, range.family.bits - 20)
+            let small = range.family.bits - 4
+            let large = range.family.bits - 20
             throw BootstrapError(.badOption, "--service-cidr \(range) is not a CIDR of /\(large) to /\(small)")
         }
     }

@@ -50,7 +50,8 @@ struct EvictionFlags: ParsableArguments {
             flag: "--eviction-pressure-transition-period"
         )
         configuration.evictionMaxPodGraceSeconds = self.evictionMaxPodGracePeriod
-        let (high, low) = (self.imageGcHighThreshold ?? 85, self.imageGcLowThreshold ?? 80)
+        let high = self.imageGcHighThreshold ?? 85
+        let low = self.imageGcLowThreshold ?? 80
         // Given percentages are of the whole disk. Images must also go before pods do, at thresholds that were given.
         let hasDiskThreshold = ((self.evictionHard ?? "") + self.evictionSoft).contains("fs.available")
         if hasDiskThreshold || (self.imageGcHighThreshold ?? self.imageGcLowThreshold) != nil {

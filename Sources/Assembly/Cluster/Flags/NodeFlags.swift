@@ -93,7 +93,8 @@ struct RuntimeFlags: ParsableArguments {
         }
         options.imageSharing = sharing
         if let program = self.ociRuntime { try Self.check(ociRuntime: program) }
-        (options.ociRuntime, options.foreignShimPath) = (self.ociRuntime, self.runtimeShim)
+        options.ociRuntime = self.ociRuntime
+        options.foreignShimPath = self.runtimeShim
         guard let endpoint = self.containerRuntimeEndpoint else { return }
         let path = String(endpoint.trimmingPrefix("unix://"))
         guard path.hasPrefix("/") else {

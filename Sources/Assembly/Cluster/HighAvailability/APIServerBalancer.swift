@@ -81,7 +81,8 @@ final class APIServerBalancer: Sendable {
             clients = clients.filter { all.contains($0.key) }
             for server in all where clients[server] == nil {
                 // Health checks need no TLS verification: they only pick the route, and clients verify the server.
-                let (endpoint, tls) = (HTTPEndpoint.tcp(host: server.host, port: server.port), Self.unverified)
+                let endpoint = HTTPEndpoint.tcp(host: server.host, port: server.port)
+                let tls = Self.unverified
                 clients[server] = try HTTPClient(endpoint: endpoint, tls: tls, logger: self.logger)
             }
             for server in used where await Self.firstHealthy(clients.filter { $0.key == server }) == nil {

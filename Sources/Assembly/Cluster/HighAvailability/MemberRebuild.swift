@@ -13,7 +13,7 @@ struct MemberRebuild: Sendable {
     /// The least time between two rebuilds. Each sets a store aside, and a failing disk would fill up with those.
     private static let pauseSeconds: Int64 = 3600
     /// The time that the others get to elect a leader, as they must if all have just been started.
-    private static let patience = Duration.seconds(15)
+    private static let timeout = Duration.seconds(15)
 
     let identity: ClusterIdentity
     let clock: any WallClock
@@ -53,7 +53,7 @@ struct MemberRebuild: Sendable {
     func run(because cause: String) async throws -> Bool {
         guard self.isAllowed else { return false }
         let membership = try StoreMembership(self.identity.options, logger: self.logger)
-        let deadline = self.clock.steady() + Self.patience
+        let deadline = self.clock.steady() + Self.timeout
         while self.clock.steady() < deadline {
             let sponsor = self.sponsor(among: await self.surveyOthers())
             if let url = membership.others.first(where: { $0.name == sponsor?.name })?.url {

@@ -32,7 +32,8 @@ package struct QuorumRecovery {
         guard !options.isWorker else {
             throw BootstrapError(.badOption, "this machine is a worker: run this on a control plane")
         }
-        let (layout, console) = (ClusterLayout(options), Console())
+        let layout = ClusterLayout(options)
+        let console = Console()
         let logger = self.logger
         let membership = try StoreMembership(options, logger: logger)
         let others = membership.others

@@ -15,7 +15,10 @@ struct VirtualIPHolder {
     private var held: FloatingAddress?
     private var passes = 0
 
-    init(address: IPAddress, nodeAddress: String) { (self.address, self.nodeAddress) = (address, nodeAddress) }
+    init(address: IPAddress, nodeAddress: String) {
+        self.address = address
+        self.nodeAddress = nodeAddress
+    }
 
     /// The reason why an address cannot move between this machine and its neighbours; nil if it can.
     static func problem(of address: IPAddress) async -> String? {
@@ -34,7 +37,7 @@ struct VirtualIPHolder {
                 try (await isLeader() ? DeputyTask.holdVirtualIP : .releaseVirtualIP).run()
                 logger.succeeded(to: "hold the virtual IP")
             } catch {
-                logger.failed(to: "hold the virtual IP", cause: error, level: .error, patience: .zero)
+                logger.failed(to: "hold the virtual IP", cause: error, level: .error, logAfter: .zero)
             }
         } while (try? await clock.tick(every: Self.interval)) != nil
         _ = try? DeputyTask.releaseVirtualIP.run()
@@ -48,13 +51,15 @@ struct VirtualIPHolder {
         try floating.hold(seconds: Self.lifetimeSeconds)
         // It is announced often while the former holder may still answer ARP, and later every ten seconds.
         if self.passes < 16 || self.passes.isMultiple(of: 40) { try? floating.announce() }
-        (self.held, self.passes) = (floating, self.passes + 1)
+        self.passes = self.passes + 1
+        self.held = floating
     }
 
     /// Gives the address up, if it is held.
     mutating func release() {
         try? self.held?.release()
-        (self.held, self.passes) = (nil, 0)
+        self.held = nil
+        self.passes = 0
     }
 
     private func floating() throws -> FloatingAddress {

@@ -107,7 +107,8 @@ struct HostPaths: Sendable {
         try self.record.makeDirectory(self.logs.links)
         guard !self.hasLogs else { return }
         for name in pods {
-            let (source, target) = ("\(former)/\(name)", "\(self.logs.pods)/\(name)")
+            let source = "\(former)/\(name)"
+            let target = "\(self.logs.pods)/\(name)"
             try SharedPodLogs.mark(source)
             guard (try? Files.rename(source, to: target)) == nil else { continue }
             try await Program(path: "/bin/cp").run(["-aT", source, target])
@@ -121,7 +122,8 @@ struct HostPaths: Sendable {
     /// containers that have mounted it, and a later `ip netns add` does not cover them with copies.
     func takeNetworkNamespaces() throws {
         guard self.options.externalRuntime == nil else { return }
-        let (path, system) = (self.networkNamespaces, LinuxSystemCalls())
+        let path = self.networkNamespaces
+        let system = LinuxSystemCalls()
         try self.record.makeDirectory(path)
         if self.mounts(at: path).isEmpty {
             try self.record.add(.mount, path)

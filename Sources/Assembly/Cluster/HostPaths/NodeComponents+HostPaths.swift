@@ -39,7 +39,8 @@ extension NodeComponents {
     /// Takes the built-in pod network down if it has been switched off since the last start. Its pods are stopped, so
     /// that they start again on the CNI provider's network.
     func handOverPodNetwork() async throws {
-        let (options, paths) = (self.options, self.options.hostPaths)
+        let options = self.options
+        let paths = self.options.hostPaths
         guard options.hasExternalNetwork,
             try paths?.hasNetworkConfiguration == true || HostLinks().links[options.bridgeName] != nil
         else { return }

@@ -82,7 +82,8 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
         let certificate: String?
         let key: String?
         do {
-            (certificate, key) = (try Self.readPEM("\(path).crt"), try Self.readPEM("\(path).key"))
+            certificate = try Self.readPEM("\(path).crt")
+            key = try Self.readPEM("\(path).key")
             // A remaining file must match the one to be restored: the operator may be halfway through replacing both.
             _ = try CertificateAuthority(
                 certificatePEM: certificate ?? authority.certificatePEM,

@@ -23,7 +23,8 @@ extension ClusterIdentity {
 
     /// Writes the administrator's kubeconfig, unless it is up to date.
     package func writeKubeconfig() throws {
-        let (bundle, pair) = (self.authority.certificatePEM, self.certificate(.administrator).pair)
+        let bundle = self.authority.certificatePEM
+        let pair = self.certificate(.administrator).pair
         guard Deputy.current == nil else {
             try DeputyTask.saveKubeconfig.run(with: [bundle, pair.certificatePEM, pair.privateKeyPEM])
             return

@@ -28,7 +28,8 @@ package enum EncryptionKeys {
     static func checkChange(in layout: ClusterLayout, to userPath: String?, for store: any KeyValueStore) async throws {
         let record = SavedLines(path: "\(layout.encryption).replaced")
         guard record.lines.first != userPath else { return }
-        let (former, active) = (record.lines.first ?? layout.encryption, userPath ?? layout.encryption)
+        let former = record.lines.first ?? layout.encryption
+        let active = userPath ?? layout.encryption
         let known = try Self.names(in: active)
         let unreadable = try await EncryptionFile.firstSealed(in: store) { sealed in
             // The cluster's own file is only for Secrets.

@@ -66,7 +66,8 @@ package struct KeyRotation: Sendable {
     /// Adds a key for secrets that only decrypts, and then makes it the primary one; returns the new keys' names.
     func rotateEncryptionKey() async throws -> [String] {
         var keys = try await self.settledKeys()
-        let (yaml, secret) = (keys.files[SharedKeys.encryptionName] ?? "", EncryptionKeys.secret())
+        let yaml = keys.files[SharedKeys.encryptionName] ?? ""
+        let secret = EncryptionKeys.secret()
         var names: [String] = []
         for isPrimary in [false, true] {
             let rotated = try EncryptionFile.rotated(yaml, isPrimary: isPrimary) { secret }
@@ -94,7 +95,8 @@ package struct KeyRotation: Sendable {
         }
         report(stage)
         let patch: JSONValue = ["metadata": ["annotations": .object(JSONObject(byKey: [subject.annotation: .null]))]]
-        let (key, bytes) = (Self.configMap, patch.encoded)
+        let key = Self.configMap
+        let bytes = patch.encoded
         try await self.repeating(otherwise: "the next run of this command will report this stage again") {
             try await self.withClient { client in
                 _ = try await client.patch(
@@ -132,14 +134,16 @@ package struct KeyRotation: Sendable {
         }
         if let next = files.removeValue(forKey: "\(name)-next.crt") {
             files["\(name).key"] = files.removeValue(forKey: "\(name)-next.key")
-            (files["\(name).crt"], files["\(name)-previous.crt"]) = (next + signer, signer)
+            files["\(name).crt"] = next + signer
+            files["\(name)-previous.crt"] = signer
             return .sign
         }
         guard bundle.count == 1 else {
             throw BootstrapError(.badOption, "\(name).crt is a bundle of your own: only its issuer can replace that CA")
         }
         let next = try authority.makeSuccessor(now: now)
-        (files["\(name)-next.crt"], files["\(name)-next.key"]) = (next.certificatePEM, next.privateKeyPEM)
+        files["\(name)-next.crt"] = next.certificatePEM
+        files["\(name)-next.key"] = next.privateKeyPEM
         files["\(name).crt"] = signer + next.certificatePEM
         return .trust
     }
@@ -192,7 +196,8 @@ package struct KeyRotation: Sendable {
         // The current key is used, because control planes get a new store CA key only by decrypting this ConfigMap.
         let key = CertificateKey(derivedFrom: current.files["etcd/ca.key"] ?? "")
         var wanted = CoreV1.ConfigMap()
-        (wanted.metadata.namespace, wanted.metadata.name) = (Self.configMap.namespace, Self.configMap.name)
+        wanted.metadata.namespace = Self.configMap.namespace
+        wanted.metadata.name = Self.configMap.name
         wanted.metadata.annotations = annotations
         wanted.binaryData = try keys.sealed(with: key)
         try await self.withClient { [wanted, generation = keys.generation] client in
@@ -239,7 +244,8 @@ package struct KeyRotation: Sendable {
     private func repeating<Value>(otherwise consequence: String, _ body: () async throws -> Value) async throws -> Value
     {
         let clock = SystemWallClock()
-        let (start, deadline) = (clock.steady(), clock.steady() + Self.timeout)
+        let start = clock.steady()
+        let deadline = clock.steady() + Self.timeout
         var hasExplained = false
         while true {
             do {

@@ -39,7 +39,8 @@ package struct NodeCertificates {
             guard let pem = Files.line("\(ClusterLayout(self.options).pki)/\(file)"),
                 let certificate = try? X509Certificate(pem: pem)
             else { return nil }
-            let (start, end) = (certificate.notBefore.secondsSinceEpoch, certificate.notAfter.secondsSinceEpoch)
+            let start = certificate.notBefore.secondsSinceEpoch
+            let end = certificate.notAfter.secondsSinceEpoch
             return .init(name: name, isAuthority: !own.contains(name), notBefore: start, notAfter: end)
         }
     }

@@ -14,7 +14,8 @@ struct SharedKeys: Hashable, Sendable {
         ClusterAuthority.allCases.flatMap { ["\($0.rawValue).crt", "\($0.rawValue).key"] }
         + ["sa.key", Self.encryptionName]
     /// The files whose keys verify the tokens of service accounts beside `sa.key`, while that is rotated.
-    static let (nextAccountKeyName, previousAccountKeyName) = ("sa-next.key", "sa-previous.pub")
+    static let nextAccountKeyName = "sa-next.key"
+    static let previousAccountKeyName = "sa-previous.pub"
     /// The names of all shared files. The generation comes last, so that it is written after all the others.
     static let names: [String] = {
         let authorities = [ClusterAuthority.cluster, .store].map(\.rawValue)

@@ -30,7 +30,10 @@ struct UserAccess: Sendable {
         guard Self.validitySeconds.contains(seconds) else {
             throw BootstrapError(.badOption, "--validity \(validity ?? "") is not a duration from 10m to 8760h")
         }
-        (self.name, self.role, self.namespace, self.seconds) = (name, role, namespace, seconds)
+        self.name = name
+        self.role = role
+        self.namespace = namespace
+        self.seconds = seconds
     }
 
     /// Returns one line for each role that this command has ever given the user, with the way to take it back.
@@ -55,7 +58,8 @@ struct UserAccess: Sendable {
         let pem = try CertificateRequest.make(.init(commonName: self.name, usages: [.client]), privateKeyPEM: key)
         var request = try await client.create(
             CertificatesV1.CertificateSigningRequest {
-                ($0.metadata.generateName, $0.spec.request) = ("user-", Array(pem.utf8))
+                $0.metadata.generateName = "user-"
+                $0.spec.request = Array(pem.utf8)
                 $0.spec.signerName = "kubernetes.io/kube-apiserver-client"
                 $0.spec.usages = [.digitalSignature, .clientAuth]
                 $0.spec.expirationSeconds = Int32(self.seconds)
@@ -63,7 +67,9 @@ struct UserAccess: Sendable {
         )
         request.status.conditions = [
             CertificatesV1.CertificateSigningRequestCondition {
-                ($0.type, $0.status, $0.reason) = (.approved, .true, "MartletKubeconfig")
+                $0.type = .approved
+                $0.status = .true
+                $0.reason = "MartletKubeconfig"
             }
         ]
         request = try await client.update(request, subresource: "approval")
@@ -81,7 +87,10 @@ struct UserAccess: Sendable {
     private func bindingName(_ role: String) -> String { "martlet:user:\(self.name):\(role)" }
 
     private func bind(_ role: String, _ client: KubernetesClient) async throws {
-        let metadata = MetaV1.ObjectMeta { ($0.namespace, $0.name) = (self.namespace ?? "", self.bindingName(role)) }
+        let metadata = MetaV1.ObjectMeta {
+            $0.namespace = self.namespace ?? ""
+            $0.name = self.bindingName(role)
+        }
         let reference = RBACV1.RoleRef(kind: "ClusterRole", name: role)
         let subjects = [RBACV1.Subject(kind: "User", name: self.name)]
         do {
@@ -90,12 +99,18 @@ struct UserAccess: Sendable {
             if self.namespace == nil {
                 try await client.create(
                     RBACV1.ClusterRoleBinding {
-                        ($0.metadata, $0.roleRef, $0.subjects) = (metadata, reference, subjects)
+                        $0.metadata = metadata
+                        $0.roleRef = reference
+                        $0.subjects = subjects
                     }
                 )
             } else {
                 try await client.create(
-                    RBACV1.RoleBinding { ($0.metadata, $0.roleRef, $0.subjects) = (metadata, reference, subjects) }
+                    RBACV1.RoleBinding {
+                        $0.metadata = metadata
+                        $0.roleRef = reference
+                        $0.subjects = subjects
+                    }
                 )
             }
         } catch let error as StatusError where error.isAlreadyExists {

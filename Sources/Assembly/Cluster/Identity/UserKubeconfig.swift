@@ -73,7 +73,8 @@ struct UserKubeconfig: Equatable, Sendable {
     /// Adds the administrator's credentials as the context, or renews them.
     /// - Returns: a sentence that tells the user how to reach the cluster.
     func add(_ options: ClusterOptions) throws -> String {
-        let (layout, admin) = (ClusterLayout(options), try Kubeconfig(path: options.kubeconfigPath))
+        let layout = ClusterLayout(options)
+        let admin = try Kubeconfig(path: options.kubeconfigPath)
         var own = Kubeconfig()
         own.clusters[Self.contextName] = admin.clusters[AdministratorFile.clusterName]
         own.users[Self.contextName] = admin.users[AdministratorFile.userName]

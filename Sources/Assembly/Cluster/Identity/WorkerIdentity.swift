@@ -27,7 +27,8 @@ struct WorkerIdentity: Sendable {
         let cluster = Kubeconfig.Cluster(server: endpoint.url, certificateAuthorityPEM: authorityPEM)
         if self.hasValidCertificate(from: authorityPEM) {
             var user = Kubeconfig.User()
-            (user.clientCertificatePath, user.clientKeyPath) = (self.clientCertificatePath, self.clientCertificatePath)
+            user.clientCertificatePath = self.clientCertificatePath
+            user.clientKeyPath = self.clientCertificatePath
             let kubeconfig = Kubeconfig(clusterName: "martlet", cluster: cluster, userName: "node", user: user)
             return try self.write(kubeconfig, trusting: authorityPEM)
         }

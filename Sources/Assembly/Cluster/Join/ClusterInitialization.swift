@@ -32,10 +32,12 @@ package struct ClusterInitialization {
     /// Checks the machine, starts the node in the background, and prints the commands with which others join.
     /// - Throws: `BootstrapError` if the machine is in a cluster already, fails a check, or does not become ready.
     package func run(_ configuration: ClusterConfiguration) async throws {
-        let (record, key) = (self.record, self.key)
+        let record = self.record
+        let key = self.key
         var configuration = configuration
         let options = try Self.options(&configuration)
-        let (layout, console) = (ClusterLayout(options), Console())
+        let layout = ClusterLayout(options)
+        let console = Console()
         for choice in configuration.choices { console.line("Note: \(choice)") }
         guard try await self.kubeadm.begin(Preflight(options: options), configuration, console: console) else { return }
         let saved = configuration.saved

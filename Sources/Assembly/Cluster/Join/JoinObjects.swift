@@ -151,7 +151,8 @@ struct JoinObjects: Sendable {
 
     /// A role to read each of the ConfigMaps and the uploaded certificates, and its binding.
     private static var readers: [(role: RBACV1.Role, binding: RBACV1.RoleBinding)] {
-        let (info, joining) = (BootstrapSigner.clusterInfo, [Self.bootstrappers, Self.nodes])
+        let info = BootstrapSigner.clusterInfo
+        let joining = [Self.bootstrappers, Self.nodes]
         let anonymous = [RBACV1.Subject(kind: "User", name: "system:anonymous")]
         func reading(_ name: String) -> RBACV1.PolicyRule { Self.rule(["get"], on: "configmaps", names: [name]) }
         let following = Self.rule(["get", "list", "watch"], on: "configmaps", names: [SharedConfiguration.key.name])

@@ -40,7 +40,8 @@ package struct NodeJoin {
         hashes: [String]
     ) async throws {
         let key = self.key
-        let (console, logger) = (Console(), self.logger)
+        let console = Console()
+        let logger = self.logger
         var configuration = configuration
         let own = try self.ownOptions(&configuration, joining: endpoint)
         let info = try await console.step("discovery") { [isMember = ClusterLayout(own).hasStore] in

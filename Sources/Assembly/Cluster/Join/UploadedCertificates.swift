@@ -11,13 +11,18 @@ enum UploadedCertificates {
     static func upload(_ keys: SharedKeys, sealedWith key: CertificateKey, _ client: KubernetesClient) async throws {
         // This token exists only to own the Secret, which is garbage-collected when the token expires.
         var lifetime = try BootstrapToken.Record(token: nil, ttl: "2h", description: "Expires kubeadm-certs.")
-        (lifetime.usages, lifetime.extraGroups) = ([], [])
+        lifetime.usages = []
+        lifetime.extraGroups = []
         let owner = try await client.create(lifetime.secret).metadata
         var secret = CoreV1.Secret()
-        (secret.metadata.namespace, secret.metadata.name) = (Self.namespace, Self.secretName)
+        secret.metadata.namespace = Self.namespace
+        secret.metadata.name = Self.secretName
         secret.metadata.ownerReferences = [
             MetaV1.OwnerReference {
-                ($0.apiVersion, $0.kind, $0.name, $0.uid) = ("v1", "Secret", owner.name, owner.uid)
+                $0.apiVersion = "v1"
+                $0.kind = "Secret"
+                $0.name = owner.name
+                $0.uid = owner.uid
             }
         ]
         for (name, text) in keys.files { secret.data[Self.dataKey(name)] = try key.seal(text) }

@@ -146,7 +146,8 @@ package struct LocalCluster: Sendable {
 
     private func node(_ number: Int) -> LocalNode {
         var options = self.options
-        (options.localNodes, options.endpoint) = (nil, nil)
+        options.localNodes = nil
+        options.endpoint = nil
         options.nodeName = "node-\(number)"
         options.nodeAddress = self.shape.address(10 + number)
         options.secondNodeAddress = self.shape.addresses(10 + number).dropFirst().first
@@ -199,7 +200,8 @@ package struct LocalCluster: Sendable {
     private func startNodes(console: Console) async throws {
         console.line("Starting a cluster of \(self.shape.count) nodes in \(FamilyList.text(self.shape.networks))")
         try await console.step("network") { try await self.makeNetwork(console: console) }
-        let (first, fresh) = (self.node(1), self.nodes.filter { !$0.isSetUp })
+        let first = self.node(1)
+        let fresh = self.nodes.filter { !$0.isSetUp }
         // The nodes start concurrently, because a control plane is not ready until a quorum is running.
         try await Self.each(self.nodes) { node in
             try await self.powerOn(node)

@@ -83,7 +83,8 @@ package struct LocalClusterKeeper {
     }
 
     private mutating func pass(_ relays: inout ThrowingDiscardingTaskGroup<any Error>) async {
-        let (ports, firewall) = (self.logger.of("published-ports"), self.logger.of("firewall"))
+        let ports = self.logger.of("published-ports")
+        let firewall = self.logger.of("firewall")
         await ControlPlaneNode.attempt(ports) { try self.followSettings() }
         let entries = await self.publisher.publish(self.routes(), in: &relays)
         let record = PublicationRecord(flags: self.cluster.shape.flags, entries: entries)
@@ -106,7 +107,8 @@ package struct LocalClusterKeeper {
 
     /// Returns the ports to publish, each with the running nodes that may serve it.
     private mutating func routes() -> [PortPublisher.Route] {
-        let (options, links) = (self.cluster.options, try? HostLinks())
+        let options = self.cluster.options
+        let links = try? HostLinks()
         let running = self.cluster.nodes.filter { $0.state(links) == .running }
         let known = self.ingress
         self.ingress = [:]

@@ -107,8 +107,10 @@ struct LocalRestore {
         let arguments =
             ["restore", Files.absolute(self.path), "--force", endpoint] + node.ownArguments
             + (self.keyFile.map { ["--key-file", Files.absolute($0)] } ?? []) + (replacesVolumes ? ["--volumes"] : [])
-        let (mark, identity) = (self.cluster.restoreMark, "\(ClusterLayout(node.options).store)/identity")
-        let (wasMarked, store) = (!mark.lines.isEmpty, Files.identity(of: identity)?.inode)
+        let mark = self.cluster.restoreMark
+        let identity = "\(ClusterLayout(node.options).store)/identity"
+        let wasMarked = !mark.lines.isEmpty
+        let store = Files.identity(of: identity)?.inode
         try mark.write([Files.absolute(self.path)])
         do {
             return try await node.martlet(arguments)

@@ -12,7 +12,8 @@ package struct LocalUpgrade {
     /// Prepares the upgrade to a program, or to this one for nil. Throws unless all nodes run.
     package init(_ cluster: LocalCluster, to program: String?) async throws {
         try cluster.checkIsNotBeingRestored()
-        let (nodes, links) = (cluster.nodes.filter(\.isSetUp), try? HostLinks())
+        let nodes = cluster.nodes.filter(\.isSetUp)
+        let links = try? HostLinks()
         if let node = nodes.first(where: { !$0.isServing(links) }) {
             throw BootstrapError(.notReady, "\(node.name) is not running: `martlet up` starts all nodes")
         }

@@ -31,7 +31,10 @@ struct PortPublisher {
     private let logger: Logger
     private var listeners: [PublishedPort: Listener] = [:]
 
-    init(anyAddress: String, logger: Logger) { (self.anyAddress, self.logger) = (anyAddress, logger) }
+    init(anyAddress: String, logger: Logger) {
+        self.anyAddress = anyAddress
+        self.logger = logger
+    }
 
     /// Opens and closes ports until the host has these, and closes the connections to nodes that have left a route.
     /// - Parameter group: runs the relays.

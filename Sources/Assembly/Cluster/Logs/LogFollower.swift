@@ -35,7 +35,8 @@ struct LogFollower {
             guard let file = try? Descriptor(path: path, .readOnly) else { return nil }
             return OpenFile(descriptor: file, offset: skipsPast ? (try? file.size()) ?? 0 : 0)
         }
-        (self.former, self.current) = (files[0], files[1])
+        self.former = files[0]
+        self.current = files[1]
     }
 
     /// The lines that were completed since the last call, each with its line feed.
@@ -45,7 +46,8 @@ struct LogFollower {
         guard let named = Files.identity(of: self.path), open.map({ $0 != named }) ?? true,
             let file = try? Descriptor(path: self.path, .readOnly)
         else { return bytes }
-        (self.former, self.current) = (self.current ?? self.former, OpenFile(descriptor: file))
+        self.former = self.current ?? self.former
+        self.current = OpenFile(descriptor: file)
         return bytes + (self.current?.read() ?? [])
     }
 

@@ -61,7 +61,8 @@ package struct LogQuery: Sendable {
     }
 
     private func last(in log: [UInt8]) -> [NodeLogLine] {
-        var (found, undated) = ([NodeLogLine](), [NodeLogLine]())
+        var found = [NodeLogLine]()
+        var undated = [NodeLogLine]()
         var rest = log[...]
         while !rest.isEmpty, found.count < self.lines, undated.count < LogQuery.linesMax {
             let start = rest.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0

@@ -19,7 +19,9 @@ package struct NodeLogLine: Sendable {
         self.message = text
         guard let parts = Self.parts(of: text), let time = Self.time(parts[0]) else { return }
         self.time = time
-        (self.level, self.component, self.message) = (parts[1], parts[2], parts[3])
+        self.level = parts[1]
+        self.component = parts[2]
+        self.message = parts[3]
     }
 
     /// Reads an RFC 3339 time between the years 1970 and 2255.

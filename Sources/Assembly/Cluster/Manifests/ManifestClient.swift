@@ -29,7 +29,10 @@ struct ManifestClient {
     private var resources: [String: [JSONValue]] = [:]
     private var isControlPlane: [String: Bool] = [:]
 
-    init(_ client: KubernetesClient, nodeName: String) { (self.client, self.nodeName) = (client, nodeName) }
+    init(_ client: KubernetesClient, nodeName: String) {
+        self.client = client
+        self.nodeName = nodeName
+    }
 
     /// Claims an object, and applies it unless another control plane has a newer file. Returns its resource version.
     /// Throws if the object is left to another control plane, and differs from this one's file.
@@ -44,7 +47,8 @@ struct ManifestClient {
             let found = try await own.find(request, accept: Self.metadataOnly)
             var claims = try await own.claims(of: found)
             claims.times[own.nodeName] = object.modified
-            let (version, isClaimed) = (found?.resourceVersion, claims == ManifestClaims(of: found))
+            let version = found?.resourceVersion
+            let isClaimed = claims == ManifestClaims(of: found)
             if isClaimed, version == settled { return version }
             var patch = request
             patch.verb = .patch(.apply)

@@ -45,7 +45,8 @@ struct ManifestDirectory: Sendable {
 
     /// Reads the listed files. Where several have the same object, the last counts. Blocks.
     func read(_ listing: Listing) -> Content {
-        var (all, content): ([ManifestObject], Content) = ([], Content())
+        var all: [ManifestObject] = []
+        var content: Content = Content()
         for file in listing.keys.sorted() {
             do {
                 all += try self.objects(in: file)

@@ -34,8 +34,11 @@ struct ManifestKeeper {
     /// Reads the record of earlier passes. Without it, nothing worse happens than that objects are not pruned.
     init(_ directory: ManifestDirectory, recordPath: String, nodeName: String, client: KubernetesClient, logger: Logger)
     {
-        (self.directory, self.recordPath, self.nodeName) = (directory, recordPath, nodeName)
-        (self.client, self.logger) = (client, logger)
+        self.directory = directory
+        self.recordPath = recordPath
+        self.nodeName = nodeName
+        self.client = client
+        self.logger = logger
         do {
             self.record = try ManifestRecord.read(at: recordPath)
         } catch {
@@ -64,7 +67,8 @@ struct ManifestKeeper {
             var content = ManifestDirectory.Content()
             if !listing.isEmpty { content = try await BlockingWork.run { directory.read(listing) } }
             guard directory.list() == listing else { return self.listing = nil }
-            (self.content, self.settled) = (content, [:])
+            self.content = content
+            self.settled = [:]
             self.directoryInode = Files.identity(of: directory.path)?.inode
             for finding in content.findings {
                 self.logger.warning("\(finding.what)", metadata: [LogKey.error: "\(finding.cause ?? "")"])
@@ -82,7 +86,8 @@ struct ManifestKeeper {
         // The record goes first, so that no object is created that a crash would make us forget.
         try await self.save(wanted + former, findings: self.record.findings)
         var client = ManifestClient(self.client, nodeName: self.nodeName)
-        var (findings, failedFiles) = (self.content.findings, Set<String>())
+        var findings = self.content.findings
+        var failedFiles = Set<String>()
         for object in self.content.objects {
             let reference = object.reference
             do {
@@ -90,7 +95,7 @@ struct ManifestKeeper {
                 self.logger.succeeded(to: "apply a manifest", "\(reference)")
             } catch {
                 try Task.checkCancellation()
-                self.logger.failed(to: "apply a manifest", "\(reference)", cause: error, patience: .seconds(10))
+                self.logger.failed(to: "apply a manifest", "\(reference)", cause: error, logAfter: .seconds(10))
                 let remedy = "correct the file in \(self.directory.path); Martlet keeps trying"
                 findings.append(
                     Finding(.manifest, "the \(reference) is not applied", cause: "\(error)", remedy: remedy)
@@ -144,7 +149,7 @@ struct ManifestKeeper {
                 self.logger.succeeded(to: "prune an object", "\(reference)")
             } catch {
                 try Task.checkCancellation()
-                self.logger.failed(to: "prune an object", "\(reference)", cause: error, patience: .zero)
+                self.logger.failed(to: "prune an object", "\(reference)", cause: error, logAfter: .zero)
                 findings.append(
                     Finding(.manifest, what, cause: "\(error)", remedy: "delete it with kubectl; Martlet keeps trying")
                 )

@@ -80,7 +80,8 @@ struct ManifestObject: Sendable {
     /// Returns the body of a server-side apply.
     /// - Parameter resourceVersion: the version that `claims` were read from; nil if the object does not exist.
     func configuration(claims: ManifestClaims, resourceVersion: String?) -> JSONValue {
-        var (content, metadata) = (self.content, self.content["metadata"]?.object ?? [:])
+        var content = self.content
+        var metadata = self.content["metadata"]?.object ?? [:]
         var annotations = metadata["annotations"]?.object ?? [:]
         annotations[ManifestClaims.annotation] = claims.json
         metadata["annotations"] = .object(annotations)

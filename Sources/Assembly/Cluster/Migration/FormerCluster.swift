@@ -73,7 +73,8 @@ struct FormerCluster {
 
     /// Parses flags of the forms `--name=value`, `--name value` and `--name`. Other words are skipped.
     static func arguments(in words: [String]) -> [Argument] {
-        var (rest, arguments) = (words[...], [Argument]())
+        var rest = words[...]
+        var arguments = [Argument]()
         while let word = rest.popFirst() {
             guard word.hasPrefix("-") else { continue }
             let parts = word.drop { $0 == "-" }.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)

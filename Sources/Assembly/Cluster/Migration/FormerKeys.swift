@@ -37,7 +37,8 @@ struct FormerKeys {
         try self.add(.store, from: isK3s ? "etcd/server-ca" : "etcd/ca", now: now)
         if isK3s {
             // Martlet has one CA. The server CA signs from now on, and the client CA's certificates stay valid.
-            let (own, clients) = (self.authorityBlocks, PEMBlock.all(in: try self.required("client-ca.crt")))
+            let own = self.authorityBlocks
+            let clients = PEMBlock.all(in: try self.required("client-ca.crt"))
             self.files["ca.crt"] = (own + clients.filter { !own.contains($0) }).map(\.text).joined()
         }
         try await self.addAccountKeys(signing: isK3s ? "service.key" : "sa.key", verifying: isK3s ? nil : "sa.pub")
@@ -81,7 +82,8 @@ struct FormerKeys {
         if kind == .store, !Files.exists("\(self.directory)/\(name).key") {
             authority = try kind.makeSuccessor(now: now)
         } else {
-            let (certificate, key) = (try self.required("\(name).crt"), try self.required("\(name).key"))
+            let certificate = try self.required("\(name).crt")
+            let key = try self.required("\(name).key")
             do {
                 authority = try CertificateAuthority(certificatePEM: certificate, privateKeyPEM: key)
             } catch {
@@ -102,7 +104,8 @@ struct FormerKeys {
         let all = try [pem] + [verifying].compactMap { try $0.flatMap { try KeyFile.read("\(self.directory)/\($0)") } }
         do {
             let current = try await ServiceAccountKey(privateKeyPEM: pem)
-            (self.files["sa.key"], self.files["sa.pub"]) = (current.privateKeyPEM, current.publicKeyPEM)
+            self.files["sa.key"] = current.privateKeyPEM
+            self.files["sa.pub"] = current.publicKeyPEM
             let full = try await ServiceAccountKey(privateKeyPEM: pem, verification: all)
             guard full.jsonWebKeySet != current.jsonWebKeySet else { return }
             self.files[SharedKeys.previousAccountKeyName] = all.joined(separator: "\n")

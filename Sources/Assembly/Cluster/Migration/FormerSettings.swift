@@ -106,13 +106,15 @@ struct FormerSettings {
     }
 
     private mutating func read(_ argument: FormerCluster.Argument, of program: String) throws {
-        let (name, value) = (argument.name, argument.value)
+        let name = argument.name
+        let value = argument.value
         switch (program, name) {
         case ("kube-apiserver", "advertise-address"): self.address = value
         case ("kube-apiserver", "encryption-provider-config"): self.encryptionPath = value
         case ("kube-scheduler", "config"): try self.set("--scheduler-config", to: value)
         case ("kube-apiserver", "runtime-config"):
-            var (gates, kept) = (FeatureGates(), [String]())
+            var gates = FeatureGates()
+            var kept = [String]()
             for version in value.split(separator: ",").map(String.init) {
                 let isKnown = (try? gates.apply(runtimeConfig: version)) != nil
                 if isKnown { kept.append(version) } else { self.drop("\(name) \(version)", of: program) }

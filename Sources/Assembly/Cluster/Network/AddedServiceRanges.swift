@@ -20,7 +20,8 @@ final class AddedServiceRanges: Sendable {
     func run(_ options: ClusterOptions, client: KubernetesClient, logger: Logger) async throws {
         let informers = SharedInformers(client, logger: logger)
         let objects = try informers.informer(NetworkingV1.ServiceCIDR.self)
-        var (handled, exempted) = (Set<CIDR>(), Set<CIDR>())
+        var handled = Set<CIDR>()
+        var exempted = Set<CIDR>()
         try await informers.run(passingEvery: NodeComponents.followInterval) {
             let ranges = Set(objects.list().flatMap(\.ranges)).filter { range in
                 options.families.contains(range.family) && !options.serviceRanges.contains { $0.contains(range) }

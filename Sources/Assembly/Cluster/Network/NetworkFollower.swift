@@ -25,14 +25,16 @@ final class NetworkFollower {
 
     init(_ options: ClusterOptions, now: Instant, logger: Logger) {
         self.options = options
-        (self.nextLook, self.nextRangeLook) = (now + Self.interval, now)
+        self.nextLook = now + Self.interval
+        self.nextRangeLook = now
         self.logger = logger.of("network")
     }
 
     /// Looks at the machine's network if that is due, and returns the processes that must restart.
     func look(now: Instant) -> [ProcessRole] {
         guard now >= self.nextLook else { return [] }
-        let (current, present) = (self.options.nodeAddresses, self.options.presentAddresses)
+        let current = self.options.nodeAddresses
+        let present = self.options.presentAddresses
         let gateway = IPAddress(self.options.podGateway)
         let moves = self.settling.observe(present, current: current, fallback: gateway, now: now)
         self.nextLook = min(now + Self.interval, self.settling.due ?? now + Self.interval)
@@ -54,7 +56,8 @@ final class NetworkFollower {
             "the node's address has changed, restarting its processes",
             metadata: ["from": "\(FamilyList.text(self.options.nodeAddresses))", "to": "\(FamilyList.text(addresses))"]
         )
-        (self.options.nodeAddress, self.options.secondNodeAddress) = (primary.description, addresses.dropFirst().first)
+        self.options.nodeAddress = primary.description
+        self.options.secondNodeAddress = addresses.dropFirst().first
         // Other commands, such as `certs renew`, take the address from the markers.
         for directory in [self.options.dataDirectory, self.options.stateDirectory] {
             guard var marker = DirectoryMarker.read(in: directory) else { continue }

@@ -11,7 +11,8 @@ enum AdminPolicyDefinitions {
         for spec in [Self.admin, Self.baseline] {
             var definition = APIExtensionsV1.CustomResourceDefinition()
             definition.spec = try .init(json: YAMLReader.value(Array(spec.utf8)).encoded)
-            (definition.spec.group, definition.spec.scope) = ("policy.networking.k8s.io", .cluster)
+            definition.spec.group = "policy.networking.k8s.io"
+            definition.spec.scope = .cluster
             definition.metadata.name = "\(definition.spec.names.plural).\(definition.spec.group)"
             // A CRD in a group under k8s.io must link to its API review.
             definition.metadata.annotations = [

@@ -37,7 +37,8 @@ extension ControlPlaneClients {
             configuration.clientCAPEM = self.authorityPEM
             configuration.isOnlyControlPlane = self.isOnlyControlPlane
             configuration.sharesPodManifestPath = ManifestDirectory(self.options).hasStaticPods
-            let (client, certificate) = (try self.client(.kubelet), try self.certificate(.kubelet))
+            let client = try self.client(.kubelet)
+            let certificate = try self.certificate(.kubelet)
             client.metrics.reportKubeletCertificate("client", clock: self.clock) { certificate.current.chainPEM }
             return try Kubelet(configuration: configuration, client: client, clock: self.clock, logger: logger)
         }
@@ -49,7 +50,8 @@ extension ControlPlaneClients {
 
     /// Says whether the store is known to have no other member. Leases are then renewed less often.
     var isOnlyControlPlane: @Sendable () -> Bool {
-        let (isBuiltIn, others) = (self.options.externalStore == nil, self.layout.otherMembers)
+        let isBuiltIn = self.options.externalStore == nil
+        let others = self.layout.otherMembers
         return { isBuiltIn && others.lines.isEmpty }
     }
 

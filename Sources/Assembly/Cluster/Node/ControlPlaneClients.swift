@@ -24,7 +24,9 @@ final class ControlPlaneClients: Sendable {
 
     /// Waits for the credentials from the API server's process.
     init(_ options: ClusterOptions, in process: NodeProcess, supervisor: Supervisor) async throws {
-        (self.options, self.process, self.supervisor) = (options, process, supervisor)
+        self.options = options
+        self.process = process
+        self.supervisor = supervisor
         let role = process.role
         if role == .node { try await PodBridge(options: options).ensure() }
         var texts: [String] = []
@@ -40,7 +42,8 @@ final class ControlPlaneClients: Sendable {
         )
         let own: ClusterCertificate = role == .node ? .kubelet : .reconciler
         let shown = certificates[own] ?? RenewableCertificate(nil)
-        (self.credentials, self.certificates) = (credentials, certificates)
+        self.credentials = credentials
+        self.certificates = certificates
         self.ownClient = try KubernetesClient(
             ClientConfiguration(own, showing: shown, authorityPEM: credentials.authorityPEM, port: options.securePort),
             logger: process.logger
@@ -112,7 +115,8 @@ final class ControlPlaneClients: Sendable {
     }
 
     func clientConfiguration(_ component: ClusterCertificate) throws -> ClientConfiguration {
-        let (shown, port) = (try self.certificate(component), self.options.securePort)
+        let shown = try self.certificate(component)
+        let port = self.options.securePort
         return ClientConfiguration(component, showing: shown, authorityPEM: self.authorityPEM, port: port)
     }
 

@@ -63,7 +63,7 @@ extension ControlPlaneNode {
                     let remedy = "check --etcd-servers and the files of its certificates"
                     throw BootstrapError(.notReady, "cannot use \(external.name) (\(error)): \(remedy)")
                 }
-                logger.failed(to: "reach the external etcd", cause: error, patience: .zero)
+                logger.failed(to: "reach the external etcd", cause: error, logAfter: .zero)
                 try await self.clock.sleep(for: .seconds(2))
             }
         }

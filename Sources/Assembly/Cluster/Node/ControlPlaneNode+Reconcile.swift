@@ -139,7 +139,7 @@ extension ControlPlaneNode {
             try await body()
             logger.succeeded(to: "reconcile", task)
         } catch {
-            logger.failed(to: "reconcile", task, cause: error, patience: .zero)
+            logger.failed(to: "reconcile", task, cause: error, logAfter: .zero)
         }
     }
 }

@@ -253,7 +253,8 @@ extension ControlPlaneNode {
 extension StoreClusterConfiguration {
     /// Creates the configuration of a control plane's member. Unless it is changed, it starts a new cluster.
     init(_ identity: ClusterIdentity) {
-        let (name, urls) = (identity.options.nodeName, [identity.options.storePeerURL])
+        let name = identity.options.nodeName
+        let urls = [identity.options.storePeerURL]
         let clientURLs = [identity.options.storeClientURL]
         self.init(
             name: name,

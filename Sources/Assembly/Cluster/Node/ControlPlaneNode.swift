@@ -31,7 +31,8 @@ final class ControlPlaneNode: Sendable {
 
     /// Prepares keys, certificates and the kubeconfig, and hands the other processes their credentials.
     init(_ options: ClusterOptions, in process: NodeProcess, supervisor: Supervisor) async throws {
-        let (console, logger) = (process.console, process.logger)
+        let console = process.console
+        let logger = process.logger
         self.options = options
         self.process = process
         self.supervisor = supervisor

@@ -63,7 +63,8 @@ enum DefaultObjects {
         cache: Informer<T>?,
         correct: (T) -> T?
     ) async throws -> T {
-        let (namespace, name) = (wanted.objectMeta.namespace.nonEmpty, wanted.objectMeta.name)
+        let namespace = wanted.objectMeta.namespace.nonEmpty
+        let name = wanted.objectMeta.name
         let key = ObjectKey(namespace: wanted.objectMeta.namespace, name: name)
         if let cached = cache?.get(key), correct(cached)?.underlying == cached.underlying { return cached }
         do {
@@ -104,13 +105,17 @@ enum DefaultObjects {
 extension RBACV1.RoleRef {
     init(kind: String, name: String) {
         self.init()
-        (self.apiGroup, self.kind, self.name) = ("rbac.authorization.k8s.io", kind, name)
+        self.apiGroup = "rbac.authorization.k8s.io"
+        self.kind = kind
+        self.name = name
     }
 }
 
 extension RBACV1.Subject {
     init(kind: String, name: String) {
         self.init()
-        (self.apiGroup, self.kind, self.name) = ("rbac.authorization.k8s.io", kind, name)
+        self.apiGroup = "rbac.authorization.k8s.io"
+        self.kind = kind
+        self.name = name
     }
 }

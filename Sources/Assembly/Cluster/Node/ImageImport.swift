@@ -54,7 +54,8 @@ package final class ImageImport: Sendable {
     /// Copies standard input to a file without a name on the store's disk.
     private func saveInput(in store: ImageStore) async throws -> Descriptor {
         try await BlockingWork.run {
-            let (input, copy) = (try Descriptor(duplicating: 0), try store.makeTemporaryFile())
+            let input = try Descriptor(duplicating: 0)
+            let copy = try store.makeTemporaryFile()
             var total = 0
             while case let bytes = try input.read(upTo: 256 << 10), !bytes.isEmpty {
                 try copy.writeAll(bytes)

@@ -35,8 +35,11 @@ struct ImageSources: Sendable {
             return Self.peers(among: nodes, of: self.options.nodeName)
         } report: { message, pod in
             let reference = CoreV1.ObjectReference {
-                ($0.apiVersion, $0.kind) = ("v1", "Pod")
-                ($0.namespace, $0.name, $0.uid) = (pod.namespace, pod.name, pod.uid)
+                $0.apiVersion = "v1"
+                $0.kind = "Pod"
+                $0.namespace = pod.namespace
+                $0.name = pod.name
+                $0.uid = pod.uid
             }
             self.recorder.record(reference, .normal, reason: "PulledFromNode", message: message)
         }

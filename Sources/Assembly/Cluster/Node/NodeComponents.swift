@@ -84,7 +84,8 @@ struct NodeComponents: Sendable {
                 didBecomeReady()
             }
             group.addPart("quarantine") {
-                let (client, host) = (self.registration.client, self.options.nodeName)
+                let client = self.registration.client
+                let host = self.options.nodeName
                 await Quarantine.current.report(through: client, host: host, logger: self.logger)
             }
             if let board = self.supervisor.board {
@@ -124,7 +125,8 @@ struct NodeComponents: Sendable {
     private func importImageArchives() async {
         let archives = ImageArchives(directory: self.layout.images)
         guard !archives.names.isEmpty else { return }
-        let (socket, logger) = (self.options.externalRuntime?.socket, self.logger.of("images"))
+        let socket = self.options.externalRuntime?.socket
+        let logger = self.logger.of("images")
         await ControlPlaneNode.attempt(logger) {
             try await self.console.step("image archives") {
                 try await archives.importAll(externalRuntime: socket, logger: logger)
@@ -317,9 +319,8 @@ struct NodeComponents: Sendable {
             podRanges: self.options.podRanges,
             nodePodRanges: self.options.nodePodRanges
         )
-        (configuration.healthPort, configuration.metricsPort) = (
-            self.options.proxyPorts.health, self.options.proxyPorts.metrics
-        )
+        configuration.healthPort = self.options.proxyPorts.health
+        configuration.metricsPort = self.options.proxyPorts.metrics
         configuration.metricsAddress = self.options.metrics.address ?? configuration.metricsAddress
         configuration.tableName = self.options.tableName
         configuration.nodeClient = try self.client(.kubelet)

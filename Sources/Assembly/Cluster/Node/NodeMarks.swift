@@ -37,7 +37,8 @@ struct NodeMarks: Hashable, Sendable {
     init() {}
 
     init(labelText: String, taintText: String) throws {
-        (self.labelText, self.taintText) = (labelText, taintText)
+        self.labelText = labelText
+        self.taintText = taintText
         self.labels = try KubeletNodeFlags.labels(labelText)
         self.taints = try KubeletNodeFlags.taints(taintText, flag: "--node-taints")
     }

@@ -57,7 +57,7 @@ struct NodeRegistration: Sendable {
                 try Task.checkCancellation()
                 reason = "\(error)"
             }
-            self.logger.failed(to: "register node", self.options.nodeName, cause: reason, patience: .seconds(10))
+            self.logger.failed(to: "register node", self.options.nodeName, cause: reason, logAfter: .seconds(10))
             try await self.clock.sleep(for: pause)
             pause = min(pause * 3 / 2, .seconds(5))
         }

@@ -5,7 +5,7 @@ internal import Linux
 /// The start of a node whose API server is away, so that its static pods run. It uses the pod CIDR that it had last.
 struct OfflineStart: Sendable {
     /// The time for which the node waits for the API server first.
-    private static let patience = Duration.seconds(5)
+    private static let timeout = Duration.seconds(5)
 
     private let options: ClusterOptions
     private let clock: any WallClock
@@ -13,7 +13,9 @@ struct OfflineStart: Sendable {
 
     /// Begins to wait.
     init(_ options: ClusterOptions, clock: any WallClock) {
-        (self.options, self.clock, self.due) = (options, clock, clock.steady() + Self.patience)
+        self.options = options
+        self.clock = clock
+        self.due = clock.steady() + Self.timeout
     }
 
     /// The options to start with, once the node has waited long enough; nil while it lacks manifests or a pod CIDR.

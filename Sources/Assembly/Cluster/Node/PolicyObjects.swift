@@ -89,7 +89,11 @@ struct PolicyObjects: Sendable {
                 ("networking.k8s.io", ["networkpolicies"]),
                 ("policy.networking.k8s.io", ["adminnetworkpolicies", "baselineadminnetworkpolicies"]),
             ].map { group, names in
-                RBACV1.PolicyRule { ($0.verbs, $0.apiGroups, $0.resources) = (["list", "watch"], [group], names) }
+                RBACV1.PolicyRule {
+                    $0.verbs = ["list", "watch"]
+                    $0.apiGroups = [group]
+                    $0.resources = names
+                }
             }
         }
     }

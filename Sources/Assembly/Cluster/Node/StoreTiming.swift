@@ -25,7 +25,8 @@ package struct StoreTiming: Hashable, Sendable {
         guard election <= Self.electionMillisecondsMax else {
             throw BootstrapError(.badOption, "--election-timeout \(election) is above \(Self.electionMillisecondsMax)")
         }
-        (self.heartbeatMilliseconds, self.electionMilliseconds) = (heartbeat, election)
+        self.heartbeatMilliseconds = heartbeat
+        self.electionMilliseconds = election
     }
 
     /// Gives a member this timing.

@@ -51,7 +51,8 @@ struct FileGrants {
 
     /// True if a request about a file is to be granted.
     mutating func allows(_ request: Deputy.Request) -> Bool {
-        let (path, flags) = (request.path, OpenFlags(rawValue: request.flags))
+        let path = request.path
+        let flags = OpenFlags(rawValue: request.flags)
         switch request.action {
         case .status: return true
         case .open where flags == [.writeOnly, .create, .append]: return path == self.log || path == self.auditLog
@@ -87,7 +88,8 @@ struct FileGrants {
         if self.configurations.contains(path) { return true }
         let isDirectory = Files.exists(path + "/.")
         guard let wanted = Files.identity(of: path), !isDirectory else { return false }
-        var (next, seen) = (self.configurations, Set(self.configurations))
+        var next = self.configurations
+        var seen = Set(self.configurations)
         while let file = next.popLast() {
             if Files.identity(of: file).map({ $0 == wanted }) == true {
                 // A plugin must stay reachable while the file that has named it is faulty.

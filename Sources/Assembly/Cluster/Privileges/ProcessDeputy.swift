@@ -76,7 +76,8 @@ struct ProcessDeputy {
     }
 
     private static func grant(_ request: Deputy.Request) throws -> Deputy.Reply {
-        let (path, flags) = (request.path, OpenFlags(rawValue: request.flags))
+        let path = request.path
+        let flags = OpenFlags(rawValue: request.flags)
         // No other user gains access to a file, whatever mode is asked for.
         let mode = request.mode & 0o750
         switch request.action {

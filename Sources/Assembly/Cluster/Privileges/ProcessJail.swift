@@ -16,7 +16,8 @@ struct ProcessJail: Sendable {
 
         init?(_ path: String) {
             guard let (device, inode) = Files.identity(of: path) else { return nil }
-            (self.device, self.inode) = (device, inode)
+            self.device = device
+            self.inode = inode
             self.isReachable = access(path, W_OK | X_OK) == 0
         }
     }
@@ -31,7 +32,8 @@ struct ProcessJail: Sendable {
     static func enter(as role: ProcessRole, options: ClusterOptions, logger: Logger) throws -> ProcessJail {
         guard options.dropsRoot, let numbers = role.fallbackUserIDs else { return ProcessJail(directories: []) }
         let user = ServiceUser(named: role.processName) ?? ServiceUser(amongUnused: numbers)
-        let (layout, supervisor) = (ClusterLayout(options), getppid())
+        let layout = ClusterLayout(options)
+        let supervisor = getppid()
         var jail = ServerJail(user: user, directories: [])
         if role == .api {
             jail.directories = [layout.pki] + (options.runsStore ? [layout.store] : [])

@@ -14,7 +14,9 @@ struct ProcessPrivileges: Codable, Hashable, Sendable {
         let rows = (Files.line("/proc/\(pid)/status") ?? "").split(separator: "\n").map { $0.split(separator: "\t") }
         func field(_ name: String) -> Substring { rows.first { $0.first == "\(name):"[...] }?.dropFirst().first ?? "" }
         guard let user = UInt32(field("Uid")), let capabilities = UInt64(field("CapEff"), radix: 16) else { return nil }
-        (self.userID, self.capabilities, self.hasSeccompFilter) = (user, capabilities, field("Seccomp") == "2")
+        self.userID = user
+        self.capabilities = capabilities
+        self.hasSeccompFilter = field("Seccomp") == "2"
     }
 
     /// The privileges in words, for `martlet status`.

@@ -41,7 +41,8 @@ struct ForegroundCluster {
         let board = try ProcessBoard()
         // The clock is created before the forks, so that the timers of all processes fire together.
         let clock = CoalescingClock.system
-        var (isFirst, listener) = (true, self.listener)
+        var isFirst = true
+        var listener = self.listener
         let supervisor = ProcessSupervisor(self.options, board: board, log: self.rotation, logger: self.logger)
         try supervisor.run { role in
             var options = supervisor.options

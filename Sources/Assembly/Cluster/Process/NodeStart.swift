@@ -75,7 +75,9 @@ package struct NodeStart {
         }
         var options = options
         options.inheritsListener = listener != nil
-        let (console, logger, hasSample) = (Console(), self.logger, self.sample)
+        let console = Console()
+        let logger = self.logger
+        let hasSample = self.sample
         if let local = LocalCluster(options) {
             // This process only starts the nodes, and then exits.
             ServiceNotifier.send(["READY=1"])

@@ -44,7 +44,8 @@ struct ProcessLock {
 
     /// Writes the holder's PID over the former, so that the file is never without one.
     func record(holder: Int32) throws {
-        let (number, text) = (self.descriptor.number, Array("\(holder)\n".utf8))
+        let number = self.descriptor.number
+        let text = Array("\(holder)\n".utf8)
         guard pwrite(number, text, text.count, 0) == text.count, ftruncate(number, text.count) == 0 else {
             throw SyscallError(call: "write", object: "the PID file", errno: errno)
         }

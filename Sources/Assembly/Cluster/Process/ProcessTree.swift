@@ -27,7 +27,8 @@ package enum ProcessTree {
     /// Returns the given processes together with all their descendants.
     package static func families(of pids: [Int32]) -> Set<Int32> {
         let children = Dictionary(grouping: Self.all, by: \.parent)
-        var (family, next) = (Set(pids), pids)
+        var family = Set(pids)
+        var next = pids
         while let pid = next.popLast() {
             let new = children[pid, default: []].map(\.pid).filter { family.insert($0).inserted }
             next += new

@@ -71,7 +71,8 @@ struct RunningCluster {
     static func differences(asked: [String: String], running: [String: String], among given: Set<String>) -> [String] {
         // Some flags are there only when they differ from their defaults.
         return Set(asked.keys).union(running.keys).sorted().compactMap { name in
-            let (own, wanted) = (running[name] ?? "", asked[name] ?? "")
+            let own = running[name] ?? ""
+            let wanted = asked[name] ?? ""
             guard given.contains(name), !running.isEmpty, own != wanted else { return nil }
             return "\(name) is \(own.isEmpty ? "not set" : own), not \(wanted.isEmpty ? "the default" : wanted)"
         }

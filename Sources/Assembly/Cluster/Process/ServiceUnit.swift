@@ -19,7 +19,8 @@ struct ServiceUnit {
             let prefix = ["/usr", "/usr/local"].first(where: { program == "\($0)/bin/martlet" }),
             Files.exists("\(prefix)/lib/systemd/system/\(Self.name)"), let manager = UnitManager.system
         else { return nil }
-        (self.manager, self.options) = (manager, options)
+        self.manager = manager
+        self.options = options
     }
 
     /// Enables the unit, and has it take over from the node that runs in the background. A failure is only a warning

@@ -12,7 +12,10 @@ struct StartProgress {
     private var lastStep: Instant
     private var slowSteps: Set<String> = []
 
-    init(now: Instant) { (self.start, self.lastStep) = (now, now) }
+    init(now: Instant) {
+        self.start = now
+        self.lastStep = now
+    }
 
     /// The steps that are taking long, in words.
     var awaited: String {

@@ -18,7 +18,8 @@ package struct NodeDeparture {
     /// Deletes the Node and its member of the store, and then resets the machine.
     /// - Throws: `BootstrapError` if this is the last control plane, or if the cluster does not let the node go.
     package func run(_ options: ClusterOptions) async throws {
-        let (console, logger) = (Console(), self.logger)
+        let console = Console()
+        let logger = self.logger
         let remedy = "run `martlet reset` here and `kubectl delete node \(options.nodeName)` on a control plane"
         guard !options.isInKubeadmCluster else {
             throw BootstrapError(.notPermitted, "in kubeadm's clusters no node can delete itself: \(remedy)")

@@ -87,8 +87,9 @@ package struct SampleWorkload {
             let pod = try await node.network(ofPod: name, namespace: "default")
         {
             func addresses(_ pod: CoreV1.Pod) -> [IPAddress] { pod.status.podIPs.compactMap { IPAddress($0.ip) } }
-            let network = NetworkTrials(pod: pod, causes: causes, patience: .seconds(15))
-            let (neighbours, address) = (own.dropFirst().flatMap(addresses), IPAddress(service.spec.clusterIP))
+            let network = NetworkTrials(pod: pod, causes: causes, timeout: .seconds(15))
+            let neighbours = own.dropFirst().flatMap(addresses)
+            let address = IPAddress(service.spec.clusterIP)
             let remotes = pods.filter { $0.spec.nodeName != self.options.nodeName }.map {
                 NetworkTrials.Remote(
                     node: $0.spec.nodeName,

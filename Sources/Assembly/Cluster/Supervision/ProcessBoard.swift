@@ -14,8 +14,10 @@ final class ProcessBoard: Sendable {
         private let components: SharedTexts
 
         fileprivate init() throws {
-            (self.heartbeat, self.credentials) = (try SharedTexts(), try SharedTexts())
-            (self.readiness, self.components) = (try SharedTexts(), try SharedTexts())
+            self.heartbeat = try SharedTexts()
+            self.credentials = try SharedTexts()
+            self.readiness = try SharedTexts()
+            self.components = try SharedTexts()
         }
 
         /// True once the process, or an earlier one of its role, has finished its start.
@@ -27,7 +29,8 @@ final class ProcessBoard: Sendable {
 
         /// The start time and last failure of each of the process's components, by name.
         var lives: [String: ComponentLife] {
-            var (fields, lives) = (self.components.read()[...], [String: ComponentLife]())
+            var fields = self.components.read()[...]
+            var lives = [String: ComponentLife]()
             while let name = fields.popFirst(), let start = fields.popFirst(), let failure = fields.popFirst() {
                 let startedAt = Int64(start).map(Instant.init(nanosecondsSinceEpoch:))
                 lives[name] = ComponentLife(startedAt: startedAt, lastFailure: failure.isEmpty ? nil : failure)
@@ -57,8 +60,11 @@ final class ProcessBoard: Sendable {
     /// A board for this process and those that it forks afterwards.
     init() throws {
         self.supervisor = try Page()
-        (self.crashes, self.announcedCrashes) = (try SharedTexts(), try SharedTexts())
-        (self.api, self.controllers, self.node) = (try Page(), try Page(), try Page())
+        self.crashes = try SharedTexts()
+        self.announcedCrashes = try SharedTexts()
+        self.api = try Page()
+        self.controllers = try Page()
+        self.node = try Page()
     }
 
     subscript(role: ProcessRole) -> Page {
@@ -97,7 +103,8 @@ final class ProcessBoard: Sendable {
     /// Calls `announce` with the summary of each crash that is not announced yet. A crash counts as announced only
     /// when all calls have returned, so `announce` may see it again. Only the node's process may call this.
     func announceCrashes(by announce: (String) async throws -> Void) async throws {
-        let (all, announced) = (self.crashes.read(), self.announcedCrashes.read())
+        let all = self.crashes.read()
+        let announced = self.announcedCrashes.read()
         guard all != announced else { return }
         for summary in all where !announced.contains(summary) { try await announce(summary) }
         self.announcedCrashes.write(all)

@@ -172,7 +172,8 @@ final class ProcessSupervisor {
         self.reporters.remove(exit.pid)
         guard let process = self.running.removeValue(forKey: exit.pid) else { return }
         guard exit.status > 128 else { return self.restart(process.role, after: .exit(status: exit.status)) }
-        let (signal, evidence) = (exit.status - 128, process.recorder.evidence())
+        let signal = exit.status - 128
+        let evidence = process.recorder.evidence()
         let isStopSignal = [Signal.terminate, Signal.interrupt, Signal.kill].contains(signal)
         if isStopSignal, self.schedule.stop != nil || process.wasAskedToStop { return }
         let report = CrashReport(

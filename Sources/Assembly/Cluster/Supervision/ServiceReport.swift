@@ -12,7 +12,7 @@ struct ServiceReport {
 
     /// The time after which the unit counts as started although the node is not ready. A node may wait for other
     /// machines for any length of time, and the boot must not wait with it.
-    static let patience = Duration.seconds(15)
+    static let startTimeout = Duration.seconds(15)
 
     private let start: Instant
     private let watchdogTimeout: Duration?
@@ -21,17 +21,20 @@ struct ServiceReport {
     private var hasSentReady = false
 
     init(watchdogTimeout: Duration?, now: Instant) {
-        (self.start, self.lastPing, self.watchdogTimeout) = (now, now, watchdogTimeout)
+        self.start = now
+        self.lastPing = now
+        self.watchdogTimeout = watchdogTimeout
     }
 
     /// Returns the assignments that are due.
     mutating func update(_ state: State, now: Instant) -> [String] {
-        var (assignments, isUp) = ([String](), true)
+        var assignments = [String]()
+        var isUp = true
         let status: [String]
         switch state {
         case .starting(let names):
             status = ["STATUS=Waiting for \(names.joined(separator: ", ")); `martlet status` says why"]
-            isUp = now - self.start >= Self.patience
+            isUp = now - self.start >= Self.startTimeout
         case .ready: status = ["STATUS=Ready"]
         case .stopping(let hasFailed):
             status = ["STOPPING=1", "STATUS=Stopping"]

@@ -22,6 +22,7 @@ struct Watchdog {
     mutating func check(_ heartbeat: [String], now: Instant) {
         guard self.lastCheck.map({ now - $0 >= Self.interval }) ?? true else { return }
         self.misses = heartbeat == self.heartbeat && self.lastCheck != nil ? self.misses + 1 : 0
-        (self.heartbeat, self.lastCheck) = (heartbeat, now)
+        self.heartbeat = heartbeat
+        self.lastCheck = now
     }
 }

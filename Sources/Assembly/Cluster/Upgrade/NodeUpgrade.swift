@@ -38,7 +38,8 @@ package struct NodeUpgrade {
 
     /// The versions of both programs and of all nodes, as rows of a table, and the reasons against the upgrade.
     package func plan() async throws -> (rows: [[String]], objections: [String]) {
-        let (old, new) = (try await Self.version(of: self.running), try await Self.version(of: self.program))
+        let old = try await Self.version(of: self.running)
+        let new = try await Self.version(of: self.program)
         var rows = [["running", old.text, Files.linkTarget(self.running) ?? ""], ["new", new.text, self.program]]
         if self.options.isWorker {
             // A worker reaches the API server through its own balancer.
@@ -52,9 +53,11 @@ package struct NodeUpgrade {
         let nodes = try await KubernetesClient.with(kubeconfig: self.options.kubeconfigPath, logger: self.logger) {
             try await $0.list(CoreV1.Node.self).items
         }
-        var (controlPlanes, workers): ([String: Int], [String: Int]) = ([:], [:])
+        var controlPlanes: [String: Int] = [:]
+        var workers: [String: Int] = [:]
         for node in nodes where node.metadata.name != self.options.nodeName {
-            let (name, version) = (node.metadata.name, node.status.nodeInfo.kubeletVersion)
+            let name = node.metadata.name
+            let version = node.status.nodeInfo.kubeletVersion
             let isControlPlane =
                 node.metadata.annotations[KeyRotation.generationAnnotation] != nil && NodeTrust(of: node) == .full
             rows.append([isControlPlane ? "control plane" : "worker", version, name])

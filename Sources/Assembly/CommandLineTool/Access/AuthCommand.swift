@@ -55,7 +55,8 @@ struct AuthCommand: AsyncParsableCommand {
         }
 
         private func attributes(_ session: Session) async throws -> JSONValue {
-            let (verb, target) = (JSONValue.string(self.arguments[0]), self.arguments[1])
+            let verb = JSONValue.string(self.arguments[0])
+            let target = self.arguments[1]
             guard !target.hasPrefix("/") else {
                 return ["nonResourceAttributes": ["verb": verb, "path": .string(target)]]
             }

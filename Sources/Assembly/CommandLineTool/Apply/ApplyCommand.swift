@@ -20,9 +20,9 @@ struct ApplyCommand: ChangingCommand {
 
     func run(_ session: Session) async throws {
         try self.check()
-        var (writer, failures, applied) = (
-            try self.writer(session, manager: self.options.manager).strict, [any Error](), [Manifest]()
-        )
+        var writer = try self.writer(session, manager: self.options.manager).strict
+        var failures = [any Error]()
+        var applied = [Manifest]()
         let manifests = try await self.files.read(
             session,
             validates: true,

@@ -28,7 +28,8 @@ struct ClientSideFields {
         guard self.writer.manager == "kubectl", let last = object.lastApplied else {
             return try await object.live(in: self.writer.session) ?? object
         }
-        var (keeper, part) = (self.writer, JSONValue.null)
+        var keeper = self.writer
+        var part = JSONValue.null
         keeper.manager = "kubectl-last-applied"
         for path in ["apiVersion", "kind", "metadata.name"] { part[at: path] = object.json[at: path] }
         part[at: "metadata.annotations", key: Manifest.lastAppliedKey] = .string(last)

@@ -53,7 +53,8 @@ struct DiffCommand: AsyncParsableCommand {
             )
         }
         var selectors = try SelectorOptions.parse([])
-        (selectors.selector, selectors.allNamespaces) = (self.options.selector, self.allNamespaces)
+        selectors.selector = self.options.selector
+        selectors.allNamespaces = self.allNamespaces
         let selection = ObjectSelection(
             arguments: self.targets,
             files: self.files,

@@ -30,7 +30,8 @@ struct ThreeWayPatch {
                 patch[member.key] = JSONValue.null
             }
             for member in self.modified.members("") {
-                let (key, field) = (member.key, schema?.jsonField(member.key))
+                let key = member.key
+                let field = schema?.jsonField(member.key)
                 let inner = Versions(
                     last: self.last[key] ?? .null,
                     modified: member.value,
@@ -69,10 +70,8 @@ struct ThreeWayPatch {
             let wanted = Set(order)
             let removed = self.last.list("").map(identity).filter { !wanted.contains($0) }
             // Elements can share a key, as do the ports of one number for TCP and UDP. Those are paired in order.
-            var (live, last) = (
-                Dictionary(grouping: self.live.list("").reversed(), by: identity),
-                Dictionary(grouping: self.last.list("").reversed(), by: identity)
-            )
+            var live = Dictionary(grouping: self.live.list("").reversed(), by: identity)
+            var last = Dictionary(grouping: self.last.list("").reversed(), by: identity)
             var changes: [JSONValue] = []
             for (name, element) in zip(order, self.modified.list("")) {
                 guard let present = live[name]?.popLast() else {

@@ -41,8 +41,10 @@ struct AutoscaleCommand: ChangingCommand {
             let autoscaler = AutoscalingV2.HorizontalPodAutoscaler {
                 $0.metadata.name = self.name ?? target.name
                 $0.spec.scaleTargetRef.apiVersion = target.resource.groupVersionKind.apiVersion
-                ($0.spec.scaleTargetRef.kind, $0.spec.scaleTargetRef.name) = (target.resource.kind, target.name)
-                ($0.spec.minReplicas, $0.spec.maxReplicas) = (self.min, self.max)
+                $0.spec.scaleTargetRef.kind = target.resource.kind
+                $0.spec.scaleTargetRef.name = target.name
+                $0.spec.minReplicas = self.min
+                $0.spec.maxReplicas = self.max
                 $0.spec.metrics = metrics
             }
             var object = try Manifest(JSONParser.parse(autoscaler.json()), source: "", .builtIn)
@@ -88,6 +90,9 @@ struct AutoscaleCommand: ChangingCommand {
             source.target.type = "AverageValue"
             source.target.averageValue = Resource.Quantity { $0.string = amount.description }
         }
-        return AutoscalingV2.MetricSpec { ($0.type, $0.resource) = (.resource, source) }
+        return AutoscalingV2.MetricSpec {
+            $0.type = .resource
+            $0.resource = source
+        }
     }
 }

@@ -38,7 +38,9 @@ struct DeleteCommand: SessionCommand {
             )
         }
         let writer = ObjectWriter(session: session, manager: "", dryRun: self.dryRun)
-        var (failures, broken, leaving) = ([any Error](), [any Error](), [(object: Manifest, uid: String)]())
+        var failures = [any Error]()
+        var broken = [any Error]()
+        var leaving = [(object: Manifest, uid: String)]()
         let objects = try await self.objects(session, failures: &broken)
         if objects.isEmpty, broken.isEmpty { session.terminal.write("No resources found\n") }
         if self.interactive, !objects.isEmpty {

@@ -28,7 +28,8 @@ struct DescribeCommand: SessionCommand {
             selectors: self.selectors,
             listsByDefault: true
         )
-        var (failures, objects) = ([any Error](), [Manifest]())
+        var failures = [any Error]()
+        var objects = [Manifest]()
         for query in try await selection.queries(session, failures: &failures) {
             await failures.collect { objects += try await self.objects(query, session) }
         }
@@ -51,7 +52,8 @@ struct DescribeCommand: SessionCommand {
         } catch let error as StatusError where error.isNotFound && self.files.isEmpty {
             guard let prefix = query.request.name else { throw error }
             var all = query
-            (all.request.verb, all.request.name) = (.list, nil)
+            all.request.verb = .list
+            all.request.name = nil
             let found = try await session.objects(all).filter { $0.name.hasPrefix(prefix) }
             guard !found.isEmpty else { throw error }
             return found

@@ -89,7 +89,8 @@ struct DrainCommand: SessionCommand {
         let isAllowed: [Obstacle: Bool] = [
             .daemonSet: self.ignoreDaemonsets, .localStorage: self.deleteEmptydirData, .unmanaged: self.force,
         ]
-        var (refusals, warnings): ([String], [String]) = ([], [])
+        var refusals: [String] = []
+        var warnings: [String] = []
         for obstacle in Obstacle.allCases {
             let names = pods.filter(obstacle.applies).map { "\(ObjectKey($0.metadata))" }.joined(separator: ", ")
             guard !names.isEmpty else { continue }
@@ -110,7 +111,9 @@ struct DrainCommand: SessionCommand {
         async throws
     {
         guard dryRun != .client else { return }
-        let (namespace, name, uid) = (pod.metadata.namespace, pod.metadata.name, pod.metadata.uid)
+        let namespace = pod.metadata.namespace
+        let name = pod.metadata.name
+        let uid = pod.metadata.uid
         // The UID precondition protects a StatefulSet's replacement pod, which has the same name on another node.
         var options: JSONObject = ["preconditions": ["uid": .string(uid)]]
         if seconds >= 0 { options["gracePeriodSeconds"] = .integer(seconds) }

@@ -26,7 +26,8 @@ struct EditCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         try await ObjectSelection(arguments: self.targets, files: self.files, listsByDefault: true).forEach(session) {
-            var (object, request) = ($0, $0.request(.get))
+            var object = $0
+            var request = $0.request(.get)
             request.subresource = self.subresource
             if self.subresource != nil { object.json = try await session.client.json(request) }
             try await self.edit(object, in: session)
@@ -34,7 +35,8 @@ struct EditCommand: SessionCommand {
     }
 
     private func edit(_ object: Manifest, in session: Session) async throws {
-        let (resource, name) = (object.resource, object.name)
+        let resource = object.resource
+        let name = object.name
         let path = "\(CurrentProcess.temporaryDirectory)/mctl-edit-\(UUID().uuidString).yaml"
         var printer = ObjectPrinter(format: .yaml)
         var text = try printer.text(object.json)

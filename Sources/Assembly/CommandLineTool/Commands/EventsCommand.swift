@@ -30,12 +30,12 @@ struct EventsCommand: SessionCommand {
         )
         var request = APIRequest(.list, scope.resource, namespace: scope.namespace)
         request.query = [("fieldSelector", scope.fieldSelector)]
-        let (resource, answer) = (
-            try ServedResources.builtIn.resource(named: "events.v1."), try await session.client.json(request)
-        )
+        let resource = try ServedResources.builtIn.resource(named: "events.v1.")
+        let answer = try await session.client.json(request)
         let events = resource.objects(in: answer).filter(isWanted).sorted { $0.lastSeen ?? 0 < $1.lastSeen ?? 0 }
         var printer = try self.printing.printer()
-        (printer.showsHeaders, printer.showsNamespace) = (!self.noHeaders, self.allNamespaces)
+        printer.showsHeaders = !self.noHeaders
+        printer.showsNamespace = self.allNamespaces
         func show(_ events: [JSONValue]) throws {
             guard !events.isEmpty else { return }
             let list: JSONValue = ["kind": "EventList", "apiVersion": "v1", "metadata": [:], "items": .array(events)]

@@ -34,7 +34,8 @@ struct ExecCommand: SessionCommand {
         let timeout = try self.wait.timeout(of: "exec")
         let target = try await self.target(session)
         let pod = try await target.pod(for: .attaching, timeout: timeout, failure: "cannot attach to", session).pod
-        let (stdin, quiet) = (self.streams.stdin, self.streams.quiet)
+        let stdin = self.streams.stdin
+        let quiet = self.streams.quiet
         let streams = LocalStreams(stdin: stdin, tty: self.streams.tty, quiet: quiet, session.terminal)
         let execution = try PodExecution(
             pod: pod,

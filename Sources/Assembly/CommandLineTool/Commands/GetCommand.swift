@@ -51,7 +51,8 @@ struct GetCommand: SessionCommand {
             )
         }
         guard !self.targets.isEmpty || !self.files.isEmpty else { throw CommandError.noResource(for: "get", session) }
-        var (printer, failures) = (try self.printing.printer(), [any Error]())
+        var printer = try self.printing.printer()
+        var failures = [any Error]()
         let order = try self.sortBy?.nonEmpty.map(ObjectOrder.init)
         let selection = ObjectSelection(
             arguments: self.targets,
@@ -106,7 +107,9 @@ struct GetCommand: SessionCommand {
     }
 
     private func fetch(_ query: ObjectSelection.Query, asTable: Bool, _ session: Session) async throws -> Answer {
-        var (request, answer, token) = (query.request, Answer(resource: query.resource), "")
+        var request = query.request
+        var answer = Answer(resource: query.resource)
+        var token = ""
         guard self.subresource == nil || request.name != nil else {
             throw CommandError("subresource cannot be used when bulk resources are specified")
         }
@@ -118,7 +121,8 @@ struct GetCommand: SessionCommand {
             var next = request
             if !token.isEmpty { next.query.append(("continue", token)) }
             let page = try await session.client.json(next)
-            (token, answer.version) = (page.text("metadata.continue"), page.text("metadata.resourceVersion"))
+            token = page.text("metadata.continue")
+            answer.version = page.text("metadata.resourceVersion")
             if asTable {
                 let table = ObjectTable(page, now: SystemWallClock().now(), keepsObjects: self.sortBy != nil)
                 if answer.table == nil { answer.table = table } else { answer.table?.rows += table.rows }
@@ -159,7 +163,8 @@ struct GetCommand: SessionCommand {
         }
         let texts = try tables.map { resource, table in
             // Each table has its own column widths.
-            var (printer, table) = (printer, table)
+            var printer = printer
+            var table = table
             table.rows = try order?.sorted(table.rows, object: \.object) ?? table.rows
             return printer.text(table, of: resource)
         }

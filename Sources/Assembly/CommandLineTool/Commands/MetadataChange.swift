@@ -16,7 +16,8 @@ protocol MetadataCommand: ChangingCommand {
 
 extension MetadataCommand {
     func run(_ session: Session) async throws {
-        let (options, path) = (self.change, "metadata.\(Self.noun)s")
+        let options = self.change
+        let path = "metadata.\(Self.noun)s"
         let (names, words) = ObjectSelection.split(options.arguments)
         let changes = options.list && words.isEmpty ? [:] : try MetadataChange.changes(words[...], noun: Self.noun)
         var writer = try self.writer(session, manager: "kubectl-\(Self._commandName)", isLocal: options.local)

@@ -26,7 +26,8 @@ struct ReplaceCommand: ChangingCommand {
         guard !self.force || self.changes.dryRun == .off else {
             throw CommandError("--dry-run can not be used when --force is set")
         }
-        var (writer, failures) = (try self.writer(session, manager: "kubectl-replace").strict, [any Error]())
+        var writer = try self.writer(session, manager: "kubectl-replace").strict
+        var failures = [any Error]()
         let manifests = try await self.files.read(session, validates: true, failures: &failures)
         if self.force {
             try failures.throwAll()

@@ -34,7 +34,8 @@ struct TaintCommand: ChangingCommand {
                 let others = taints.filter {
                     $0["key"] != taint["key"] || (taint.has("effect") && $0["effect"] != taint["effect"])
                 }
-                let (key, exists) = (taint.text("key"), others.count < taints.count)
+                let key = taint.text("key")
+                let exists = others.count < taints.count
                 if removed.contains(taint), !exists {
                     throw CommandError("taint \"\(key)\(taint["effect"]?.string.map { ":" + $0 } ?? "")\" not found")
                 }

@@ -60,7 +60,8 @@ struct TreeCommand: SessionCommand {
         let resources = try await session.discover().preferred.filter {
             $0.verbs.contains("watch") && $0.kind != "Event"
         }
-        var (objects, unread) = ([Manifest](), [String]())
+        var objects = [Manifest]()
+        var unread = [String]()
         await withTaskGroup(of: (ServedResource, [JSONValue]?).self) { group in
             for resource in resources {
                 group.addTask { (resource, try? await session.metadata(of: resource, namespace: namespace)) }

@@ -12,7 +12,8 @@ struct CompletionCommand: AsyncParsableCommand {
     @Argument(help: "The shell.") var shell: Shell
 
     func run() async throws {
-        let (name, ask) = (MctlCommand.name, "\(MctlCommand.name) \(Completions.request)")
+        let name = MctlCommand.name
+        let ask = "\(MctlCommand.name) \(Completions.request)"
         let script =
             switch self.shell {
             // Users complete their aliases with the function of this name.

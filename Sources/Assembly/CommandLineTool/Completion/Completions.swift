@@ -55,7 +55,8 @@ struct Completions {
     }
 
     private func candidates(for word: String) async throws -> [String] {
-        let (options, path) = (try GlobalOptions.parse(self.globalWords), self.invocation.path)
+        let options = try GlobalOptions.parse(self.globalWords)
+        let path = self.invocation.path
         let entry = self.openFlag ?? (path.first == "config" && !word.hasPrefix("-") ? path.last?.parts("-").last : nil)
         if let section = entry.flatMap(KubeconfigChain.Section.init) {
             return try KubeconfigChain(explicit: options.kubeconfig).names(of: section)

@@ -20,7 +20,8 @@ extension Session {
     /// Runs `body` with the session that the flags and the kubeconfig describe, and closes it.
     static func with<Result>(_ options: GlobalOptions, _ body: (Session) async throws -> Result) async throws -> Result
     {
-        let (profile, terminal) = (try ClientProfile(options), StandardTerminal())
+        let profile = try ClientProfile(options)
+        let terminal = StandardTerminal()
         let transport = SessionTransport(profile, logsRequests: options.verbosity >= 6, terminal: terminal)
         let session = Session(
             client: KubernetesClient(transport: transport),
@@ -64,7 +65,9 @@ extension Session {
     func sendRaw(_ verb: APIVerb, to path: String, body: [UInt8]? = nil) async throws {
         guard path.hasPrefix("/") else { throw CommandError("--raw must be a path that begins with a slash: \(path)") }
         var request = APIRequest(path: path)
-        (request.verb, request.accept, request.contentType) = (verb, "application/json, */*", "application/json")
+        request.verb = verb
+        request.accept = "application/json, */*"
+        request.contentType = "application/json"
         request.body = body.map { ByteBuffer(bytes: $0) }
         guard body != nil else { return try await self.printBody(of: request) }
         self.terminal.write(lines: [try await self.client.json(request).text])

@@ -15,7 +15,9 @@ final class SessionTransport: APITransport {
     private let base: RenewingTransport
 
     init(_ profile: ClientProfile, logsRequests: Bool, terminal: any OutputStreams) {
-        (self.profile, self.logsRequests, self.terminal) = (profile, logsRequests, terminal)
+        self.profile = profile
+        self.logsRequests = logsRequests
+        self.terminal = terminal
         var logger = Logger(label: "mctl")
         logger.logLevel = .error
         self.base = RenewingTransport(logger: logger) { try profile.connect() }

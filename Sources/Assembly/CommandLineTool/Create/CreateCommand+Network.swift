@@ -65,7 +65,8 @@ extension CreateCommand {
             guard !self.rule.isEmpty || self.defaultBackend != nil else {
                 throw CommandError("give at least one --rule, or a --default-backend")
             }
-            var (paths, secured) = ([(host: String, path: JSONValue)](), [(secret: String, host: String)]())
+            var paths = [(host: String, path: JSONValue)]()
+            var secured = [(secret: String, host: String)]()
             for rule in self.rule {
                 let (route, tls) = rule.cut(at: ",")
                 guard case (let address, let backend?) = route.cut(at: "="),

@@ -32,9 +32,9 @@ struct CreateCommand: AsyncParsableCommand {
             if let path = self.raw {
                 return try await session.sendRaw(.create, to: path, body: self.files.rawBody(self.changes))
             }
-            var (writer, failures, broken) = (
-                try self.writer(session, manager: "kubectl-create").strict, [any Error](), [any Error]()
-            )
+            var writer = try self.writer(session, manager: "kubectl-create").strict
+            var failures = [any Error]()
+            var broken = [any Error]()
             let manifests = try await self.files.read(
                 session,
                 validates: true,

@@ -37,7 +37,9 @@ struct RunCommand: ChangingCommand {
     func run(_ session: Session) async throws {
         try self.check()
         let timeout = try self.wait.timeout(of: "run")
-        var (writer, made, failures) = (try self.writer(session, manager: "kubectl-run"), [Manifest](), [any Error]())
+        var writer = try self.writer(session, manager: "kubectl-run")
+        var made = [Manifest]()
+        var failures = [any Error]()
         await failures.collect {
             for object in try self.objects(session) {
                 made.append(try await writer.create(generated: object, savesConfig: self.new.saveConfig))
@@ -67,7 +69,8 @@ struct RunCommand: ChangingCommand {
 
     /// The pod, and its Service if it is to have one.
     private func objects(_ session: Session) throws -> [Manifest] {
-        let (name, port) = (self.new.name, JSONValue(number: self.port))
+        let name = self.new.name
+        let port = JSONValue(number: self.port)
         var container: JSONValue = [
             "name": .string(name), "image": .string(self.image), "imagePullPolicy": .string(self.imagePullPolicy),
             "stdin": .bool(self.stdin),

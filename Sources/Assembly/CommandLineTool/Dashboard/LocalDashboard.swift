@@ -20,7 +20,8 @@ final class LocalDashboard: DashboardBackend {
     init(session: Session, global: GlobalOptions) {
         let groups = (0..<4).map { _ in (0..<4).compactMap { _ in Self.alphabet.randomElement() } }
         self.code = groups.map { String(decoding: $0, as: UTF8.self) }.joined(separator: "-")
-        (self.session, self.program) = (session, global.program)
+        self.session = session
+        self.program = global.program
     }
 
     var port: Int {
@@ -29,7 +30,8 @@ final class LocalDashboard: DashboardBackend {
     }
 
     func client(for token: String) throws -> KubernetesClient {
-        let (given, code) = (Array(token.uppercased().utf8), Array(self.code.utf8))
+        let given = Array(token.uppercased().utf8)
+        let code = Array(self.code.utf8)
         // The time that this takes does not tell how much of a guess was right.
         guard given.count == code.count, zip(given, code).reduce(0, { $0 | ($1.0 ^ $1.1) }) == 0 else {
             throw StatusError.unauthorized("that is not the code which mctl dashboard has printed in your terminal")

@@ -87,7 +87,8 @@ struct AccessDescription {
         }
         grants += verbs.map { ($0.key, $0.value) }
         let rows = grants.map { grant in
-            let (place, verbs) = (grant.place, "[\(grant.verbs.joined(separator: " "))]")
+            let place = grant.place
+            let verbs = "[\(grant.verbs.joined(separator: " "))]"
             let order = "\(verbs)[\(place.group)][\(place.resource)][\(place.name)][\(place.path)]"
             return (order: order, cells: [place.resourceText, "[\(place.path)]", "[\(place.name)]", verbs])
         }

@@ -4,7 +4,8 @@ internal import Wire
 /// `kubectl describe horizontalpodautoscaler`.
 extension Description {
     mutating func write(_ autoscaler: AutoscalingV2.HorizontalPodAutoscaler) {
-        let (spec, status) = (autoscaler.spec, autoscaler.status)
+        let spec = autoscaler.spec
+        let status = autoscaler.status
         self.head(autoscaler.metadata)
         self.line(0, "CreationTimestamp:", Describing.date(autoscaler.metadata.creationTimestamp))
         self.line(0, "Reference:", "\(spec.scaleTargetRef.kind)/\(spec.scaleTargetRef.name)")

@@ -39,7 +39,8 @@ struct ContainerDescription {
             ports.map { "\(number($0))/\($0.`protocol`)" + ($0.name.isEmpty ? "" : " (\($0.name))") }
                 .joined(separator: ", ")
         }
-        let (container, host) = (list(\.containerPort), list(\.hostPort))
+        let container = list(\.containerPort)
+        let host = list(\.hostPort)
         out.line(level, title.0, container.isEmpty ? "<none>" : container)
         out.line(level, title.1, host.isEmpty ? "<none>" : host)
     }

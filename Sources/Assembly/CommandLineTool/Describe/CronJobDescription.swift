@@ -6,7 +6,8 @@ struct CronJobDescription {
 
     func text(_ events: [[String]]?) -> String {
         var out = Description()
-        let (spec, status) = (self.job.spec, self.job.status)
+        let spec = self.job.spec
+        let status = self.job.status
         let made = spec.jobTemplate.spec
         func number(_ value: (some BinaryInteger)?, _ unit: String = "") -> String {
             value.map { "\($0)\(unit)" } ?? "<unset>"

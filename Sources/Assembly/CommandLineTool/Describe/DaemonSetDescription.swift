@@ -7,7 +7,8 @@ struct DaemonSetDescription {
 
     func text(_ events: [[String]]?) -> String {
         var out = Description()
-        let (metadata, status) = (self.set.metadata, self.set.status)
+        let metadata = self.set.metadata
+        let status = self.set.status
         let nodes = self.set.spec.template.spec.nodeSelector.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
         out.line(0, "Name:", metadata.name)
         out.line(0, "Namespace:", metadata.namespace)

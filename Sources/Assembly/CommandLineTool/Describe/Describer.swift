@@ -123,7 +123,8 @@ struct Describer {
     }
 
     private func namespace(_ namespace: CoreV1.Namespace) async throws -> String {
-        let (client, name) = (self.session.client, namespace.metadata.name)
+        let client = self.session.client
+        let name = namespace.metadata.name
         let quotas = try await client.list(CoreV1.ResourceQuota.self, namespace: name).items
         let limits = try await client.list(CoreV1.LimitRange.self, namespace: name).items
         return NamespaceDescription(namespace: namespace, quotas: quotas, limits: limits).text()

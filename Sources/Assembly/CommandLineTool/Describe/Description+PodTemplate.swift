@@ -3,7 +3,8 @@ internal import KubernetesAPI
 extension Description {
     /// The pod template of a workload's description.
     mutating func template(_ template: CoreV1.PodTemplateSpec) {
-        let (metadata, spec) = (template.metadata, template.spec)
+        let metadata = template.metadata
+        let spec = template.spec
         self.line(0, "Pod Template:")
         self.pairs("Labels:", metadata.labels, level: 1)
         if !metadata.annotations.isEmpty { self.annotations(metadata.annotations, level: 1) }

@@ -6,7 +6,9 @@ struct DisruptionBudgetDescription {
 
     func text(_ events: [[String]]?) -> String {
         var out = Description()
-        let (metadata, spec, status) = (self.budget.metadata, self.budget.spec, self.budget.status)
+        let metadata = self.budget.metadata
+        let spec = self.budget.spec
+        let status = self.budget.status
         out.line(0, "Name:", metadata.name)
         out.line(0, "Namespace:", metadata.namespace)
         if let least = spec.minAvailable {

@@ -23,7 +23,8 @@ struct IngressDescription {
 
     func text(_ events: [[String]]?) -> String {
         var out = Description()
-        let (metadata, spec) = (self.ingress.metadata, self.ingress.spec)
+        let metadata = self.ingress.metadata
+        let spec = self.ingress.spec
         let balancers = self.ingress.status.loadBalancer.ingress.map { $0.ip.isEmpty ? $0.hostname : $0.ip }
         let fallback = spec.defaultBackend.map(self.text) ?? "<default>"
         out.line(0, "Name:", metadata.name)

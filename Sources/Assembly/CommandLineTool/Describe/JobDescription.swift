@@ -9,7 +9,9 @@ struct JobDescription {
 
     func text(_ events: [[String]]?) -> String {
         var out = Description()
-        let (metadata, spec, status) = (self.job.metadata, self.job.spec, self.job.status)
+        let metadata = self.job.metadata
+        let spec = self.job.spec
+        let status = self.job.status
         out.line(0, "Name:", metadata.name)
         out.line(0, "Namespace:", metadata.namespace)
         out.line(0, "Selector:", spec.selector?.selectorText ?? "")

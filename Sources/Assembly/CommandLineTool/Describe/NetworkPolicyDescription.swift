@@ -7,7 +7,8 @@ extension Description {
     private typealias Rule = (ports: [NetworkingV1.NetworkPolicyPort], peers: [NetworkingV1.NetworkPolicyPeer])
 
     mutating func write(_ policy: NetworkingV1.NetworkPolicy) {
-        let (metadata, spec) = (policy.metadata, policy.spec)
+        let metadata = policy.metadata
+        let spec = policy.spec
         self.line(0, "Name:", metadata.name)
         self.line(0, "Namespace:", metadata.namespace)
         let created = TimeText.encode(seconds: metadata.creationTimestamp.seconds)

@@ -11,7 +11,9 @@ struct PersistentVolumeClaimDescription {
 
     func text(_ events: [[String]]?) -> String {
         var out = Description()
-        let (metadata, spec, status) = (self.claim.metadata, self.claim.spec, self.claim.status)
+        let metadata = self.claim.metadata
+        let spec = self.claim.spec
+        let status = self.claim.status
         let isBound = !spec.volumeName.isEmpty
         out.line(0, "Name:", metadata.name)
         out.line(0, "Namespace:", metadata.namespace)

@@ -8,7 +8,8 @@ struct PersistentVolumeDescription {
 
     func text(_ events: [[String]]?) -> String {
         var out = Description()
-        let (metadata, spec) = (self.volume.metadata, self.volume.spec)
+        let metadata = self.volume.metadata
+        let spec = self.volume.spec
         out.head(metadata)
         out.line(0, "Finalizers:", "[\(metadata.finalizers.joined(separator: " "))]")
         out.line(0, "StorageClass:", spec.storageClassName)

@@ -7,7 +7,8 @@ struct StatefulSetDescription {
 
     func text(_ events: [[String]]?) -> String {
         var out = Description()
-        let (metadata, spec) = (self.set.metadata, self.set.spec)
+        let metadata = self.set.metadata
+        let spec = self.set.spec
         out.line(0, "Name:", metadata.name)
         out.line(0, "Namespace:", metadata.namespace)
         out.line(0, "CreationTimestamp:", Describing.date(metadata.creationTimestamp))

@@ -17,7 +17,8 @@ struct ClusterInfoCommand: SessionCommand {
         request.query = [("labelSelector", "kubernetes.io/cluster-service=true")]
         let server = session.profile.server
         let services = try await session.client.json(request).list("items").map { service in
-            let (name, port) = (service.text("metadata.name"), service.list("spec.ports").first ?? .null)
+            let name = service.text("metadata.name")
+            let port = service.list("spec.ports").first ?? .null
             let isSecure = port["name"] == "https" || port["port"] == 443
             let target =
                 isSecure ? "https:\(name):\(port.text("name"))" : name + (port["name"]?.string.map { ":" + $0 } ?? "")

@@ -52,7 +52,8 @@ struct SchemaExplanation {
     private static func reference(_ schema: JSONValue) -> String? { schema.text("$ref").parts("/").last }
 
     private func type(of schema: JSONValue) -> String {
-        var (prefix, name) = ("", "Object")
+        var prefix = ""
+        var name = "Object"
         for layer in self.layers(schema) {
             if let reference = Self.reference(layer) {
                 let type = self.schemas[reference]?.text("type").nonEmpty ?? "object"
@@ -96,11 +97,11 @@ struct SchemaExplanation {
         let width = 76
         var lines: [String] = []
         for source in text.split(separator: "\n", omittingEmptySubsequences: false) {
-            var (scanner, line) = (TemplateScanner(String(source)), "")
+            var scanner = TemplateScanner(String(source))
+            var line = ""
             while !scanner.isAtEnd {
-                let (gap, word) = (
-                    scanner.take(while: TemplateScanner.isSpace), scanner.take { !TemplateScanner.isSpace($0) }
-                )
+                let gap = scanner.take(while: TemplateScanner.isSpace)
+                let word = scanner.take { !TemplateScanner.isSpace($0) }
                 let breaks = !line.isEmpty && !word.isEmpty && line.count + gap.count + word.count > width
                 if breaks { lines.append(line) }
                 line = breaks ? word : line + gap + word

@@ -33,7 +33,8 @@ struct HistoryCommand: SessionCommand {
         guard self.revision == nil || self.since == nil else {
             throw CommandError("--revision and --since exclude each other")
         }
-        var (start, failures) = (Int64(0), [any Error]())
+        var start = Int64(0)
+        var failures = [any Error]()
         if let revision {
             start = try await session.revision(at: .revision(revision)) - 1
         } else if let since {

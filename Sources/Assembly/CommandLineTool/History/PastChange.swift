@@ -78,7 +78,8 @@ extension Session {
         count: Int,
         where isWanted: (PastChange) -> Bool
     ) async throws -> [PastChange] {
-        var (found, until) = ([PastChange](), Int64.max)
+        var found = [PastChange]()
+        var until = Int64.max
         while true {
             var request = query.request
             request.query += [

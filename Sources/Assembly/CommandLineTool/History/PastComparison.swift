@@ -11,7 +11,9 @@ struct PastComparison {
 
     /// Returns the essence of each object then and now; null stands for none. The object is that of then, if any.
     func versions(since revision: Int64) async throws -> [ObjectComparison.Versions] {
-        var (selection, failures, versions) = (self.selection, [any Error](), [ObjectComparison.Versions]())
+        var selection = self.selection
+        var failures = [any Error]()
+        var versions = [ObjectComparison.Versions]()
         var survey = try await Survey(&selection, self.session)
         for query in try await selection.queries(self.session, failures: &failures) {
             do {

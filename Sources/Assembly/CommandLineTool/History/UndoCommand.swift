@@ -56,7 +56,8 @@ struct UndoCommand: ChangingCommand {
         guard self.revision == nil || self.to == nil else {
             throw CommandError("--revision and --to exclude each other")
         }
-        var (writer, failures) = (try self.writer(session, manager: "mctl-undo"), [any Error]())
+        var writer = try self.writer(session, manager: "mctl-undo")
+        var failures = [any Error]()
         var goal: Int64?
         if let to {
             goal = try await session.revision(at: try Moment(to, flag: "--to"))
@@ -74,7 +75,8 @@ struct UndoCommand: ChangingCommand {
 
     /// Creates the objects that existed at a revision and are gone, and names those that only differ.
     private func reviveAll(at revision: Int64, by writer: inout ObjectWriter) async throws {
-        var (selectors, failures) = (try SelectorOptions.parse([]), [any Error]())
+        var selectors = try SelectorOptions.parse([])
+        var failures = [any Error]()
         selectors.allNamespaces = self.allNamespaces
         let selection = ObjectSelection(arguments: self.targets, selectors: selectors, listsByDefault: true)
         let versions = try await PastComparison(session: writer.session, selection: selection).versions(since: revision)
@@ -107,22 +109,23 @@ struct UndoCommand: ChangingCommand {
     }
 
     private func undo(_ query: ObjectSelection.Query, to goal: Int64?, by writer: inout ObjectWriter) async throws {
-        let (session, subject) = (writer.session, Subject(query))
+        let session = writer.session
+        let subject = Subject(query)
         var change: PastChange?
         let (former, remark, revision): (Manifest, String, Int64)
         if let goal {
             guard let json = try await session.find(query.at(goal).request) else {
                 throw CommandError("\(subject.title) did not exist at revision \(goal); see \(subject.history)")
             }
-            (former, remark, revision) = (
-                Manifest(resource: query.resource, json: json), " as of revision \(goal)", goal
-            )
+            former = Manifest(resource: query.resource, json: json)
+            remark = " as of revision \(goal)"
+            revision = goal
         } else {
             let last = try await self.lastChange(query, session)
             change = last.change
-            (former, remark, revision) = (
-                last.previous, ", undoing \(last.change.origin)", last.change.revision.plus(-1)
-            )
+            former = last.previous
+            remark = ", undoing \(last.change.origin)"
+            revision = last.change.revision.plus(-1)
         }
         for attempt in 1...Self.attemptsMax {
             let live = try await self.live(query, session)
@@ -185,7 +188,8 @@ struct UndoCommand: ChangingCommand {
     private func lastChange(_ query: ObjectSelection.Query, _ session: Session) async throws
         -> (change: PastChange, previous: Manifest)
     {
-        let (title, history) = (Subject(query).title, Subject(query).history)
+        let title = Subject(query).title
+        let history = Subject(query).history
         let changes = try await session.changes(query, count: 2) { change in
             change.isNotable && (!change.isReaction || change.revision == self.revision)
         }

@@ -57,7 +57,8 @@ struct LogsCommand: SessionCommand {
         var scope = InformerScope(CoreV1.Pod.resource, namespace: session.namespace, labelSelector: self.selector)
         var single: CoreV1.Pod?
         if let name = self.target {
-            let (target, failure) = (try await Self.find(name, session), "cannot get the logs from")
+            let target = try await Self.find(name, session)
+            let failure = "cannot get the logs from"
             if self.allPods, target.resource.kind != "Pod" {
                 scope.labelSelector = try target.selector(failure)
             } else {

@@ -34,7 +34,9 @@ struct MergedLogs: Sendable {
 
     /// Prints the last lines of all sources together, in time order.
     func printPresent(of sources: [Source], last count: Int) async -> (positions: Positions, failures: [any Error]) {
-        var (positions, failures, all) = (Positions(), [any Error](), [(line: TimedLines.Line, source: Source)]())
+        var positions = Positions()
+        var failures = [any Error]()
+        var all = [(line: TimedLines.Line, source: Source)]()
         // The logs are read one after the other, since streams that wait their turn would stall their connection.
         for source in sources {
             await failures.collect {
@@ -57,7 +59,8 @@ struct MergedLogs: Sendable {
         let streams = Atomic(0)
         let writing = Mutex(())
         try await withThrowingDiscardingTaskGroup { group in
-            var (followed, isOver) = (Set<String>(), [String: Bool]())
+            var followed = Set<String>()
+            var isOver = [String: Bool]()
             let feed = ObjectFeed(scope, client: self.session.client) { CoreV1.Pod(underlying: $0) }
             try await feed.wait(clock: SystemWallClock()) { change in
                 for source in change.present.flatMap(self.sources) {

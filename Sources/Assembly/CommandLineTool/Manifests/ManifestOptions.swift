@@ -34,9 +34,11 @@ struct ManifestOptions: ParsableArguments {
         selector: String = "",
         failures: inout [any Error]
     ) async throws -> [Manifest] {
-        let (contents, selector) = (try await self.contents(), try LabelSelector(selector))
+        let contents = try await self.contents()
+        let selector = try LabelSelector(selector)
         let served = isLocal ? .builtIn : try await session.discover()
-        var (manifests, problems) = ([Manifest](), [any Error]())
+        var manifests = [Manifest]()
+        var problems = [any Error]()
         for (source, bytes) in contents {
             let found = Self.manifests(ManifestText(bytes), source: source, served, validates: validates)
             problems += found.problems.map { CommandError($0) }

@@ -58,7 +58,8 @@ struct ManifestText: Sendable {
         let isLittleEndian = bytes.starts(with: [0xFF, 0xFE])
         guard isLittleEndian || bytes.starts(with: [0xFE, 0xFF]) else { return bytes }
         let units = stride(from: 2, to: bytes.count - 1, by: 2).map { place in
-            let (first, second) = (UInt16(bytes[place]), UInt16(bytes[place + 1]))
+            let first = UInt16(bytes[place])
+            let second = UInt16(bytes[place + 1])
             return isLittleEndian ? second << 8 | first : first << 8 | second
         }
         return Array(String(decoding: units, as: UTF16.self).utf8)

@@ -7,7 +7,10 @@ struct ObjectOrder {
     private let source: String
     private let path: JSONPath
 
-    init(_ text: String) throws { (self.source, self.path) = (text, try JSONPath(relaxed: text)) }
+    init(_ text: String) throws {
+        self.path = try JSONPath(relaxed: text)
+        self.source = text
+    }
 
     /// Sorts elements by their objects. Those that lack the field come first.
     func sorted<Element>(_ elements: [Element], object: (Element) -> JSONValue) throws -> [Element] {

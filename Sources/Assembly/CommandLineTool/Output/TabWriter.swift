@@ -28,7 +28,8 @@ package struct TabWriter {
         let lines = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
         // As in Go, a cell is as wide as it has code points, each of which has one byte that is no continuation.
         let lengths = lines.map { line in
-            var (lengths, length) = ([Int](), 0)
+            var lengths = [Int]()
+            var length = 0
             for byte in line {
                 if byte == Self.tab {
                     lengths.append(length)

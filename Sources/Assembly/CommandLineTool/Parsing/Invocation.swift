@@ -81,7 +81,9 @@ struct Invocation {
     func arguments() throws -> [String] {
         guard self.words.contains(where: { $0.hasPrefix("-") }) else { return self.words }
         let table = FlagTable(self.command)
-        var (rest, result, switches) = (self.words[...], [String](), TextMap<Bool>())
+        var rest = self.words[...]
+        var result = [String]()
+        var switches = TextMap<Bool>()
         while let word = rest.first, word != "--" {
             rest.removeFirst()
             guard word.hasPrefix("-"), word != "-" else {
@@ -115,7 +117,8 @@ struct Invocation {
             guard table.takesValue[name] != nil else { throw self.misuse("unknown flag: --\(name)") }
             return [(name, value)]
         }
-        var (rest, flags) = (word.dropFirst(), [(name: String, value: String?)]())
+        var rest = word.dropFirst()
+        var flags = [(name: String, value: String?)]()
         while !rest.isEmpty {
             guard let name = table.letters[String(rest.prefix(1))] else {
                 throw self.misuse("unknown shorthand flag: '\(rest.prefix(1))' in -\(rest)")

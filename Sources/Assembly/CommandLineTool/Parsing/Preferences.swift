@@ -47,7 +47,8 @@ struct Preferences {
         {
             var words = arguments + alias.texts("appendArgs")
             words.replaceSubrange(place...place, with: alias.text("command").parts(" ") + alias.texts("prependArgs"))
-            (result, entries) = (Invocation(words), [alias])
+            result = Invocation(words)
+            entries = [alias]
         }
         for option in entries.flatMap({ $0.list("options") }) where !result.isUnknown {
             try result.setDefault(option["default"]?.plainText ?? "", of: option.text("name"))

@@ -24,7 +24,8 @@ final class ProxyHandler: HTTPHandler {
     ) throws {
         var logger = Logger(label: "mctl")
         logger.logLevel = .critical
-        let (endpoint, tls) = (configuration.endpoint, configuration.tls)
+        let endpoint = configuration.endpoint
+        let tls = configuration.tls
         var options = HTTPClientOptions(proxy: configuration.proxy)
         options.version = .http1
         self.upgrades = try HTTPClient(endpoint: endpoint, tls: tls, options: options, logger: logger)

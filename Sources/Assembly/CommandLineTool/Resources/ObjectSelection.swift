@@ -91,7 +91,8 @@ struct ObjectSelection {
     /// - Returns: the number of objects.
     @discardableResult
     func forEach(_ session: Session, _ body: (Manifest) async throws -> Void) async throws -> Int {
-        var (failures, objects) = ([any Error](), [Manifest]())
+        var failures = [any Error]()
+        var objects = [Manifest]()
         if self.isLocal {
             guard let files = self.files, self.hasFiles, self.arguments.isEmpty else {
                 throw CommandError("--local needs the objects from --filename")

@@ -81,7 +81,8 @@ struct ObjectWriter {
     ) async throws -> Manifest {
         guard !self.sendsNothing else { return object }
         guard verb == .create || !object.name.isEmpty else { throw CommandError("resource name may not be empty") }
-        var (request, result) = (object.request(verb), object)
+        var request = object.request(verb)
+        var result = object
         request.subresource = subresource
         request.query = (self.dryRun == .server ? [("dryRun", "All")] : []) + [("fieldManager", self.manager)] + query
         if let validation = self.validation { request.query.append(("fieldValidation", validation.directive)) }

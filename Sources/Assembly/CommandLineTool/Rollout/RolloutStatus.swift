@@ -25,7 +25,8 @@ struct RolloutStatus: Hashable, Sendable {
     }
 
     private init(_ deployment: AppsV1.Deployment, revision: Int64) throws(CommandError) {
-        let (name, status) = (deployment.metadata.name, deployment.status)
+        let name = deployment.metadata.name
+        let status = deployment.status
         if revision > 0 {
             let running = Int64(deployment.metadata.annotations[Self.revision] ?? "") ?? 0
             guard running == revision else {
@@ -58,7 +59,8 @@ struct RolloutStatus: Hashable, Sendable {
 
     private init(_ set: AppsV1.DaemonSet) throws(CommandError) {
         try Self.check(set.spec.updateStrategy.type)
-        let (name, status) = (set.metadata.name, set.status)
+        let name = set.metadata.name
+        let status = set.status
         let waiting = "Waiting for daemon set \"\(name)\" rollout to finish:"
         let wanted = status.desiredNumberScheduled
         if set.metadata.generation > status.observedGeneration {

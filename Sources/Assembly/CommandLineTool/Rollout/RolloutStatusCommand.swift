@@ -22,7 +22,8 @@ struct RolloutStatusCommand: SessionCommand {
             throw CommandError("revision must be a positive integer: \(self.revision)")
         }
         try await self.targets.forEach(session) { workload in
-            let (revision, watches) = (self.revision, self.watch)
+            let revision = self.revision
+            let watches = self.watch
             guard nanoseconds > 0, watches else {
                 return try await Self.follow(workload, revision: revision, watches: watches, session)
             }

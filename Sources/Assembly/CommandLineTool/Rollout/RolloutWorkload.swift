@@ -71,7 +71,8 @@ struct RolloutTargets: ParsableArguments {
 extension Session {
     /// Changes a workload by a patch.
     func patch(_ workload: RolloutWorkload, type: PatchType, patch: JSONValue) async throws {
-        let (resource, metadata) = (workload.resource.groupVersionResource, workload.object.objectMeta)
+        let resource = workload.resource.groupVersionResource
+        let metadata = workload.object.objectMeta
         let namespace = metadata.namespace.nonEmpty
         var options = WriteOptions()
         options.fieldManager = "kubectl-rollout"

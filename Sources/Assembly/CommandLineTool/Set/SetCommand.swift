@@ -124,7 +124,8 @@ struct SetCommand: AsyncParsableCommand {
         }
 
         private func lines(_ object: Manifest) throws -> [String] {
-            var (json, lines) = (object.json, [String]())
+            var json = object.json
+            var lines = [String]()
             try json.changeContainers(named: self.containers) { container in
                 lines.append("# \(object.resource.kind) \(object.name), container \(container.text("name"))")
                 lines += container.list("env").map { variable in

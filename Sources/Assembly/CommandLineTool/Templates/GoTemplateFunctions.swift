@@ -25,7 +25,8 @@ enum GoTemplateFunctions {
     }
 
     private static func result(_ name: String, _ arguments: [JSONValue]) -> JSONValue? {
-        let (first, others) = (arguments.first ?? .null, Array(arguments.dropFirst()))
+        let first = arguments.first ?? .null
+        let others = Array(arguments.dropFirst())
         switch (name, arguments.count) {
         case ("not", 1): return .bool(!Self.isTrue(first))
         case ("len", 1):
@@ -65,7 +66,8 @@ enum GoTemplateFunctions {
 
     private static func slice(_ value: JSONValue, _ bounds: [Int]) -> JSONValue? {
         guard let count = value.array?.count ?? value.string?.utf8.count else { return .none }
-        let (start, end) = (bounds.first ?? 0, bounds.dropFirst().first ?? count)
+        let start = bounds.first ?? 0
+        let end = bounds.dropFirst().first ?? count
         guard 0 <= start, start <= end, end <= count else { return .none }
         if let list = value.array { return .array(Array(list[start..<end])) }
         return .string(String(decoding: Array(value.plainText.utf8)[start..<end], as: UTF8.self))
@@ -86,7 +88,9 @@ enum GoTemplateFunctions {
 
     /// Formats with the verbs `%v`, `%s`, `%d`, `%t` and `%q`, and their widths. Others are marked with `%!`.
     private static func format(_ format: String, _ arguments: ArraySlice<JSONValue>) -> String {
-        var (scanner, arguments, result) = (TemplateScanner(format), arguments, "")
+        var scanner = TemplateScanner(format)
+        var arguments = arguments
+        var result = ""
         while true {
             result += scanner.take(until: "%")
             guard scanner.skip("%") else { return result }

@@ -103,7 +103,10 @@ struct GoTemplateParser {
             self.scanner.skipSpace()
         } while self.scanner.skip(",")
         let declares = self.scanner.skip(":=")
-        if !declares, !self.scanner.skip("=") { (self.scanner, variables) = (start, []) }
+        if !declares, !self.scanner.skip("=") {
+            self.scanner = start
+            variables = []
+        }
         var value = try self.command(piped: [])
         for _ in 0..<GoTemplate.depthMax where self.scanner.skip("|") { value = try self.command(piped: [value]) }
         return GoTemplate.Pipeline(variables: variables, declares: declares, value: value)
@@ -154,7 +157,8 @@ struct GoTemplateParser {
     /// Consumes the next word if it is one of these.
     private mutating func keyword(among words: [String]) -> String? {
         self.scanner.skipSpace()
-        let (start, word) = (self.scanner, self.name())
+        let start = self.scanner
+        let word = self.name()
         guard words.contains(word) else {
             self.scanner = start
             return nil

@@ -21,13 +21,15 @@ struct WaitCommand: SessionCommand {
         let conditions = try (self.states.isEmpty ? [""] : self.states).map { try WaitCondition($0) }
         // Of several conditions, one about existence decides how the objects are looked for.
         let existence = ["create", "delete"].first { word in self.states.contains { $0.lowercased() == word } }
-        let (condition, clock) = (try existence.map { try WaitCondition($0) } ?? conditions[0], SystemWallClock())
+        let condition = try existence.map { try WaitCondition($0) } ?? conditions[0]
+        let clock = SystemWallClock()
         let start = clock.steady()
         func rest() -> Duration? {
             self.timeout.value < .zero ? nil : max(.zero, self.timeout.value - (clock.steady() - start))
         }
         var writer = ObjectWriter(session: session, manager: "", dryRun: .off, printer: try self.printing.printer())
-        var (failures, objects) = ([any Error](), [Manifest]())
+        var failures = [any Error]()
+        var objects = [Manifest]()
         let selection = ObjectSelection(arguments: self.targets, files: self.files, selectors: self.selectors)
         for query in try await selection.queries(session, failures: &failures) {
             await failures.collect { objects += try await Self.find(query, for: condition, limit: rest(), session) }

@@ -25,10 +25,12 @@ struct Cause {
         fix: [String]? = nil,
         causes: [Cause] = []
     ) {
-        (self.object, self.namespace, self.reason, self.message) = (
-            object.shortTitle, object.namespace, reason, message
-        )
-        (self.details, self.causes) = (details.filter { !$0.isEmpty }, causes)
+        self.object = object.shortTitle
+        self.namespace = object.namespace
+        self.reason = reason
+        self.message = message
+        self.details = details.filter { !$0.isEmpty }
+        self.causes = causes
         self.fix = fix.map { (object.namespace.map { ["-n", $0] } ?? []) + $0 }
     }
 
@@ -47,7 +49,8 @@ struct Cause {
 
     /// - Parameter namespace: the namespace that goes without saying.
     func lines(in namespace: String?, program: [String], indent: String = "") -> [String] {
-        let (style, inner) = (TerminalStyle.output, indent + "  ")
+        let style = TerminalStyle.output
+        let inner = indent + "  "
         let clean = Self.clean
         let title = clean(self.object + (self.namespace.flatMap { $0 == namespace ? nil : " in \($0)" } ?? ""))
         let message = self.causes.isEmpty ? style.paint(clean(self.message), .red) : clean(self.message)

@@ -55,7 +55,8 @@ struct ConnectionInvestigation {
     }
 
     private func cause(toName host: String) async throws -> Cause? {
-        let (labels, policy) = (host.lowercased().parts("."), self.source.json.text("spec.dnsPolicy"))
+        let labels = host.lowercased().parts(".")
+        let policy = self.source.json.text("spec.dnsPolicy")
         guard let name = labels.first, labels.count <= 2 || labels[2] == "svc" else {
             throw CommandError("\(host) is not the name of a Service; give an address to check the policies")
         }

@@ -22,7 +22,9 @@ final class Evidence {
 
     /// - Parameter probes: false never to run a command in a pod.
     init(_ session: Session, probes: Bool) async throws {
-        (self.session, self.served, self.probes) = (session, try await session.discover(), probes)
+        self.session = session
+        self.served = try await session.discover()
+        self.probes = probes
     }
 
     /// True if lists were asked for, and none could be read.

@@ -12,7 +12,8 @@ extension Investigation {
             return Cause(object, "GatewayClassMissing", message: "there is no GatewayClass \(name)")
         }
         for parent in object.json.list("spec.parentRefs") where ["", "Gateway"].contains(parent.text("kind")) {
-            let (name, namespace) = (parent.text("name"), parent["namespace"]?.string ?? object.namespace)
+            let name = parent.text("name")
+            let namespace = parent["namespace"]?.string ?? object.namespace
             guard await self.evidence.lacks("gateways.\(Self.gatewayGroup)", name, in: namespace) else { continue }
             let message = "there is no Gateway \(name) in the namespace \(namespace ?? "")"
             return Cause(object, "GatewayMissing", message: message, fix: ["edit", object.shortTitle])

@@ -161,7 +161,8 @@ extension Investigation {
     // MARK: Containers
 
     private func container(_ status: JSONValue, of pod: Manifest) async -> Cause? {
-        let (name, waiting) = (status.text("name"), status.text("state.waiting.message"))
+        let name = status.text("name")
+        let waiting = status.text("state.waiting.message")
         let spec =
             (pod.json.list("spec.initContainers") + pod.json.list("spec.containers")).first { $0.text("name") == name }
             ?? .null
@@ -195,7 +196,8 @@ extension Investigation {
     }
 
     private func exit(_ end: JSONValue, of spec: JSONValue, in pod: Manifest, isPrevious: Bool) async -> Cause? {
-        let (name, code) = (spec.text("name"), end["exitCode"]?.integer ?? 0)
+        let name = spec.text("name")
+        let code = end["exitCode"]?.integer ?? 0
         let policy = spec.text("restartPolicy").nonEmpty ?? pod.json.text("spec.restartPolicy")
         guard code != 0 || policy == "Always" else { return nil }
         // The exit code of such a container is the kubelet's invention.

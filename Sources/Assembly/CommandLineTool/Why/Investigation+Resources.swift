@@ -25,7 +25,8 @@ extension Investigation {
 
     /// Returns the cause if a pod does not get the resources that its spec has been changed to.
     static func resize(of pod: Manifest) -> Cause? {
-        let (pending, progress) = (pod.condition("PodResizePending"), pod.condition("PodResizeInProgress"))
+        let pending = pod.condition("PodResizePending")
+        let progress = pod.condition("PodResizeInProgress")
         let node = pod.json.text("spec.nodeName")
         guard pending["status"] == "True" else {
             guard progress["reason"] == "Error" else { return nil }

@@ -92,7 +92,8 @@ extension Investigation {
     }
 
     private func target(of entry: JSONValue, at place: Int, service: Manifest, pods: [Manifest]) async -> Cause? {
-        let (target, pointer) = (entry["targetPort"], "/spec/ports/\(place)/targetPort")
+        let target = entry["targetPort"]
+        let pointer = "/spec/ports/\(place)/targetPort"
         guard let pod = pods.first(where: { $0.portNumber(target) != nil }), let number = pod.portNumber(target) else {
             let declared = pods[0].containerPorts
             let fix = service.setting(pointer, to: declared.count == 1 ? declared[0]["containerPort"] ?? .null : "PORT")
@@ -140,13 +141,16 @@ extension Investigation {
     }
 
     func ingress(_ ingress: Manifest) async -> Cause? {
-        let (namespace, edit) = (ingress.namespace, ["edit", ingress.shortTitle])
+        let namespace = ingress.namespace
+        let edit = ["edit", ingress.shortTitle]
         let paths = ingress.json.list("spec.rules").flatMap { $0.list("http.paths") }
-        var (causes, known) = ([Cause](), Set<JSONValue>())
+        var causes = [Cause]()
+        var known = Set<JSONValue>()
         for backend in ([ingress.json[at: "spec.defaultBackend"]] + paths.map { $0["backend"] }).compactMap({
             $0?["service"]
         }) where known.insert(backend).inserted {
-            let (name, wanted) = (backend.text("name"), backend.members("port").first?.value.plainText ?? "")
+            let name = backend.text("name")
+            let wanted = backend.members("port").first?.value.plainText ?? ""
             if await self.evidence.lacks("services", name, in: namespace) {
                 return Cause(
                     ingress,
@@ -192,14 +196,16 @@ extension Investigation {
     /// Returns the controller's last warning, unless what it misses is there by now.
     private func warning(about ingress: Manifest) async -> Cause? {
         guard let warning = await self.evidence.event(about: ingress) else { return nil }
-        let (message, edit) = ("its controller has lately warned about it", ["edit", ingress.shortTitle])
+        let message = "its controller has lately warned about it"
+        let edit = ["edit", ingress.shortTitle]
         var cause = Cause(ingress, "Warned", message: message, details: [warning], fix: edit)
         func key(between start: String, _ end: String) -> (namespace: String, name: String)? {
             guard warning.contains(end), let parts = warning.between(start, end)?.parts("/") else { return nil }
             return parts.count == 2 ? (parts[0], parts[1]) : nil
         }
         if let (namespace, name) = key(between: "the Service ", " needs the annotation") {
-            let (annotation, own) = (IngressNames.sharingAnnotation, ingress.namespace ?? "")
+            let annotation = IngressNames.sharingAnnotation
+            let own = ingress.namespace ?? ""
             let service = await self.evidence.object("services", name, in: namespace)
             let guests = service?.json.labels("metadata.annotations")[annotation]?.parts(",").map(\.trimmed) ?? []
             guard !guests.contains(own), !guests.contains("*") else { return nil }

@@ -4,10 +4,8 @@ internal import KubernetesClient
 extension Investigation {
     func workload(_ workload: Manifest) async -> Cause? {
         func number(_ paths: String...) -> Int64 { paths.compactMap { workload.json[at: $0]?.integer }.first ?? 0 }
-        let (wanted, ready) = (
-            number("spec.replicas", "status.desiredNumberScheduled"),
-            number("status.readyReplicas", "status.numberReady")
-        )
+        let wanted = number("spec.replicas", "status.desiredNumberScheduled")
+        let ready = number("status.readyReplicas", "status.numberReady")
         let message = "\(ready) of \(wanted) pods are ready"
         guard workload.resource.kind == "Deployment" else {
             guard ready < wanted else { return nil }
@@ -102,29 +100,33 @@ extension Investigation {
 
     /// Explains the API server's refusal of a workload's pod.
     private func refusal(_ text: String, of owner: Manifest) async -> Cause {
-        var (reason, why, fix, causes) = ("PodsRefused", "the API server refuses its pods", [String]?.none, [Cause]())
+        var reason = "PodsRefused"
+        var why = "the API server refuses its pods"
+        var fix = [String]?.none
+        var causes = [Cause]()
         if let quota = text.between("exceeded quota: ", ",") {
-            (reason, why, fix) = (
-                "QuotaExceeded", "another pod would exceed the quota \(quota)", ["edit", "resourcequota/" + quota]
-            )
+            reason = "QuotaExceeded"
+            why = "another pod would exceed the quota \(quota)"
+            fix = ["edit", "resourcequota/" + quota]
         } else if let quota = text.between("failed quota: ", ":") {
-            (reason, why) = ("QuotaNeedsResources", "the quota \(quota) admits only pods with requests or limits")
+            reason = "QuotaNeedsResources"
+            why = "the quota \(quota) admits only pods with requests or limits"
             fix = [
                 "set", "resources", await self.evidence.workload(of: owner).shortTitle,
                 text.contains("limits.") ? "--limits=cpu=AMOUNT,memory=AMOUNT" : "--requests=cpu=AMOUNT,memory=AMOUNT",
             ]
         } else if let account = text.between("serviceaccount \"", "\" not found") {
-            (reason, why, fix) = (
-                "ServiceAccountMissing", "there is no service account \(account)",
-                ["create", "serviceaccount", "--", account]
-            )
+            reason = "ServiceAccountMissing"
+            why = "there is no service account \(account)"
+            fix = ["create", "serviceaccount", "--", account]
         } else if text.contains("violates PodSecurity") {
-            (reason, why) = ("PodSecurity", "its pods break the namespace's Pod Security level")
+            reason = "PodSecurity"
+            why = "its pods break the namespace's Pod Security level"
             fix = ["edit", await self.evidence.workload(of: owner).shortTitle]
         } else if let name = text.between("failed calling webhook \"", "\"") {
-            (reason, why, causes) = (
-                "WebhookFails", "its pods cannot be admitted, since the webhook \(name) fails", await self.webhook(name)
-            )
+            reason = "WebhookFails"
+            why = "its pods cannot be admitted, since the webhook \(name) fails"
+            causes = await self.webhook(name)
         }
         return Cause(owner, reason, message: why, details: [text], fix: fix, causes: causes)
     }
@@ -137,7 +139,8 @@ extension Investigation {
                         at: "clientConfig.service"
                     ]
                 else { continue }
-                let (namespace, service) = (target.text("namespace"), target.text("name"))
+                let namespace = target.text("namespace")
+                let service = target.text("name")
                 if let found = await self.evidence.object("services", service, in: namespace) {
                     // The Service may be waiting for pods that this very webhook refuses.
                     return await Investigation(evidence: self.evidence, followsWebhooks: false).causes(of: [found])

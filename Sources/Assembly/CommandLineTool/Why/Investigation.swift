@@ -70,7 +70,8 @@ struct Investigation {
         for type in workloads + ["pods", "persistentvolumeclaims", "services", "ingresses"] {
             objects += await self.evidence.list(type, in: namespace) ?? []
         }
-        let (known, now) = (Set(objects.map(\.uid)), SystemWallClock().now().secondsSinceEpoch)
+        let known = Set(objects.map(\.uid))
+        let now = SystemWallClock().now().secondsSinceEpoch
         // A deletion is in order until its grace period has passed.
         let subjects = objects.filter { object in
             object.json.time("metadata.deletionTimestamp").map { $0 < now } ?? known.isDisjoint(with: object.ownerUIDs)
@@ -108,7 +109,8 @@ struct Investigation {
     }
 
     func claim(_ claim: Manifest) async -> Cause? {
-        let (name, volume) = (claim.json.text("spec.storageClassName"), claim.json.text("spec.volumeName"))
+        let name = claim.json.text("spec.storageClassName")
+        let volume = claim.json.text("spec.volumeName")
         guard claim.json.text("status.phase") != "Bound" else { return nil }
         if !volume.isEmpty, await self.evidence.lacks("persistentvolumes", volume) {
             return Cause(claim, "VolumeMissing", message: "its PersistentVolume \(volume) does not exist")

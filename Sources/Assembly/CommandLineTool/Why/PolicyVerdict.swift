@@ -31,7 +31,8 @@ struct PolicyVerdict {
                 && Self.matches(policy.json[at: "spec.podSelector"], own.labels)
         }
         let isAllowed = isolating.flatMap { $0.json.list("spec.\(direction)") }.contains { rule in
-            let (peers, ports) = (rule.list(direction == .egress ? "to" : "from"), rule.list("ports"))
+            let peers = rule.list(direction == .egress ? "to" : "from")
+            let ports = rule.list("ports")
             return (peers.isEmpty || peers.contains { Self.covers($0, other, namespace: own.namespace) })
                 && (ports.isEmpty || ports.contains(where: self.covers))
         }
@@ -42,7 +43,8 @@ struct PolicyVerdict {
     func cause(among policies: [Manifest], _ direction: Direction, from source: String, to target: String) -> Cause? {
         let obstacles = self.obstacles(among: policies, direction)
         guard let policy = obstacles.first else { return nil }
-        let (rule, hasRules) = (self.rule(direction), policy.json.has("spec.\(direction)"))
+        let rule = self.rule(direction)
+        let hasRules = policy.json.has("spec.\(direction)")
         return Cause(
             policy,
             "PolicyDenies",

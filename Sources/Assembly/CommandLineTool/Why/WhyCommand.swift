@@ -49,7 +49,8 @@ struct WhyCommand: SessionCommand {
     }
 
     func run(_ session: Session) async throws {
-        let (report, program) = (try await self.report(session), self.global.program)
+        let report = try await self.report(session)
+        let program = self.global.program
         if self.output == .json {
             session.terminal.write(lines: [ObjectPrinter.indented(report.json(program: program))])
         } else {
@@ -91,7 +92,8 @@ struct WhyCommand: SessionCommand {
     private func objects(_ investigation: Investigation, annotations: inout [AnnotationVerdict]) async throws -> (
         [Cause], verdict: String
     ) {
-        let (evidence, session) = (investigation.evidence, investigation.evidence.session)
+        let evidence = investigation.evidence
+        let session = investigation.evidence.session
         guard self.targets.isEmpty else {
             var objects: [Manifest] = []
             try await ObjectSelection(arguments: self.targets, listsByDefault: true).forEach(session) {

@@ -87,7 +87,8 @@ struct CloudControllerManagerCommand: AsyncParsableCommand {
     }
 
     private func enabledControllers() throws -> Set<String> {
-        let (all, items) = (CloudControllerManager.controllerNames, self.controllers.split(separator: ","))
+        let all = CloudControllerManager.controllerNames
+        let items = self.controllers.split(separator: ",")
         var enabled = Set(items.contains("*") ? all : [])
         for item in items.reversed() where item != "*" {
             let given = String(item.trimmingPrefix("-"))

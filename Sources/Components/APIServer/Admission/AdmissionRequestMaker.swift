@@ -25,7 +25,8 @@ enum AdmissionRequestMaker {
                 $0.resource = definition.plural
             }
         }
-        let (name, namespace) = (attributes.name, attributes.namespace)
+        let name = attributes.name
+        let namespace = attributes.namespace
         return AdmissionV1.AdmissionRequest {
             $0.kind = kind(definition)
             $0.resource = resource(definition)

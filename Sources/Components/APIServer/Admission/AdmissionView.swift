@@ -15,7 +15,8 @@ struct AdmissionView: Sendable {
         func shown(_ object: Message) async throws -> Message {
             attributes.isOnPart ? object : try await stored.convert(object, to: definition)
         }
-        (self.definition, self.stored) = (definition, stored)
+        self.definition = definition
+        self.stored = stored
         self.object = try await shown(attributes.object)
         self.old = if let old = attributes.old { try await shown(old) } else { nil }
     }

@@ -7,7 +7,8 @@ enum DefaultChoice {
     static func name(among all: [MetaV1.ObjectMeta], marks: [String]) -> String? {
         let marked = all.filter { meta in marks.contains { meta.annotations[$0] == "true" } }
         return marked.min { left, right in
-            let (older, newer) = (left.creationTimestamp.instant, right.creationTimestamp.instant)
+            let older = left.creationTimestamp.instant
+            let newer = right.creationTimestamp.instant
             return older == newer ? left.name < right.name : older > newer
         }?.name
     }

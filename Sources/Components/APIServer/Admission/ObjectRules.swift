@@ -119,7 +119,8 @@ enum ObjectRules {
         }
         return definition.strategy.generationPaths.contains { path in
             if path == "*" {
-                var (left, right) = (object, old)
+                var left = object
+                var right = old
                 left.objectMeta = MetaV1.ObjectMeta()
                 right.objectMeta = MetaV1.ObjectMeta()
                 return left != right

@@ -44,7 +44,8 @@ struct Reinvocation: Sendable {
     /// Starts the reinvocation pass if one is due, and returns true if it did.
     mutating func begin() -> Bool {
         guard self.hasMutated, !self.webhooks.isAgain else { return false }
-        (self.policies.isAgain, self.webhooks.isAgain) = (true, true)
+        self.policies.isAgain = true
+        self.webhooks.isAgain = true
         return true
     }
 }

@@ -317,7 +317,8 @@ package final class APIServer: Sendable {
                 await self.allocation.keepRepaired(from: self.service.stored, logger: self.logger)
             }
             group.addPart("IPAddress repair") {
-                let (interval, caches) = (bootstrap.interval, self.service.watchCaches)
+                let interval = bootstrap.interval
+                let caches = self.service.watchCaches
                 await self.allocation.addresses.keepRepaired(every: interval, caches: caches, logger: self.logger)
             }
             try await group.next()

@@ -82,7 +82,8 @@ struct Access: Sendable {
     /// Replaces the authorizer chain. As in Kubernetes, authorizers other than webhooks cannot be removed, and Node and
     /// RBAC cannot be added, while the server runs.
     func use(_ file: AuthorizationConfiguration) throws {
-        let (old, new) = (Set(self.modes), Set(file.modes))
+        let old = Set(self.modes)
+        let new = Set(file.modes)
         let missing = old.subtracting(new).subtracting(["Webhook"]).sorted()
         guard missing.isEmpty else {
             throw ConfigurationError(description: "missing required types: [\(missing.joined(separator: " "))]")

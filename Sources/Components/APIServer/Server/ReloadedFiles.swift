@@ -80,7 +80,8 @@ enum ServerIdentity {
     /// Encodes bytes as Base32 (RFC 4648 §6), without padding.
     private static func base32(_ bytes: some Sequence<UInt8>) -> String {
         var text = ""
-        var (bits, count) = (0, 0)
+        var bits = 0
+        var count = 0
         for byte in bytes {
             bits = (bits << 8 | Int(byte)) & 0xFFFF
             count += 8

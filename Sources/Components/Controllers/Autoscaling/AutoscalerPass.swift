@@ -27,7 +27,9 @@ struct AutoscalerPass: Sendable {
     /// Returns the pass with the target's scale filled in.
     func reading(_ scale: AutoscalingV1.Scale, in resource: GroupVersionResource) -> AutoscalerPass {
         var pass = self
-        (pass.scale, pass.resource, pass.status.currentReplicas) = (scale, resource, scale.spec.replicas)
+        pass.scale = scale
+        pass.resource = resource
+        pass.status.currentReplicas = scale.spec.replicas
         pass.set(
             .ableToScale,
             to: true,
@@ -40,7 +42,8 @@ struct AutoscalerPass: Sendable {
     /// Returns the finished pass if the target is scaled to zero or outside the replica range, so that no metric
     /// matters.
     func outsideOfRange() -> AutoscalerPass? {
-        let (least, most) = (Int(self.autoscaler.spec.minReplicas ?? 1), Int(self.autoscaler.spec.maxReplicas))
+        let least = Int(self.autoscaler.spec.minReplicas ?? 1)
+        let most = Int(self.autoscaler.spec.maxReplicas)
         var pass = self
         pass.status.currentMetrics = []
         if self.current == 0, least > 0 {
@@ -212,7 +215,8 @@ struct AutoscalerPass: Sendable {
                 reason: "SucceededRescale",
                 "the HPA controller was able to update the target scale to \(replicas)"
             )
-            (pass.status.desiredReplicas, pass.status.lastScaleTime) = (Int32(replicas), MetaV1.Time(self.now))
+            pass.status.desiredReplicas = Int32(replicas)
+            pass.status.lastScaleTime = MetaV1.Time(self.now)
         }
         return pass.status
     }
@@ -230,7 +234,10 @@ struct AutoscalerPass: Sendable {
         let status: MetaV1.ConditionStatus = isTrue ? .true : .false
         let before = self.autoscaler.status.conditions.first { $0.type == type && $0.status == status }
         let condition = AutoscalingV2.HorizontalPodAutoscalerCondition {
-            ($0.type, $0.status, $0.reason, $0.message) = (type, status, reason, message)
+            $0.type = type
+            $0.status = status
+            $0.reason = reason
+            $0.message = message
             $0.lastTransitionTime = before?.lastTransitionTime ?? MetaV1.Time(self.now)
         }
         if let index = self.status.conditions.firstIndex(where: { $0.type == type }) {

@@ -66,7 +66,8 @@ package final class HorizontalPodAutoscalerController: Controller {
     private func reconcile(_ start: AutoscalerPass, pods all: [CoreV1.Pod], described: [GroupVersionResource?])
         -> Reconciliation
     {
-        let (key, text) = (start.key, start.scale.status.selector)
+        let key = start.key
+        let text = start.scale.status.selector
         let selector = text.isEmpty ? nil : try? LabelSelector(text)
         let pods = all.filter { selector?.matches($0.metadata.labels) == true }
         let rivals = self.memories.withLock { memories in
@@ -88,7 +89,9 @@ package final class HorizontalPodAutoscalerController: Controller {
             let behavior = pass.autoscaler.spec.behavior
             let calculator = ReplicaCalculator(current: pass.current, pods: pods, behavior: behavior, now: pass.now)
             if let proposal = pass.weigh(Array(zip(queries, answers)), by: calculator) {
-                let (spec, current, now) = (pass.autoscaler.spec, pass.current, pass.now)
+                let spec = pass.autoscaler.spec
+                let current = pass.current
+                let now = pass.now
                 let outcome = self.memories.withLock {
                     $0[key]?.history.admit(proposal.replicas, current: current, spec: spec, now: now)
                 }

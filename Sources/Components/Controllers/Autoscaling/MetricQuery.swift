@@ -53,9 +53,8 @@ struct MetricQuery: Sendable {
         }
         // Adapters must serve v1beta1, and need not serve any other version.
         var custom = request("custom.metrics.k8s.io", resource: self.described.map { "\($0.groupResource)" } ?? "pods")
-        (custom.name, custom.subresource) = (
-            self.metric.object?.describedObject.name ?? "*", PercentEncoding.encode(identifier.name)
-        )
+        custom.name = self.metric.object?.describedObject.name ?? "*"
+        custom.subresource = PercentEncoding.encode(identifier.name)
         if self.described == CoreV1.Namespace.resource {
             custom = request("custom.metrics.k8s.io", resource: "metrics")
             custom.name = identifier.name
@@ -78,13 +77,18 @@ struct MetricQuery: Sendable {
         var status = AutoscalingV2.MetricStatus { $0.type = self.metric.type }
         if let source = self.metric.resource {
             let found = try self.resource(source.name.rawValue, target: source.target, from: answer, by: calculator)
-            status.resource = .init { ($0.name, $0.current) = (source.name, found.current) }
+            status.resource = .init {
+                $0.name = source.name
+                $0.current = found.current
+            }
             return Proposal(replicas: found.replicas, name: "\(source.name) resource\(found.suffix)", status: status)
         }
         if let source = self.metric.containerResource {
             let found = try self.resource(source.name.rawValue, target: source.target, from: answer, by: calculator)
             status.containerResource = .init {
-                ($0.name, $0.container, $0.current) = (source.name, source.container, found.current)
+                $0.name = source.name
+                $0.container = source.container
+                $0.current = found.current
             }
             let name = "\(source.name) container resource\(found.suffix)"
             return Proposal(replicas: found.replicas, name: name, status: status)
@@ -100,7 +104,10 @@ struct MetricQuery: Sendable {
                 }
             }
             let found = try calculator.replicas(for: samples, target: source.target.amount)
-            status.pods = .init { ($0.metric, $0.current.averageValue) = (source.metric, Self.quantity(found.average)) }
+            status.pods = .init {
+                $0.metric = source.metric
+                $0.current.averageValue = Self.quantity(found.average)
+            }
             return Proposal(replicas: found.replicas, name: "pods metric \(source.metric.name)", status: status)
         }
         return try self.proposal(ofWhole: answer, by: calculator, running: running)
@@ -110,7 +117,8 @@ struct MetricQuery: Sendable {
     private func proposal(ofWhole answer: Inquiry.Answer, by calculator: ReplicaCalculator, running: Int) throws
         -> Proposal
     {
-        let (object, external) = (self.metric.object, self.metric.external)
+        let object = self.metric.object
+        let external = self.metric.external
         guard let metric = object?.metric ?? external?.metric, let target = object?.target ?? external?.target else {
             throw Failure("unknown metric source type \"\(self.metric.type)\"")
         }
@@ -130,10 +138,17 @@ struct MetricQuery: Sendable {
         }
         var status = AutoscalingV2.MetricStatus { $0.type = self.metric.type }
         guard let described = object?.describedObject else {
-            status.external = .init { ($0.metric, $0.current) = (metric, current) }
+            status.external = .init {
+                $0.metric = metric
+                $0.current = current
+            }
             return Proposal(replicas: replicas, name: "external metric \(metric.name)", status: status)
         }
-        status.object = .init { ($0.metric, $0.current, $0.describedObject) = (metric, current, described) }
+        status.object = .init {
+            $0.metric = metric
+            $0.current = current
+            $0.describedObject = described
+        }
         return Proposal(replicas: replicas, name: "\(described.kind) metric \(metric.name)", status: status)
     }
 

@@ -42,9 +42,12 @@ struct ReplicaCalculator: Sendable {
         requests: [String: Double]? = nil
     ) throws(Failure) -> (replicas: Int, average: Double, usage: Double) {
         guard !self.pods.isEmpty else { throw Failure("no pods returned by selector while calculating replica count") }
-        var (values, unready, missing): ([String: Double], [String], [String]) = ([:], [], [])
+        var values: [String: Double] = [:]
+        var unready: [String] = []
+        var missing: [String] = []
         for pod in self.pods where !pod.metadata.isDeleting && pod.status.phase != .failed {
-            let (name, sample) = (pod.metadata.name, samples[pod.metadata.name])
+            let name = pod.metadata.name
+            let sample = samples[pod.metadata.name]
             if pod.status.phase == .pending || sample?.since.map({ self.isStarting(pod, measuredSince: $0) }) == true {
                 unready.append(name)
             } else if let sample {
@@ -61,8 +64,10 @@ struct ReplicaCalculator: Sendable {
             // The unit is whole percent or thousandths. The epsilon keeps an exact integer from being rounded down.
             return (values.values.reduce(0, +) / base + 1e-9).rounded(.down)
         }
-        let (found, count) = (usage(values), Double(values.count))
-        let (ratio, average) = (found / target, (values.values.reduce(0, +) / count).rounded(.down))
+        let found = usage(values)
+        let count = Double(values.count)
+        let ratio = found / target
+        let average = (values.values.reduce(0, +) / count).rounded(.down)
         guard !missing.isEmpty || (!unready.isEmpty && ratio > 1) else {
             return (self.scaled(by: ratio, count: count), average, found)
         }

@@ -64,8 +64,10 @@ struct ScaleHistory: Sendable {
         spec: AutoscalingV2.HorizontalPodAutoscalerSpec,
         now: Instant
     ) -> (replicas: Int, limit: Verdict?) {
-        let (least, most) = (Int(spec.minReplicas ?? 1), Int(spec.maxReplicas))
-        var (floor, ceiling) = (0, max(2 * current, 4))
+        let least = Int(spec.minReplicas ?? 1)
+        let most = Int(spec.maxReplicas)
+        var floor = 0
+        var ceiling = max(2 * current, 4)
         if let behavior = spec.behavior {
             floor = min(current, self.reach(behavior.scaleDown, from: current, direction: -1, now: now))
             ceiling = max(current, self.reach(behavior.scaleUp, from: current, direction: 1, now: now))

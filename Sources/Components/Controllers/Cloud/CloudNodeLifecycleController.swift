@@ -41,7 +41,12 @@ package struct CloudNodeLifecycleController: Controller {
         if instance.isGone { return Self.deletion(of: node) }
         guard instance.isShutDown, !node.hasTaint(CloudNames.shutdownTaint) else { return [] }
         var updated = node
-        updated.spec.taints.append(CoreV1.Taint { ($0.key, $0.effect) = (CloudNames.shutdownTaint, .noSchedule) })
+        updated.spec.taints.append(
+            CoreV1.Taint {
+                $0.key = CloudNames.shutdownTaint
+                $0.effect = .noSchedule
+            }
+        )
         return [.update(updated).tolerating(.notFound)]
     }
 

@@ -80,12 +80,20 @@ package struct NodeRouteController: Controller {
             if let need = byDestination[destination]?.first(where: { $0.isMet(by: route.target) }) {
                 met[destination, default: []].insert(need.node.metadata.name)
             } else {
-                stale.append(CloudV1.DeleteRouteRequest { ($0.clusterName, $0.route) = (self.clusterName, route) })
+                stale.append(
+                    CloudV1.DeleteRouteRequest {
+                        $0.clusterName = self.clusterName
+                        $0.route = route
+                    }
+                )
             }
         }
         let missing = needs.filter { met[$0.destination]?.contains($0.node.metadata.name) != true }
         let creations = missing.map { need in
-            CloudV1.CreateRouteRequest { ($0.clusterName, $0.route) = (self.clusterName, need.route) }
+            CloudV1.CreateRouteRequest {
+                $0.clusterName = self.clusterName
+                $0.route = need.route
+            }
         }
         return Reconciliation(calling: CloudV1.RoutesService.deleteRoute, each: stale) { [stale] deletions in
             var next = Reconciliation(calling: CloudV1.RoutesService.createRoute, each: creations) { answers in

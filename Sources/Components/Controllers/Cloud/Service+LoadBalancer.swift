@@ -39,7 +39,9 @@ extension CoreV1.Service {
     var providerIngress: [CloudV1.Ingress] {
         self.status.loadBalancer.ingress.map { point in
             CloudV1.Ingress {
-                ($0.ip, $0.hostname, $0.ipMode) = (point.ip, point.hostname, point.ipMode?.rawValue ?? "")
+                $0.ip = point.ip
+                $0.hostname = point.hostname
+                $0.ipMode = point.ipMode?.rawValue ?? ""
             }
         }
     }

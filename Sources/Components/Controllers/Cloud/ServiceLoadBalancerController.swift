@@ -128,7 +128,10 @@ package final class ServiceLoadBalancerController: Controller {
             result.requeue(at: previous.dueAt)
             return result
         }
-        let request = CloudV1.DeleteLoadBalancerRequest { ($0.clusterName, $0.name) = (self.clusterName, name) }
+        let request = CloudV1.DeleteLoadBalancerRequest {
+            $0.clusterName = self.clusterName
+            $0.name = name
+        }
         var result = Reconciliation(calling: CloudV1.LoadBalancersService.deleteLoadBalancer, request) { answer in
             guard case .failure(let error) = answer else {
                 self.records.withLock { $0[key] = nil }

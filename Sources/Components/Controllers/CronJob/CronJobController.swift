@@ -191,7 +191,8 @@ package struct CronJobController: Controller {
         ]
         return limits.flatMap { (type: BatchV1.JobConditionType, limit: Int32) -> [Write] in
             let ended = jobs.filter { $0.status.end?.type == type && !$0.metadata.isDeleting }.sorted {
-                let (left, right) = ($0.metadata.creationTimestamp.instant, $1.metadata.creationTimestamp.instant)
+                let left = $0.metadata.creationTimestamp.instant
+                let right = $1.metadata.creationTimestamp.instant
                 return left == right ? $0.metadata.name < $1.metadata.name : left < right
             }
             return ended.prefix(max(0, ended.count - Int(limit))).map { Self.delete($0, of: cron) }

@@ -41,7 +41,10 @@ extension CronSchedule {
         var reach = max(period, .seconds(60))
         while latest == first, now - reach > first {
             var moment = now - reach
-            while let next = self.next(after: moment, offset: offset), next <= now { (latest, moment) = (next, next) }
+            while let next = self.next(after: moment, offset: offset), next <= now {
+                latest = next
+                moment = next
+            }
             reach = reach * 2
         }
         guard latest == first else { return latest }

@@ -54,7 +54,8 @@ struct DaemonPlan {
     private func surplus(on node: String) -> [CoreV1.Pod] {
         let pods = self.staying(on: node)
         guard self.surgeMax > 0 else { return Array(pods.dropFirst()) }
-        let (new, old) = (pods.filter(self.isUpdated), pods.filter { !self.isUpdated($0) })
+        let new = pods.filter(self.isUpdated)
+        let old = pods.filter { !self.isUpdated($0) }
         var isReplaced = false
         if let new = new.first, let old = old.first { isReplaced = !old.isReady || self.isAvailable(new) }
         return Array(new.dropFirst()) + old.dropFirst(isReplaced ? 0 : 1)

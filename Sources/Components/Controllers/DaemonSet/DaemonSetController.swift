@@ -18,9 +18,8 @@ package struct DaemonSetController: Controller {
             .dependents(CoreV1.Pod.self, of: AppsV1.DaemonSet.self) { $0.spec.selector },
             .dependents(AppsV1.ControllerRevision.self, of: AppsV1.DaemonSet.self) { $0.spec.selector },
             Watch(CoreV1.Node.resource) { change, world in
-                let (old, new) = (
-                    change.old.map(CoreV1.Node.init(underlying:)), change.new.map(CoreV1.Node.init(underlying:))
-                )
+                let old = change.old.map(CoreV1.Node.init(underlying:))
+                let new = change.new.map(CoreV1.Node.init(underlying:))
                 // Only changes that affect placement count, because heartbeats are frequent.
                 guard old?.spec != new?.spec || old?.metadata.labels != new?.metadata.labels else { return [] }
                 return world.list(AppsV1.DaemonSet.self).map { ObjectKey($0.metadata) }

@@ -20,7 +20,8 @@ struct Rollout {
 
     /// Orders ReplicaSets by creation time, and then by name.
     static func isOlder(_ left: AppsV1.ReplicaSet, _ right: AppsV1.ReplicaSet) -> Bool {
-        let (leftTime, rightTime) = (left.metadata.creationTimestamp.instant, right.metadata.creationTimestamp.instant)
+        let leftTime = left.metadata.creationTimestamp.instant
+        let rightTime = right.metadata.creationTimestamp.instant
         return leftTime == rightTime ? left.metadata.name < right.metadata.name : leftTime < rightTime
     }
 

@@ -90,7 +90,8 @@ package struct EndpointSliceMirroringController: Controller {
                     result.warning = "\(address.ip) is not mirrored: write it without leading zeros"
                     continue
                 }
-                let (type, endpoint) = (ip.family.addressType, Self.endpoint(address, at: ip, isReady: isReady))
+                let type = ip.family.addressType
+                let endpoint = Self.endpoint(address, at: ip, isReady: isReady)
                 guard let place = groups.firstIndex(where: { $0.addressType == type && $0.ports == ports }) else {
                     groups.append(Group(addressType: type, ports: ports, endpoints: [endpoint]))
                     continue

@@ -19,7 +19,8 @@ enum LabelIndex {
     /// Returns the pods that have the rarest of the labels, in the order of their names; without labels, all pods.
     static func candidates(for labels: [String: String], in namespace: String, _ world: borrowing World) -> [CoreV1.Pod]
     {
-        let (store, index) = (world[CoreV1.Pod.resource], Self.pods.name)
+        let store = world[CoreV1.Pod.resource]
+        let index = Self.pods.name
         let rarest = Self.values(labels, in: namespace).min { store.count(by: index, $0) < store.count(by: index, $1) }
         guard let rarest else { return world.list(CoreV1.Pod.self, namespace: namespace) }
         return world.list(CoreV1.Pod.self, by: Self.pods, rarest)

@@ -81,7 +81,8 @@ enum TopologyHints {
 
     /// Assigns endpoints to zones in proportion to their CPU capacity, preferring each zone's own endpoints.
     private static func spread(_ own: [String: String], over capacity: [String: Double]) -> [String: String] {
-        let (names, total) = (capacity.keys.sorted(), capacity.values.reduce(0, +))
+        let names = capacity.keys.sorted()
+        let total = capacity.values.reduce(0, +)
         let shares = names.map { (capacity[$0] ?? 0) / total * Double(own.count) }
         var quotas = shares.map { Int(($0 / Self.overloadMax).rounded(.up)) }
         let spare = own.count - quotas.reduce(0, +)

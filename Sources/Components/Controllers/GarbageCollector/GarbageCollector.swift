@@ -100,7 +100,8 @@ package struct GarbageCollector: Controller {
         of node: OwnerGraph.Node,
         _ world: borrowing World
     ) -> EventNote {
-        let (resource, metadata) = (node.key.resource, node.metadata)
+        let resource = node.key.resource
+        let metadata = node.metadata
         let custom = world.customResources.first { $0.resource == resource }?.groupKind.kind
         let kind = GroupVersionKind(
             group: resource.group,
@@ -131,7 +132,9 @@ package struct GarbageCollector: Controller {
         var isKept = false
         for reference in metadata.ownerReferences {
             switch self.graph.state(of: reference, namespace: metadata.namespace, world) {
-            case .solid: (isOwned, isKept) = (true, true)
+            case .solid:
+                isOwned = true
+                isKept = true
             case .unknown: isKept = true
             case .waiting: waiting.insert(reference.uid)
             case .absent(let key): absent.append((reference, key))

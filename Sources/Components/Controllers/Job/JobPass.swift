@@ -237,10 +237,8 @@ struct JobPass {
     /// Records the finished pods and removes their finalizers; if the Job is ending, it does so for all pods.
     private mutating func release(_ outcome: JobOutcome?) -> [Write] {
         let known = Set(self.noted.succeeded + self.noted.failed)
-        let (dismissed, others) = (
-            self.pods.held.filter { self.dismissed.contains($0.metadata.uid) },
-            self.pods.held.filter { !self.dismissed.contains($0.metadata.uid) }
-        )
+        let dismissed = self.pods.held.filter { self.dismissed.contains($0.metadata.uid) }
+        let others = self.pods.held.filter { !self.dismissed.contains($0.metadata.uid) }
         let over = others.filter { pod in
             if outcome != nil || pod.status.phase == .succeeded { return true }
             let predecessor = self.pods.index(of: pod).flatMap { self.predecessors[$0] }

@@ -38,17 +38,23 @@ struct AddressGrant {
         let type = self.source == .pool ? AddressRequest.conditionType : CoreV1.Service.ownPortsCondition
         let former = self.service.status.conditions.first { $0.type == type }
         var record = former ?? MetaV1.Condition { $0.lastTransitionTime = MetaV1.Time(now) }
-        (record.type, record.status) = (type, .true)
-        (record.reason, record.message) = ("Answered", message)
+        record.type = type
+        record.status = .true
+        record.reason = "Answered"
+        record.message = message
         return [record]
     }
 
     private func ingress(at address: IPAddress) -> CoreV1.LoadBalancerIngress {
         CoreV1.LoadBalancerIngress {
-            ($0.ip, $0.ipMode) = (address.description, .vip)
+            $0.ip = address.description
+            $0.ipMode = .vip
             guard self.source == .nodes else { return }
             $0.ports = self.service.spec.ports.map { port in
-                CoreV1.PortStatus { ($0.port, $0.protocol) = (port.port, port.protocol) }
+                CoreV1.PortStatus {
+                    $0.port = port.port
+                    $0.protocol = port.protocol
+                }
             }
         }
     }

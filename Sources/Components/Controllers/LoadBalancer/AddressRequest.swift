@@ -26,8 +26,10 @@ struct AddressRequest {
     private let ports: Set<String>
 
     init(_ service: CoreV1.Service) {
-        let (annotations, spec) = (service.metadata.annotations, service.spec)
-        (self.service, self.title) = (service, service.title)
+        let annotations = service.metadata.annotations
+        let spec = service.spec
+        self.service = service
+        self.title = service.title
         self.annotation = Self.addressAnnotations.first { annotations[$0]?.nonEmpty != nil }
         self.sharingKey = Self.sharingAnnotations.compactMap { annotations[$0]?.nonEmpty }.first
         self.ports = Set(spec.ports.map(\.numberAndProtocol))
@@ -77,7 +79,8 @@ struct AddressRequest {
         }
         if let port = self.ports.intersection(holder.ports).min() { return "\(inUse), which has port \(port) too" }
         // One node holds the address, and it must be able to serve both Services.
-        let (own, other) = (self.service.spec, holder.service.spec)
+        let own = self.service.spec
+        let other = holder.service.spec
         guard own.externalTrafficPolicy == .local, other.externalTrafficPolicy == .local else { return nil }
         guard own.selector != other.selector || !self.isInNamespace(of: holder) else { return nil }
         return "\(inUse): Services with externalTrafficPolicy Local share an address only if they select the same pods"

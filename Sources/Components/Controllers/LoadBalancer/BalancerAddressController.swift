@@ -77,7 +77,8 @@ package struct BalancerAddressController: Controller {
             self.supply != .off && service.spec.type == .loadBalancer && service.spec.loadBalancerClass == nil
         }
         let nodes = BalancerNode.all(world.list(CoreV1.Node.self), chosen: self.ingressNodes)
-        var (ours, writes): ([CoreV1.Service], [Write]) = ([], [])
+        var ours: [CoreV1.Service] = []
+        var writes: [Write] = []
         for service in exposed {
             let ownership = StatusOwnership(service)
             if !isOurs(service) {

@@ -66,7 +66,8 @@ struct PoolAddressGrants {
     }
 
     private func grant(_ request: AddressRequest, ledger: inout Ledger, named: Set<IPAddress>) -> AddressGrant {
-        let (service, families) = (request.service, request.service.spec.ipFamilies)
+        let service = request.service
+        let families = request.service.spec.ipFamilies
         var grant = AddressGrant(service: service, source: .pool, requestDigest: request.digest)
         let refusals = request.addresses.compactMap { address in
             self.refusal(of: address, to: request, ledger: ledger).map { "\(address) \($0)" }

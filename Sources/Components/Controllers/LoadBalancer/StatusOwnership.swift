@@ -93,7 +93,9 @@ struct StatusOwnership {
 
     private static func condition(_ status: MetaV1.ConditionStatus, reason: String, now: Instant) -> MetaV1.Condition {
         MetaV1.Condition {
-            ($0.type, $0.status, $0.reason) = (Self.conditionType, status, reason)
+            $0.type = Self.conditionType
+            $0.status = status
+            $0.reason = reason
             $0.lastTransitionTime = MetaV1.Time(now)
         }
     }

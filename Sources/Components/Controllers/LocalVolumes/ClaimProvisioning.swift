@@ -178,7 +178,9 @@ struct ClaimProvisioning: Sendable {
     /// Builds the PV. Nothing in it comes from the node's answer, which could name another tenant's volume or node.
     private func volume(on node: String) -> CoreV1.PersistentVolume {
         let requirement = CoreV1.NodeSelectorRequirement {
-            ($0.key, $0.operator, $0.values) = (LocalCSIDriver.nodeKey, .in, [node])
+            $0.key = LocalCSIDriver.nodeKey
+            $0.operator = .in
+            $0.values = [node]
         }
         let policy = self.storageClass.reclaimPolicy ?? .delete
         return CoreV1.PersistentVolume {

@@ -29,7 +29,11 @@ package enum LocalVolumeControllers {
             (snapshots, ["volumesnapshots/status", "volumesnapshotcontents/status"], ["update"]),
         ]
         return rules.map { rule in
-            RBACV1.PolicyRule { ($0.apiGroups, $0.resources, $0.verbs) = ([rule.group], rule.resources, rule.verbs) }
+            RBACV1.PolicyRule {
+                $0.apiGroups = [rule.group]
+                $0.resources = rule.resources
+                $0.verbs = rule.verbs
+            }
         }
     }
 }

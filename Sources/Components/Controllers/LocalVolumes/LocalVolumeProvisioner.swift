@@ -58,7 +58,8 @@ struct LocalVolumeProvisioner: Controller {
     /// Returns the message for a PVC that would pass a quota on the class that stands in for its own. Quotas count a
     /// PVC under the name that it gives.
     private static func evadedQuota(of claim: CoreV1.PersistentVolumeClaim, _ world: borrowing World) -> String? {
-        let (local, alias) = (StorageV1.StorageClass.localName, claim.spec.storageClassName ?? "")
+        let local = StorageV1.StorageClass.localName
+        let alias = claim.spec.storageClassName ?? ""
         guard world.get(StorageV1.StorageClass.self, ObjectKey(name: alias)) == nil else { return nil }
         let limits = world.list(CoreV1.ResourceQuota.self, namespace: claim.metadata.namespace).flatMap {
             $0.spec.hard.keys

@@ -33,7 +33,9 @@ struct LocalVolumeResizer: Controller {
         }
         guard claim.isResizing else {
             let condition = CoreV1.PersistentVolumeClaimCondition {
-                ($0.type, $0.status, $0.lastTransitionTime) = (.resizing, .true, MetaV1.Time(now))
+                $0.type = .resizing
+                $0.status = .true
+                $0.lastTransitionTime = MetaV1.Time(now)
             }
             claim.status.conditions.append(condition)
             return Self.report(claim, reason: "Resizing", "External resizer is resizing volume \(volume.metadata.name)")

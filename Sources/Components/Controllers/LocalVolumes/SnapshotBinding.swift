@@ -114,7 +114,8 @@ struct SnapshotBinding: Sendable {
 
     private static func update(_ status: inout VolumeSnapshot.Status, from content: VolumeSnapshotContent) {
         status.boundVolumeSnapshotContentName = content.metadata.name
-        (status.readyToUse, status.error) = (content.isReady, content.status?.error)
+        status.readyToUse = content.isReady
+        status.error = content.status?.error
         if let created = content.status?.creationTime {
             status.creationTime = TimeText.encode(seconds: Instant(nanosecondsSinceEpoch: created).secondsSinceEpoch)
         }

@@ -90,7 +90,9 @@ extension SnapshotContentController {
                 return self.failedToCreate(obstacle)
             }
             let request = CSI.CreateSnapshotRequest {
-                ($0.name, $0.sourceVolumeId, $0.parameters) = (handle.id, volume, parameters)
+                $0.name = handle.id
+                $0.sourceVolumeId = volume
+                $0.parameters = parameters
             }
             return Reconciliation(calling: CSI.ControllerService.createSnapshot, request, on: handle.node) { answer in
                 switch answer {
@@ -110,8 +112,13 @@ extension SnapshotContentController {
 
         private func report(_ handle: LocalHandle, made: (time: Int64, size: Int64)? = nil) -> Reconciliation {
             let writes = self.content.changingStatus { status in
-                (status.snapshotHandle, status.readyToUse, status.error) = (handle.snapshotHandle, true, nil)
-                if let made { (status.creationTime, status.restoreSize) = (made.time, made.size) }
+                status.snapshotHandle = handle.snapshotHandle
+                status.readyToUse = true
+                status.error = nil
+                if let made {
+                    status.creationTime = made.time
+                    status.restoreSize = made.size
+                }
             }
             return Reconciliation(writes)
         }

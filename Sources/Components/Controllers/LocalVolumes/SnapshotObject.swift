@@ -44,7 +44,8 @@ extension SnapshotObject {
 
     /// The update of its status; none if the status says so already.
     func changingStatus(_ change: (inout Status) -> Void) -> [Write] {
-        var (changed, status) = (self, self.status ?? Status())
+        var changed = self
+        var status = self.status ?? Status()
         change(&status)
         changed.status = status
         return status == self.status ? [] : [.updateStatus(changed).tolerating(.notFound)]
@@ -57,7 +58,10 @@ extension SnapshotObject {
         guard self.errorMessage?.filter(\.isLetter) != message.filter(\.isLetter) else { return result }
         let time = TimeText.encode(seconds: now.secondsSinceEpoch)
         let error = VolumeSnapshotError(time: time, message: message)
-        result.writes = self.changingStatus { ($0.readyToUse, $0.error) = (false, error) }
+        result.writes = self.changingStatus {
+            $0.readyToUse = false
+            $0.error = error
+        }
         return result
     }
 }

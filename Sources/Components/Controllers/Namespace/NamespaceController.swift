@@ -17,7 +17,8 @@ package struct NamespaceController: Controller {
     /// Makes the controller for all resources that the server serves.
     package init(resources: ResourceRegistry = .builtIn) {
         // Events are deleted after everything that emits them.
-        let (pods, events) = (CoreV1.Pod.resource, CoreV1.Event.resource)
+        let pods = CoreV1.Pod.resource
+        let events = CoreV1.Event.resource
         self.contents =
             resources.resources
             .filter { $0.isNamespaced && $0.verbs.contains(.deletecollection) && $0.isPrimary }

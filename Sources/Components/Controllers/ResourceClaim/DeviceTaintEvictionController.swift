@@ -37,10 +37,8 @@ package struct DeviceTaintEvictionController: Controller {
         let watches = [.objects(ResourceV1.ResourceClaim.self, indexes: [Self.claimsByPool]), slices, pods]
         guard self.hasRules else { return watches }
         let rules = Watch<ObjectKey>(ResourceV1beta2.DeviceTaintRule.resource) { change, world in
-            let (old, new) = (
-                change.old.map(ResourceV1beta2.DeviceTaintRule.init),
-                change.new.map(ResourceV1beta2.DeviceTaintRule.init)
-            )
+            let old = change.old.map(ResourceV1beta2.DeviceTaintRule.init)
+            let new = change.new.map(ResourceV1beta2.DeviceTaintRule.init)
             guard old?.spec != new?.spec else { return [] }
             return world.list(ResourceV1.ResourceClaim.self).map { ObjectKey($0.metadata) }
         }

@@ -29,20 +29,26 @@ package struct DeviceTaintRuleController: Controller {
         let generation = rule.metadata.generation
         let old = rule.status.conditions.first { $0.type == Self.conditionType && $0.observedGeneration == generation }
         var new = MetaV1.Condition {
-            ($0.type, $0.status, $0.observedGeneration) = (Self.conditionType, .false, generation)
+            $0.type = Self.conditionType
+            $0.status = .false
+            $0.observedGeneration = generation
         }
         switch rule.spec.taint.effect {
         case .noExecute:
             let pods = Self.reach(of: rule, world).pods
             new.reason = old == nil || old?.reason == "NotStarted" ? "NotStarted" : "Completed"
             guard !pods.isEmpty else { break }
-            (new.status, new.reason) = (.true, "PodsPendingEviction")
+            new.status = .true
+            new.reason = "PodsPendingEviction"
             new.message =
                 "\(Self.count(pods.count, "pod needs", or: "pods need")) to be evicted in \(Self.places(pods))."
         case .noneValue:
             guard old == nil else { return Reconciliation() }
-            (new.reason, new.message) = ("NoEffect", Self.preview(of: rule, world))
-        default: (new.reason, new.message) = ("OtherEffect", "Eviction only happens for the NoExecute effect.")
+            new.reason = "NoEffect"
+            new.message = Self.preview(of: rule, world)
+        default:
+            new.reason = "OtherEffect"
+            new.message = "Eviction only happens for the NoExecute effect."
         }
         guard new.reason != old?.reason || new.message != old?.message else { return Reconciliation() }
         new.lastTransitionTime = MetaV1.Time(now)
@@ -55,7 +61,9 @@ package struct DeviceTaintRuleController: Controller {
     private static func reach(of rule: ResourceV1beta2.DeviceTaintRule, _ world: borrowing World) -> (
         devices: Int, pods: Set<ObjectKey>
     ) {
-        var (devices, pods, taint) = (0, Set<ObjectKey>(), rule.deviceTaint)
+        var devices = 0
+        var pods = Set<ObjectKey>()
+        var taint = rule.deviceTaint
         taint.effect = .noExecute
         for claim in world.list(ResourceV1.ResourceClaim.self) {
             let selected = claim.allocatedDevices.filter {

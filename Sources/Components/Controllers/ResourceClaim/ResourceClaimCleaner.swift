@@ -22,7 +22,8 @@ package struct ResourceClaimCleaner: Controller {
             .objects(ResourceV1.ResourceClaim.self, indexes: [Self.byPod]),
             Watch(CoreV1.Pod.resource) { change, world in
                 // After a relist, a pod and its successor of the same name come as one change.
-                let (old, new) = (change.old.map(CoreV1.Pod.init), change.new.map(CoreV1.Pod.init))
+                let old = change.old.map(CoreV1.Pod.init)
+                let new = change.new.map(CoreV1.Pod.init)
                 var ended = old.map { [$0.metadata.uid] } ?? []
                 if let new { ended = ended.filter { $0 != new.metadata.uid } }
                 if let new, new.isDoneWithClaims { ended.append(new.metadata.uid) }
@@ -38,7 +39,8 @@ package struct ResourceClaimCleaner: Controller {
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let claim = world.get(ResourceV1.ResourceClaim.self, key) else { return Reconciliation() }
-        var (updated, checks) = (claim, [Write]())
+        var updated = claim
+        var checks = [Write]()
         for consumer in claim.status.reservedFor where consumer.apiGroup.isEmpty && consumer.resource == "pods" {
             let podKey = ObjectKey(namespace: key.namespace, name: consumer.name)
             if let pod = world.get(CoreV1.Pod.self, podKey), pod.metadata.uid == consumer.uid {

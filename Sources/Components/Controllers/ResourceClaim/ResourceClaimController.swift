@@ -36,7 +36,8 @@ package struct ResourceClaimController: Controller {
 
     /// The pods that name an object, and the one that owns it.
     private static func pods(_ change: ObjectChange, _ world: borrowing World) -> [ObjectKey] {
-        let (namespace, name) = (change.metadata.namespace, change.metadata.name)
+        let namespace = change.metadata.namespace
+        let name = change.metadata.name
         let owners = change.metadata.ownerReferences.filter { $0.kind == "Pod" }
         return world.list(CoreV1.Pod.self, by: Self.byClaim, "\(namespace)/\(name)").map { ObjectKey($0.metadata) }
             + owners.map { ObjectKey(namespace: namespace, name: $0.name) }
@@ -77,7 +78,8 @@ package struct ResourceClaimController: Controller {
         into result: inout Reconciliation
     ) {
         func note(_ text: String, suffix: EventNote.Suffix = .nothing) -> EventNote {
-            let (reason, message) = ("FailedResourceClaimCreation", "PodResourceClaim \(entry.name): \(text)")
+            let reason = "FailedResourceClaimCreation"
+            let message = "PodResourceClaim \(entry.name): \(text)"
             return EventNote(object: pod, type: .warning, reason: reason, message: message, suffix: suffix)
         }
         guard let template else {

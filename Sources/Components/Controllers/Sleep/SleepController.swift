@@ -44,7 +44,11 @@ package final class SleepController: Controller {
             ("apps", ["deployments", "statefulsets"], ["patch"]), ("", ["services"], ["patch"]),
             ("", ["events"], ["create", "patch", "update"]),
         ].map { group, resources, verbs in
-            RBACV1.PolicyRule { ($0.apiGroups, $0.resources, $0.verbs) = ([group], resources, verbs) }
+            RBACV1.PolicyRule {
+                $0.apiGroups = [group]
+                $0.resources = resources
+                $0.verbs = verbs
+            }
         }
     }
 
@@ -125,7 +129,8 @@ package final class SleepController: Controller {
         var since = idle.flatMap { $0.revision == revision ? min($0.since, now) : nil } ?? now
         if since + idleTime <= now, let node = Self.silentNode(world) {
             let message = "the node \(node) does not report connections: upgrade it, or read the log of its proxy"
-            (result.events, since) = ([workload.event(.warning, reason: "CannotSleep", message)], now)
+            result.events = [workload.event(.warning, reason: "CannotSleep", message)]
+            since = now
         }
         self.idle.withLock { $0[key] = (since, revision) }
         guard since + idleTime <= now else {

@@ -28,15 +28,18 @@ struct SleepyWorkload {
         let annotations = metadata.annotations
         guard annotations[Self.idleTimeAnnotation] ?? annotations[Self.replicasAnnotation] != nil, !metadata.isDeleting
         else { return nil }
-        (self.object, self.metadata) = (object, metadata)
+        self.object = object
+        self.metadata = metadata
         if object.schema == AppsV1.Deployment.schema {
             let spec = AppsV1.Deployment(underlying: object).spec
             self.key = .deployment(ObjectKey(metadata))
-            (self.replicas, self.podLabels) = (spec.replicas ?? 1, spec.template.metadata.labels)
+            self.replicas = spec.replicas ?? 1
+            self.podLabels = spec.template.metadata.labels
         } else {
             let spec = AppsV1.StatefulSet(underlying: object).spec
             self.key = .statefulSet(ObjectKey(metadata))
-            (self.replicas, self.podLabels) = (spec.replicas ?? 1, spec.template.metadata.labels)
+            self.replicas = spec.replicas ?? 1
+            self.podLabels = spec.template.metadata.labels
             self.losesVolumes = spec.persistentVolumeClaimRetentionPolicy?.whenScaled == .delete
         }
     }
@@ -56,7 +59,10 @@ struct SleepyWorkload {
 
     /// Returns the Services through which the workload can be woken.
     func services(_ world: borrowing World) -> [CoreV1.Service] {
-        let pod = MetaV1.ObjectMeta { ($0.namespace, $0.labels) = (self.metadata.namespace, self.podLabels) }
+        let pod = MetaV1.ObjectMeta {
+            $0.namespace = self.metadata.namespace
+            $0.labels = self.podLabels
+        }
         return LabelIndex.services(selecting: pod, world).compactMap { world.get(CoreV1.Service.self, $0) }
             .filter(\.canWake)
     }

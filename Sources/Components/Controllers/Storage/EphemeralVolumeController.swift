@@ -48,7 +48,8 @@ package struct EphemeralVolumeController: Controller {
             }
             guard claim.metadata.controllerReference?.uid != pod.metadata.uid else { continue }
             // Somebody else's data is not touched. When that claim is gone, the pod gets its own.
-            let (ours, theirs) = ("\(key.namespace)/\(key.name)", "\(key.namespace)/\(name)")
+            let ours = "\(key.namespace)/\(key.name)"
+            let theirs = "\(key.namespace)/\(name)"
             result.events.append(note("PVC \(theirs) was not created for pod \(ours) (pod is not owner)"))
             return result
         }

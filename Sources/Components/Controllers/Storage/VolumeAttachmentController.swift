@@ -16,7 +16,7 @@ package struct VolumeAttachmentController: Controller {
     package static let name = "attachdetach-controller"
 
     /// The time for which an unreachable node keeps the volumes that it may still have mounted.
-    private static let unmountPatience = Duration.seconds(360)
+    private static let unmountTimeout = Duration.seconds(360)
 
     private static let byNode = ObjectIndex("attachedNode") { message in
         guard message.schema == StorageV1.VolumeAttachment.schema else { return [] }
@@ -129,7 +129,7 @@ package struct VolumeAttachmentController: Controller {
         let node = world.get(CoreV1.Node.self, key)
         if let node, Self.isInUse(attachment, on: node), !node.isOutOfService {
             guard let since = node.unreachableSince else { return }
-            let deadline = since + Self.unmountPatience
+            let deadline = since + Self.unmountTimeout
             guard deadline <= now else { return result.requeue(at: deadline) }
             result.warning = "detaching the volume by force from node \(key.name), which is unreachable"
         }

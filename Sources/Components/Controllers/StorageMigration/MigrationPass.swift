@@ -61,7 +61,8 @@ struct MigrationPass: Sendable {
         if let written = UInt64(version), let began = UInt64(self.migration.status.resourceVersion), written > began {
             return nil
         }
-        let (namespace, name) = (metadata?["namespace"]?.string, metadata?["name"]?.string)
+        let namespace = metadata?["namespace"]?.string
+        let name = metadata?["name"]?.string
         var request = APIRequest(.patch(.merge), self.resource, namespace: namespace, name: name)
         request.accept = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
         request.setBody(json: ["metadata": ["resourceVersion": .string(version)]])

@@ -13,7 +13,7 @@ struct StorageMigrationController: Controller {
 
     static let name = "storage-version-migrator-controller"
     /// The time that a migration waits for its resource, whose CRD may have been created together with it.
-    private static let patience = Duration.seconds(60)
+    private static let timeout = Duration.seconds(60)
 
     let resources: ResourceRegistry
 
@@ -36,14 +36,15 @@ struct StorageMigrationController: Controller {
         let builtIn = self.resources.resources.filter { $0.storagePrefix != nil }.map(\.groupVersionResource)
         let served = builtIn + world.customResources.map(\.resource)
         guard let resource = served.first(where: { $0.groupResource == migration.target }) else {
-            let deadline = migration.creation + Self.patience
+            let deadline = migration.creation + Self.timeout
             guard now < deadline else { return migration.failing("resource does not exist in discovery", now: now) }
             var result = Reconciliation()
             result.requeue(at: deadline)
             return result
         }
         guard running == nil else { return MigrationPass(migration: migration, resource: resource, now: now).start() }
-        let (reason, message) = ("MigrationRunning", "Migration \(migration.metadata.name) is running")
+        let reason = "MigrationRunning"
+        let message = "Migration \(migration.metadata.name) is running"
         let mark = definition.map { Self.mark($0, .true, reason: reason, message: message, now: now) }
         let start = migration.setting(.running, reason: reason, message: "The migration is running", now: now)
         return Reconciliation([mark, start].compactMap(\.self))
@@ -58,9 +59,11 @@ struct StorageMigrationController: Controller {
             now: now
         )
         guard var definition, definition.isTrue(.storageMigrating) else { return Reconciliation([end]) }
-        var (reason, message) = ("MigrationFailed", "The migration has failed")
+        var reason = "MigrationFailed"
+        var message = "The migration has failed"
         if migration.isTrue(.succeeded) {
-            (reason, message) = ("MigrationSucceeded", "The migration has succeeded")
+            reason = "MigrationSucceeded"
+            message = "The migration has succeeded"
             // If the CRD has changed meanwhile, objects may have been written in another storage version.
             let mark = definition.status.conditions.first { $0.type == .storageMigrating }
             if mark?.observedGeneration == definition.metadata.generation {
@@ -108,7 +111,10 @@ extension StorageMigrationV1beta1.StorageVersionMigration {
     ) -> Write {
         var migration = self
         let condition = MetaV1.Condition {
-            ($0.type, $0.status, $0.reason, $0.message) = (stage.rawValue, status, reason, message)
+            $0.type = stage.rawValue
+            $0.status = status
+            $0.reason = reason
+            $0.message = message
             $0.lastTransitionTime = MetaV1.Time(now)
         }
         let others = self.status.conditions.filter { $0.type != stage.rawValue }

@@ -64,7 +64,8 @@ struct IngressAnnotations {
         self.readCORS(reader)
         self.readAffinity(reader)
         reader.finish()
-        (self.isClosed, self.verdicts) = (reader.isClosed, reader.verdicts)
+        self.isClosed = reader.isClosed
+        self.verdicts = reader.verdicts
     }
 
     private mutating func readCanary(_ reader: AnnotationReader) {
@@ -87,9 +88,8 @@ struct IngressAnnotations {
         self.redirectsWithTLS = reader.flag("ssl-redirect") ?? self.redirectsWithTLS
         self.redirectsAlways = reader.flag("force-ssl-redirect") ?? false
         self.isPassthrough = reader.flag("ssl-passthrough") ?? false
-        let (isDefault, seconds) = (
-            self.action.options.strictTransport != nil, reader.read("hsts-max-age") { try $0.number() }
-        )
+        let isDefault = self.action.options.strictTransport != nil
+        let seconds = reader.read("hsts-max-age") { try $0.number() }
         guard reader.flag("hsts") ?? (isDefault || seconds != nil) else {
             return self.action.options.strictTransport = nil
         }
@@ -107,7 +107,10 @@ struct IngressAnnotations {
             self.servesHTTPS = names.contains("websecure") || names.contains("https")
             self.wantsTLS = self.servesHTTPS
         }
-        if reader.flag("router.tls") == true { (self.servesHTTP, self.wantsTLS) = (false, true) }
+        if reader.flag("router.tls") == true {
+            self.servesHTTP = false
+            self.wantsTLS = true
+        }
         if reader.read("redirect-entry-point", { try $0.choice("https", "websecure") }) != nil {
             self.redirectsAlways = true
         }
@@ -192,7 +195,8 @@ struct IngressAnnotations {
     }
 
     private mutating func readHeaders(_ reader: AnnotationReader, namespace: String) {
-        var (request, response) = ([RequestTemplate.Header](), [RequestTemplate.Header]())
+        var request = [RequestTemplate.Header]()
+        var response = [RequestTemplate.Header]()
         for (annotation, name) in [("upstream-vhost", "host"), ("x-forwarded-prefix", "x-forwarded-prefix")] {
             reader.read(annotation) { value in
                 guard !value.text.contains("$") else {

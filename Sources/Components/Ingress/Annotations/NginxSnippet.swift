@@ -80,7 +80,10 @@ struct NginxSnippet {
                 }
             }
             header.value = try RequestTemplate(text, at: "")
-            if words[0] == "add_header" { (header.isAdded, header.skipsErrors) = (true, words.count == 3) }
+            if words[0] == "add_header" {
+                header.isAdded = true
+                header.skipsErrors = words.count == 3
+            }
             if !isForRequest { self.responseHeaders.append(header) }
         }
         return true
@@ -88,7 +91,9 @@ struct NginxSnippet {
 
     /// Splits the text into directives, each with at least one word. Returns nil if a quote is not closed.
     private static func directives(in text: String) -> [(words: [String], isNested: Bool)]? {
-        var (rest, depth, words) = (ArraySlice((text + "\n;").utf8), 0, [String]())
+        var rest = ArraySlice((text + "\n;").utf8)
+        var depth = 0
+        var words = [String]()
         var all: [(words: [String], isNested: Bool)] = []
         while let byte = rest.popFirst() {
             var word: [UInt8] = []

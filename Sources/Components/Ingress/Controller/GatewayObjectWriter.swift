@@ -60,13 +60,15 @@ struct GatewayObjectWriter {
     private func apply<T: BuiltInObject>(_ object: T, unless isCurrent: (T) -> Bool) async throws {
         let wanted = object.objectMeta
         if let found = self.world.get(T.self, ObjectKey(wanted)), isCurrent(found) {
-            let (labels, annotations) = (found.objectMeta.labels, found.objectMeta.annotations)
+            let labels = found.objectMeta.labels
+            let annotations = found.objectMeta.annotations
             let isComplete =
                 wanted.labels.allSatisfy { labels[$0] == $1 } && wanted.annotations.allSatisfy { annotations[$0] == $1 }
             if isComplete, wanted.ownerReferences.allSatisfy(found.objectMeta.ownerReferences.contains) { return }
         }
         var options = WriteOptions()
-        (options.fieldManager, options.force) = (GatewayService.manager, true)
+        options.fieldManager = GatewayService.manager
+        options.force = true
         _ = try await self.client.patch(
             T.self,
             namespace: wanted.namespace,

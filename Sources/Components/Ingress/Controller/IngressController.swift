@@ -25,7 +25,10 @@ package struct IngressController: Sendable {
 
     /// A controller that does not run yet.
     package init(settings: IngressSettings, client: KubernetesClient, clock: any WallClock, logger: Logger) {
-        (self.settings, self.client, self.clock, self.logger) = (settings, client, clock, logger)
+        self.settings = settings
+        self.client = client
+        self.clock = clock
+        self.logger = logger
     }
 
     /// Runs until cancelled.

@@ -53,9 +53,11 @@ struct RoutingReconciler {
         clock: any WallClock,
         logger: Logger
     ) {
-        (self.settings, self.gateways, self.client, self.clock, self.logger) = (
-            settings, gateways, client, clock, logger
-        )
+        self.settings = settings
+        self.gateways = gateways
+        self.client = client
+        self.clock = clock
+        self.logger = logger
         self.events = EventRecorder(client: client, component: Self.component, clock: clock, logger: logger)
     }
 
@@ -94,12 +96,15 @@ struct RoutingReconciler {
         }
         loop.watch(CoreV1.Service.self, in: informers) {
             if GatewayService.owns($0.metadata) { $1 = $0 }
-            ($1.spec.type, $1.spec.ports, $1.status) = ($0.spec.type, $0.spec.ports, $0.status)
+            $1.spec.type = $0.spec.type
+            $1.spec.ports = $0.spec.ports
+            $1.status = $0.status
             $1.spec.externalName = $0.spec.externalName
             let sharing = IngressNames.sharingAnnotation
             $1.metadata.annotations[sharing] = $0.metadata.annotations[sharing]
             guard let mark = $0.metadata.annotations[IngressNames.wakeAnnotation] else { return }
-            ($1.metadata.annotations[IngressNames.wakeAnnotation], $1.spec.clusterIP) = (mark, $0.spec.clusterIP)
+            $1.metadata.annotations[IngressNames.wakeAnnotation] = mark
+            $1.spec.clusterIP = $0.spec.clusterIP
         }
         loop.watch(CoreV1.Secret.self, in: informers) { secret, kept in
             let isPart =
@@ -109,9 +114,13 @@ struct RoutingReconciler {
         }
         loop.watch(CoreV1.ConfigMap.self, in: informers) { $1.data = AnnotationObjects.needed(of: $0.data) }
         loop.watch(CoreV1.Node.self, in: informers) { node, kept in
-            (kept.metadata.labels, kept.status.addresses) = (node.metadata.labels, node.status.addresses)
+            kept.metadata.labels = node.metadata.labels
+            kept.status.addresses = node.status.addresses
             kept.status.conditions = node.status.conditions.filter { $0.type == .ready }.map { ready in
-                CoreV1.NodeCondition { ($0.type, $0.status) = (ready.type, ready.status) }
+                CoreV1.NodeCondition {
+                    $0.type = ready.type
+                    $0.status = ready.status
+                }
             }
         }
     }
@@ -124,7 +133,7 @@ struct RoutingReconciler {
             self.hasFailed = true
             let status = error as? StatusError
             let isRace = status.map { $0.isConflict || $0.isNotFound || $0.isAlreadyExists } ?? Task.isCancelled
-            self.logger.failed(to: "reconcile", "routes", cause: error, patience: .seconds(isRace ? 300 : 0))
+            self.logger.failed(to: "reconcile", "routes", cause: error, logAfter: .seconds(isRace ? 300 : 0))
         }
     }
 
@@ -133,7 +142,9 @@ struct RoutingReconciler {
         for (kind, resource) in self.gateways where world.servedResource(of: kind.type) == nil {
             throw StatusError(.notFound, "\(resource.groupResource) have not been listed yet")
         }
-        let (memory, settings, now) = (try await self.recall(), self.settings, self.clock.now())
+        let memory = try await self.recall()
+        let settings = self.settings
+        let now = self.clock.now()
         let hasListenerSets = self.gateways[.listenerSet] != nil
         let translation = try await offloaded {
             let documents = GatewayDocuments(world, hasListenerSets: hasListenerSets)
@@ -152,7 +163,8 @@ struct RoutingReconciler {
         let ingresses = world.list(NetworkingV1.Ingress.self)
         let uids = Set(ingresses.map(\.metadata.uid))
         self.reported = self.reported.filter { uids.contains($0.key) }
-        let (problems, addresses) = (translation.problems, translation.addresses)
+        let problems = translation.problems
+        let addresses = translation.addresses
         self.statusesWritten = 0
         for ingress in ingresses where self.statusesWritten < Self.statusesPerPassMax {
             await self.attempt {
@@ -162,7 +174,8 @@ struct RoutingReconciler {
     }
 
     private mutating func keep(_ all: [GatewayService.Objects], in world: World) async {
-        let (writer, now) = (GatewayObjectWriter(world: world, client: self.client), self.clock.steady())
+        let writer = GatewayObjectWriter(world: world, client: self.client)
+        let now = self.clock.steady()
         if let name = self.settings.gatewayClass, let resource = self.gateways[.gatewayClass] {
             await self.attempt { _ in try await writer.keepClass(named: name, as: resource) }
         }
@@ -214,7 +227,8 @@ struct RoutingReconciler {
     private func create<T: BuiltInObject>(_ object: T) async throws {
         var options = WriteOptions()
         options.fieldManager = Self.component
-        let (namespace, name) = (object.objectMeta.namespace, object.objectMeta.name)
+        let namespace = object.objectMeta.namespace
+        let name = object.objectMeta.name
         _ = try await self.client.patch(
             T.self,
             namespace: namespace,
@@ -229,7 +243,8 @@ struct RoutingReconciler {
         var document = update.document
         guard let resource = self.gateways[document.kind] else { return }
         document.status = update.status
-        let (namespace, name) = (document.key.namespace.nonEmpty, document.key.name)
+        let namespace = document.key.namespace.nonEmpty
+        let name = document.key.name
         try await self.client.update(
             document.encoded(),
             in: resource,
@@ -264,7 +279,8 @@ struct RoutingReconciler {
     private mutating func report(_ problems: [FieldProblem]?, of ingress: NetworkingV1.Ingress, addresses: [String])
         async throws
     {
-        let (uid, now) = (ingress.metadata.uid, self.clock.steady())
+        let uid = ingress.metadata.uid
+        let now = self.clock.steady()
         let last = self.reported[uid]
         var updated = ingress
         guard let problems else {

@@ -33,7 +33,9 @@ struct EndpointFinder: Sendable {
         clusterRanges: [CIDR],
         slices: @escaping @Sendable (String) -> [DiscoveryV1.EndpointSlice]
     ) {
-        (self.names, self.closedRanges, self.slices) = (names, clusterRanges + Self.metadataRanges, slices)
+        self.names = names
+        self.closedRanges = clusterRanges + Self.metadataRanges
+        self.slices = slices
         self.nodeAddresses = localAddresses.union((table.nodeAddresses ?? []).compactMap { IPAddress($0) })
         self.ownPorts = Set(table.ports.map(\.number)).intersection([80, 443])
     }

@@ -15,11 +15,13 @@ struct ExternalNames: Sendable {
         var due: Instant?
     }
 
-    private static let (interval, retryInterval) = (Duration.seconds(30), Duration.seconds(5))
+    private static let interval = Duration.seconds(30)
+    private static let retryInterval = Duration.seconds(5)
     /// The time for which an answer is used while lookups fail.
     private static let staleTime = Duration.seconds(300)
     /// The limits on concurrent lookups, so that the slow names of one namespace do not hold up the others.
-    private static let (lookupsMax, lookupsPerNamespaceMax) = (16, 2)
+    private static let lookupsMax = 16
+    private static let lookupsPerNamespaceMax = 2
     private static let addressesMax = 32
 
     private var entries: [Key: Entry] = [:]

@@ -9,7 +9,8 @@ final class ExternalResolver: Sendable {
     private let onChange: @Sendable () -> Void
 
     init(clock: any WallClock, onChange: @escaping @Sendable () -> Void) {
-        (self.clock, self.onChange) = (clock, onChange)
+        self.clock = clock
+        self.onChange = onChange
     }
 
     var names: ExternalNames { self.state.withLock { $0 } }

@@ -19,7 +19,8 @@ struct AuthorityBundle {
         in documents: GatewayDocuments,
         world: World
     ) {
-        (self.field, self.namespace) = (references.location, source.metadata.namespace)
+        self.field = references.location
+        self.namespace = source.metadata.namespace
         let otherKind = source.kind == .gateway ? "InvalidCACertificateKind" : "InvalidKind"
         for reference in references.elements.prefix(Self.referencesMax) {
             do throws(FieldProblem) {

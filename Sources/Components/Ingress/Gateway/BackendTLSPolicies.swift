@@ -82,7 +82,8 @@ struct BackendTLSPolicies {
     }
 
     private static func serverName(in spec: DocumentField<GatewayAPI.BackendTLSSpec>) throws(FieldProblem) -> String {
-        let (host, others) = (spec.validation.hostname, spec.validation.subjectAltNames)
+        let host = spec.validation.hostname
+        let others = spec.validation.subjectAltNames
         guard let name = host.content, NameRules.dnsSubdomain(name).isEmpty else {
             throw FieldProblem("Invalid", at: host.location, "must be a DNS name in lower case")
         }

@@ -65,7 +65,9 @@ struct GatewayListener {
         in documents: GatewayDocuments,
         world: World
     ) {
-        (self.field, self.gateway, self.owner) = (field, gateway.key, (owner.kind, owner.key))
+        self.field = field
+        self.gateway = gateway.key
+        self.owner = (owner.kind, owner.key)
         self.port = field.port.content ?? 0
         do throws(FieldProblem) {
             try self.readKinds()
@@ -87,7 +89,8 @@ struct GatewayListener {
     mutating func share(_ settings: IngressSettings, services: ServiceDirectory, taken: Set<Int>) {
         self.isShared = true
         guard self.refusal == nil else { return }
-        let (port, path) = (self.port, self.field.port.location)
+        let port = self.port
+        let path = self.field.port.location
         let advice = "`addresses: [{type: IPAddress}]` gives the Gateway an address of its own"
         if self.transport == .udp {
             // At the nodes' addresses the load balancer checks the port. Any other would have another address.
@@ -142,13 +145,22 @@ struct GatewayListener {
     }
 
     private mutating func readKinds() throws(FieldProblem) {
-        let (scheme, mode) = (self.field.protocol, self.field.tls.mode)
+        let scheme = self.field.protocol
+        let mode = self.field.tls.mode
         switch (scheme.content, mode.content ?? "Terminate") {
         case ("HTTP", _): self.kinds = [.httpRoute, .grpcRoute]
-        case ("HTTPS", "Terminate"): (self.transport, self.kinds) = (.tls, [.httpRoute, .grpcRoute])
-        case ("TLS", "Passthrough"): (self.transport, self.kinds) = (.tls, [.tlsRoute])
-        case ("TCP", _): (self.transport, self.kinds) = (.tcp, [.tcpRoute])
-        case ("UDP", _): (self.transport, self.kinds) = (.udp, [.udpRoute])
+        case ("HTTPS", "Terminate"):
+            self.transport = .tls
+            self.kinds = [.httpRoute, .grpcRoute]
+        case ("TLS", "Passthrough"):
+            self.transport = .tls
+            self.kinds = [.tlsRoute]
+        case ("TCP", _):
+            self.transport = .tcp
+            self.kinds = [.tcpRoute]
+        case ("UDP", _):
+            self.transport = .udp
+            self.kinds = [.udpRoute]
         case ("HTTPS", _), ("TLS", _):
             throw .unsupported(mode.location, "must be Terminate for HTTPS, Passthrough for TLS")
         default: throw FieldProblem("UnsupportedProtocol", at: scheme.location, "must be HTTP, HTTPS, TLS, TCP or UDP")
@@ -172,7 +184,8 @@ struct GatewayListener {
     private func clientAuthorities(of gateway: GatewayAPI.Gateway) throws(FieldProblem) -> DocumentField<
         [GatewayAPI.Reference]
     >? {
-        let (frontend, former) = (DocumentField(spec: gateway.spec).tls.frontend, self.field.tls.frontendValidation)
+        let frontend = DocumentField(spec: gateway.spec).tls.frontend
+        let former = self.field.tls.frontendValidation
         guard !former.exists else { throw .unsupported(former.location, "has been replaced by \(frontend.location)") }
         let own = try frontend.perPort.elements(atMost: 64).first { $0.port.content == self.port }
         let validation = (own?.tls ?? frontend.default).validation

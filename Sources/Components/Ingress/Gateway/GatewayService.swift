@@ -41,7 +41,8 @@ struct GatewayService {
     private let isNameTaken: Bool
 
     init(for gateway: GatewayAPI.Gateway, supply: GatewayAddressSupply, world: World) {
-        (self.gateway, self.supply) = (gateway, supply)
+        self.gateway = gateway
+        self.supply = supply
         let name = "\(gateway.key.name)-martlet"
         let isValid = NameRules.dns1035Label(name).isEmpty
         self.key = ObjectKey(
@@ -152,7 +153,8 @@ struct GatewayService {
         let distinct = listeners.filter { names.insert($0.portName).inserted }.sorted { $0.portName < $1.portName }
         var ports = distinct.map { listener in
             CoreV1.ServicePort {
-                ($0.name, $0.port) = (listener.portName, Int32(listener.port))
+                $0.name = listener.portName
+                $0.port = Int32(listener.port)
                 $0.protocol = listener.transport == .udp ? .udp : .tcp
             }
         }
@@ -161,7 +163,11 @@ struct GatewayService {
         guard !ports.isEmpty, !self.isNameTaken else { return nil }
         let targets = distinct.filter { $0.transport != .udp }.compactMap { listener in
             self.proxyPorts[listener.port].map { number in
-                DiscoveryV1.EndpointPort { ($0.name, $0.protocol, $0.port) = (listener.portName, .tcp, Int32(number)) }
+                DiscoveryV1.EndpointPort {
+                    $0.name = listener.portName
+                    $0.protocol = .tcp
+                    $0.port = Int32(number)
+                }
             }
         }
         var slices: [DiscoveryV1.EndpointSlice] = []
@@ -172,7 +178,11 @@ struct GatewayService {
                 let byPort = listener.forwarding.map { backends.endpoints(of: $0, family: family) } ?? [:]
                 for (number, endpoints) in byPort.sorted(by: { $0.key < $1.key }) {
                     let name = listener.portName
-                    let port = DiscoveryV1.EndpointPort { ($0.name, $0.protocol, $0.port) = (name, .udp, number) }
+                    let port = DiscoveryV1.EndpointPort {
+                        $0.name = name
+                        $0.protocol = .udp
+                        $0.port = number
+                    }
                     slices.append(self.slice("\(name)-\(number)", of: family, ports: [port], endpoints: endpoints))
                 }
             }
@@ -182,14 +192,17 @@ struct GatewayService {
 
     private func service(with ports: [CoreV1.ServicePort]) -> CoreV1.Service {
         var service = CoreV1.Service { $0.metadata = self.metadata(name: self.key.name) }
-        let (infrastructure, wishes) = (self.gateway.spec?.infrastructure, self.wishes.map(\.description))
+        let infrastructure = self.gateway.spec?.infrastructure
+        let wishes = self.wishes.map(\.description)
         service.metadata.labels.merge(infrastructure?.labels ?? [:]) { own, _ in own }
         service.metadata.annotations = infrastructure?.annotations ?? [:]
         // The digest shows that something has been taken out of the Gateway, and is to leave the Service too.
         let keys = [service.metadata.labels, service.metadata.annotations].map { $0.keys.sorted() }
         let source = (keys + [wishes]).map { $0.joined(separator: ",") }.joined(separator: ";")
         service.metadata.annotations["martlet.io/gateway-digest"] = String(HashName.sha256(source).prefix(16))
-        (service.spec.type, service.spec.ports, service.spec.ipFamilyPolicy) = (self.type, ports, .preferDualStack)
+        service.spec.type = self.type
+        service.spec.ports = ports
+        service.spec.ipFamilyPolicy = .preferDualStack
         // The local policy keeps the client's address, but the endpoints of UDP ports are pods on any node.
         service.spec.externalTrafficPolicy = ports.contains { $0.protocol == .udp } ? .cluster : .local
         if wishes.count == 1 { service.spec.loadBalancerIP = wishes[0] }
@@ -209,18 +222,25 @@ struct GatewayService {
             $0.metadata = self.metadata(name: "\(self.key.name).\(suffix).\(family == .ipv4 ? "ipv4" : "ipv6")")
             $0.metadata.labels[DiscoveryV1.EndpointSlice.serviceNameLabel] = self.key.name
             $0.metadata.labels[DiscoveryV1.EndpointSlice.managedByLabel] = Self.manager
-            ($0.addressType, $0.ports, $0.endpoints) = (family.addressType, ports, endpoints)
+            $0.addressType = family.addressType
+            $0.ports = ports
+            $0.endpoints = endpoints
         }
     }
 
     private func metadata(name: String) -> MetaV1.ObjectMeta {
         let gateway = self.gateway.metadata
         let owner = MetaV1.OwnerReference {
-            ($0.apiVersion, $0.kind) = (self.gateway.apiVersion ?? "", GatewayKind.gateway.rawValue)
-            ($0.name, $0.uid, $0.controller) = (gateway.name, gateway.uid, true)
+            $0.apiVersion = self.gateway.apiVersion ?? ""
+            $0.kind = GatewayKind.gateway.rawValue
+            $0.name = gateway.name
+            $0.uid = gateway.uid
+            $0.controller = true
         }
         return MetaV1.ObjectMeta {
-            ($0.namespace, $0.name, $0.ownerReferences) = (self.key.namespace, name, [owner])
+            $0.namespace = self.key.namespace
+            $0.name = name
+            $0.ownerReferences = [owner]
             $0.labels[Self.managerLabel] = Self.manager
             // A name may be longer than the value of a label.
             if gateway.name.utf8.count <= 63 { $0.labels["\(GatewayKind.group)/gateway-name"] = gateway.name }
@@ -231,7 +251,8 @@ struct GatewayService {
         let addresses = node.status.addresses.filter { $0.type == .internalIP }.compactMap { IPAddress($0.address) }
         return addresses.first { $0.family == family && $0.isGlobalUnicast }.map { address in
             DiscoveryV1.Endpoint {
-                ($0.addresses, $0.nodeName) = ([address.description], node.metadata.name)
+                $0.addresses = [address.description]
+                $0.nodeName = node.metadata.name
                 $0.conditions.ready = true
             }
         }

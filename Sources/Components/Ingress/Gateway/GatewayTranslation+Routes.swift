@@ -19,7 +19,8 @@ extension GatewayTranslation {
     /// Adds the hosts and the room that the routes need.
     func askForRoutes(_ demand: inout TableDemand) {
         for route in self.documents.routes {
-            let (namespace, sharing) = (route.metadata.namespace, HostRequest.Sharing(route.metadata))
+            let namespace = route.metadata.namespace
+            let sharing = HostRequest.Sharing(route.metadata)
             let attachments = self.attachments(of: route)
             for (_, parent, places) in attachments {
                 // A route that takes its listener's hostname must not get it before the Gateway does.
@@ -44,7 +45,8 @@ extension GatewayTranslation {
     mutating func attach(_ route: GatewayAPI.Route, builder: inout TableBuilder) {
         let attachments = self.attachments(of: route)
         var reader = RouteReader(route, in: self.documents, backends: self.backends)
-        var (fault, isRead): (FieldProblem?, Bool) = (nil, false)
+        var fault: FieldProblem? = nil
+        var isRead: Bool = false
         do throws(FieldProblem) {
             if !attachments.isEmpty {
                 try builder.reserve(self.size(of: route, with: attachments), for: route.metadata.namespace)
@@ -55,7 +57,8 @@ extension GatewayTranslation {
         } catch {
             fault = error
         }
-        var (entries, problems): ([Entry], [FieldProblem]) = ([], [])
+        var entries: [Entry] = []
+        var problems: [FieldProblem] = []
         for attachment in attachments {
             var refusal = fault
             do throws(FieldProblem) {
@@ -139,7 +142,8 @@ extension GatewayTranslation {
         reader: inout RouteReader,
         builder: inout TableBuilder
     ) throws(FieldProblem) {
-        let (namespace, gateway) = (route.metadata.namespace, attachment.parent.gateway)
+        let namespace = route.metadata.namespace
+        let gateway = attachment.parent.gateway
         let places = try attachment.places.get()
         for host in places.filter({ self.listeners[$0.listener].isShared }).flatMap(\.hosts) {
             let claim = HostClaim(host: host, namespace: namespace)

@@ -34,7 +34,8 @@ extension GatewayTranslation {
 
     /// Decides the statuses of a Gateway and its ListenerSets.
     mutating func report(_ site: Site, sharedAddresses: [String], hasNodes: Bool) {
-        var (addresses, unreachable): ([String], FieldProblem?) = ([], nil)
+        var addresses: [String] = []
+        var unreachable: FieldProblem? = nil
         do throws(FieldProblem) {
             addresses = site.service.hasOwnAddress ? try site.service.addresses() : sharedAddresses
             guard hasNodes, !addresses.isEmpty else {
@@ -54,7 +55,8 @@ extension GatewayTranslation {
             if self.listeners[set.listeners].contains(where: \.isValid) {
                 attached += 1
             } else {
-                (verdicts.accepted.isTrue, verdicts.programmed.reason) = (false, verdicts.accepted.reason)
+                verdicts.programmed.reason = verdicts.accepted.reason
+                verdicts.accepted.isTrue = false
             }
             self.report(set, verdicts: [verdicts.accepted, verdicts.programmed], fields: [:])
         }
@@ -129,7 +131,8 @@ extension GatewayTranslation {
         unreachable: FieldProblem?
     ) -> (accepted: ConditionWriter.Verdict, programmed: ConditionWriter.Verdict) {
         let listeners = self.listeners[parent.listeners]
-        let (valid, invalid) = (listeners.filter(\.isValid), listeners.filter { !$0.isValid }.map(\.name))
+        let valid = listeners.filter(\.isValid)
+        let invalid = listeners.filter { !$0.isValid }.map(\.name)
         var accepted = ConditionWriter.Verdict.of("Accepted", unless: parent.refusal)
         if parent.refusal == nil, !invalid.isEmpty {
             accepted.isTrue = listeners.contains(where: \.isAccepted)
@@ -143,7 +146,8 @@ extension GatewayTranslation {
     }
 
     private mutating func report(_ parent: Parent, verdicts: [ConditionWriter.Verdict], fields: [String: JSONValue]) {
-        let (old, writer) = (parent.document.status, self.writer(for: parent.document))
+        let old = parent.document.status
+        let writer = self.writer(for: parent.document)
         let listeners = self.listeners[parent.listeners]
         let entries = listeners.map { listener in
             let former = old?["listeners"]?.array?.first { $0["name"]?.string == listener.name }

@@ -66,7 +66,8 @@ struct GatewayTranslation {
         services: ServiceDirectory,
         now: Instant
     ) {
-        (self.documents, self.now) = (documents, now)
+        self.documents = documents
+        self.now = now
         let namespaces = world.list(CoreV1.Namespace.self).map { ($0.metadata.name, $0.metadata.labels) }
         self.labels = Dictionary(namespaces) { first, _ in first }
         self.backends = .init(
@@ -103,7 +104,8 @@ struct GatewayTranslation {
     func ask(_ demand: inout TableDemand) {
         for parent in self.sites.flatMap(\.parents) {
             let metadata = parent.document.metadata
-            let (sharing, since) = (HostRequest.Sharing(metadata), metadata.creationTimestamp.seconds)
+            let sharing = HostRequest.Sharing(metadata)
+            let since = metadata.creationTimestamp.seconds
             for listener in self.listeners[parent.listeners] where listener.refusal == nil {
                 if listener.isShared {
                     demand.hosts.append(
@@ -192,7 +194,8 @@ struct GatewayTranslation {
     private func refusal(of set: GatewayAPI.ListenerSet, by gateway: GatewayAPI.Gateway, isAccepted: Bool)
         -> FieldProblem?
     {
-        let (field, namespace) = (DocumentField(spec: gateway.spec).allowedListeners.namespaces, set.key.namespace)
+        let field = DocumentField(spec: gateway.spec).allowedListeners.namespaces
+        let namespace = set.key.namespace
         do throws(FieldProblem) {
             let isSelected = try field.asSelector(default: "None")?.matches(self.labels[namespace] ?? [:])
             guard isSelected ?? (namespace == gateway.key.namespace) else {
@@ -275,7 +278,8 @@ struct GatewayTranslation {
         }
         // The sort is stable, so that among equals the older route's earlier rule stays first.
         for entry in self.rules.sorted(by: { $1.rule.precedence.lexicographicallyPrecedes($0.rule.precedence) }) {
-            let (listener, host) = (self.listeners[entry.listener], entry.rule.rule.host)
+            let listener = self.listeners[entry.listener]
+            let host = entry.rule.rule.host
             // A host belongs to the narrowest listener that matches it.
             guard listener.isValid, let hosts = self.placements[entry.listener]?.hosts,
                 ([host] + host.wildcards + [.any]).first(where: hosts.contains) == listener.host

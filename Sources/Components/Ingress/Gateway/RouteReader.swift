@@ -40,7 +40,9 @@ struct RouteReader {
     private(set) var ignored: FieldProblem?
 
     init(_ route: GatewayAPI.Route, in documents: GatewayDocuments, backends: Backends) {
-        (self.route, self.documents, self.backends) = (route, documents, backends)
+        self.route = route
+        self.documents = documents
+        self.backends = backends
     }
 
     /// The action for requests that cannot be served. gRPC routes use 503, which clients read as UNAVAILABLE.
@@ -230,7 +232,8 @@ struct RouteReader {
         to action: inout RoutingAction,
         matching match: (path: RoutingRule.Path, origin: Origin)
     ) throws(FieldProblem) -> Bool {
-        var (isAnswered, isBroken) = (false, false)
+        var isAnswered = false
+        var isBroken = false
         for filter in filters.elements {
             switch filter.type.content {
             case "RequestHeaderModifier":
@@ -314,7 +317,8 @@ struct RouteReader {
     private static func redirect(_ field: DocumentField<GatewayAPI.Redirect>, from origin: Origin) throws(FieldProblem)
         -> RoutingAction.Target
     {
-        let (scheme, status) = (field.scheme.content, field.statusCode.content ?? 302)
+        let scheme = field.scheme.content
+        let status = field.statusCode.content ?? 302
         guard [nil, "http", "https"].contains(scheme) else {
             throw .unsupported(field.scheme.location, "must be http or https")
         }

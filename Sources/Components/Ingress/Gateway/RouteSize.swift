@@ -38,7 +38,8 @@ struct RouteSize {
         let origin = Self.valueBytes + Double("\(route.key)".utf8.count)
         for rule in route.spec?.rules ?? [] {
             let backends = rule.backendRefs ?? []
-            let (matches, choices) = (max(Self.count(rule.matches), 1), max(Double(backends.count), 1))
+            let matches = max(Self.count(rule.matches), 1)
+            let choices = max(Double(backends.count), 1)
             let filters = choices * Self.count(rule.filters) + backends.reduce(0) { $0 + Self.count($1.filters) }
             let isVerified = backends.contains { verified.contains($0.namespace ?? route.key.namespace) }
             let options = [isVerified, verifiesClients, rule.sessionPersistence != nil].count { $0 }

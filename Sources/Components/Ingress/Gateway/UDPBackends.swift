@@ -58,7 +58,8 @@ struct UDPBackends {
             for endpoint in slice.endpoints where endpoint.conditions.ready != false {
                 guard found.count < Self.slots else { return found }
                 let bare = DiscoveryV1.Endpoint {
-                    ($0.addresses, $0.nodeName) = (Array(endpoint.addresses.prefix(1)), endpoint.nodeName)
+                    $0.addresses = Array(endpoint.addresses.prefix(1))
+                    $0.nodeName = endpoint.nodeName
                     $0.conditions.ready = true
                 }
                 found.append((port, bare))

@@ -35,7 +35,9 @@ final class AccessLog: Sendable {
     private let isEnabled = Atomic(false)
 
     init(pipe: String, path: String, clock: any WallClock) {
-        (self.pipe, self.path, self.loop) = (pipe, path, ReconcileLoop(clock: clock))
+        self.pipe = pipe
+        self.path = path
+        self.loop = ReconcileLoop(clock: clock)
     }
 
     /// A write of less than `PIPE_BUF` bytes is atomic, so the lines of several workers do not mix.

@@ -24,7 +24,8 @@ extension ActionRules {
     }
 
     /// The limit on the requests that wait for one authentication service, and on the time for which they do.
-    private static let (subrequestsMax, subrequestMillisecondsMax) = (2000, 10_000)
+    private static let subrequestsMax = 2000
+    private static let subrequestMillisecondsMax = 10_000
 
     /// Adds a guard that depends on a connection alone.
     mutating func addConnectionGuard(_ check: RoutingGuard, secrets: TableSecrets) {
@@ -87,7 +88,8 @@ extension ActionRules {
         if let location = check.signIn { self.redirect(to: location, status: 302, if: verdict("401")) }
         self.request("return status 401 hdr www-authenticate %[var(txn.copied0)] if \(verdict("401"))")
         self.request("deny if \(verdict("403"))")
-        let (map, hasFailed) = (AuthenticationFailures.file, "unless admitted || \(verdict("200:299"))")
+        let map = AuthenticationFailures.file
+        let hasFailed = "unless admitted || \(verdict("200:299"))"
         self.files[map] = ""
         // A map exists only if something reads it.
         self.lines.append("acl unanswered str(),map_str(\(map)) -m found")
@@ -115,7 +117,8 @@ extension ActionRules {
             if let page = check.errorPage { self.redirect(to: page, status: 302, if: isRefused) }
             self.request("deny deny_status 400 if \(isRefused)")
         }
-        let (subject, issuer) = ("ssl_c_s_dn(,0,rfc2253)", "ssl_c_i_dn(,0,rfc2253)")
+        let subject = "ssl_c_s_dn(,0,rfc2253)"
+        let issuer = "ssl_c_i_dn(,0,rfc2253)"
         if let pattern = check.subject {
             let expression = PatternMaps.limited("^.*?(?:\(pattern.expression))", steps: PatternMaps.stepsMax)
             self.request("deny unless { \(subject) -m len :1024 } { \(subject) -m reg '\(expression)' }")

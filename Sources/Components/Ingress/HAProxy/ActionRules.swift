@@ -127,7 +127,8 @@ struct ActionRules {
     }
 
     private mutating func add(_ cors: RoutingOptions.CORS) {
-        let (origin, isForAll) = (self.kept("req.fhdr(origin)"), cors.origins.contains("*"))
+        let origin = self.kept("req.fhdr(origin)")
+        let isForAll = cors.origins.contains("*")
         let isConstant = isForAll && cors.followsNginx
         self.lines.append("acl cors " + (isConstant ? "always_true" : isForAll ? "\(origin) -m found" : "always_false"))
         for text in isForAll ? [] : cors.origins {
@@ -182,7 +183,8 @@ struct ActionRules {
 
     /// The new target is built in a header field, because HAProxy can expand captures only in place.
     private mutating func add(_ rewrite: RoutingOptions.Rewrite) {
-        let (field, query) = ("x-martlet-rewrite", self.kept("query"))
+        let field = "x-martlet-rewrite"
+        let query = self.kept("query")
         let pattern = PatternMaps.limited("^(?i:\(rewrite.pattern.expression))", steps: 2 * PatternMaps.stepsMax)
         self.request("set-header \(field) %[var(txn.path)]")
         self.request("replace-header \(field) '\(pattern)' \(self.substitute(rewrite.target))")
@@ -215,7 +217,8 @@ struct ActionRules {
             self.response("set-header strict-transport-security \(HAProxyText.literal(value)) if \(self.isSecure())")
         }
         for header in self.options.responseHeaders ?? [] {
-            let (name, condition) = (HAProxyText.name(header.name), header.skipsErrors ? " if { status lt 400 }" : "")
+            let name = HAProxyText.name(header.name)
+            let condition = header.skipsErrors ? " if { status lt 400 }" : ""
             if !header.isAdded { self.response("del-header \(name)") }
             if !header.value.parts.isEmpty {
                 self.response("add-header \(name) \(self.format(header.value))\(condition)")

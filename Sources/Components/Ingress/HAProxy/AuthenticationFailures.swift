@@ -32,8 +32,11 @@ struct AuthenticationFailures {
             let names = words[1].split(separator: "/", maxSplits: 3, omittingEmptySubsequences: false).map(String.init)
             guard names.count == 4 else { return nil }
             let ingress = CoreV1.ObjectReference {
-                ($0.apiVersion, $0.kind) = ("networking.k8s.io/v1", "Ingress")
-                ($0.namespace, $0.name, $0.uid) = (names[0], names[1], names[2])
+                $0.apiVersion = "networking.k8s.io/v1"
+                $0.kind = "Ingress"
+                $0.namespace = names[0]
+                $0.name = names[1]
+                $0.uid = names[2]
             }
             let cause =
                 switch words[2] {

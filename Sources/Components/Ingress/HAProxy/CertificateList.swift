@@ -37,7 +37,8 @@ struct CertificateList {
             let names = (try? X509Certificate(pem: keyPairs[certificate.keyPair] ?? ""))?.dnsNames ?? []
             return names.map { HostPattern(ingress: $0.lowercased()) }.filter { $0 != .any && $0.isValid }
         }
-        (self.standard, self.keyPairs) = (asked[.any], keyPairs)
+        self.standard = asked[.any]
+        self.keyPairs = keyPairs
         var read: Set<String> = []
         let deep = certificates.filter { $0.host == .descendant(of: $0.host.domain) }
         let deepNames = deep.filter { read.insert($0.keyPair).inserted }.flatMap(names)
@@ -64,7 +65,8 @@ struct CertificateList {
         var lines: [String] = []
         var names: [String: [String]] = [:]
         for (host, certificate) in self.assigned {
-            let (file, filter) = (self.words(for: certificate), Self.word(for: host))
+            let file = self.words(for: certificate)
+            let filter = Self.word(for: host)
             if let excluded = self.exclusions[host] {
                 lines.append(([file, filter] + excluded.sorted()).joined(separator: " "))
             } else {
@@ -138,7 +140,8 @@ struct CertificateList {
         }
         for (wildcard, words) in self.exclusions
         where words.count > Self.lineWordsMax || words.reduce(0, { $0 + $1.utf8.count + 1 }) > Self.lineBytesMax {
-            (self.assigned[wildcard], covered[wildcard]) = (nil, nil)
+            self.assigned[wildcard] = nil
+            covered[wildcard] = nil
             self.narrowed.append(wildcard)
         }
         self.narrowed.sort { $0.domain < $1.domain }

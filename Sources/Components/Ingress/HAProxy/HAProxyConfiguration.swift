@@ -28,7 +28,8 @@ struct HAProxyConfiguration: Sendable {
     private var backendNames: [RoutingAction: String] = [:]
 
     init(_ table: RoutingTable, host: Host) {
-        (self.host, self.ownedHosts) = (host, table.ownedHosts ?? [])
+        self.host = host
+        self.ownedHosts = table.ownedHosts ?? []
         self.secrets = ActionRules.TableSecrets(table, directory: host.directory)
         self.settings = table.settings ?? HAProxySettings()
         let trusted = self.settings.trustedProxies.compactMap { CIDR($0) }

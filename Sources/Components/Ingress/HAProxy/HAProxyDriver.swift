@@ -19,7 +19,9 @@ struct HAProxyDriver {
             guard let digest = word(after: "description: table"), let worker = word(after: "\nPid: ") else {
                 return nil
             }
-            (self.digest, self.worker, self.failures) = (digest, worker, word(after: "[failed: ") ?? "0")
+            self.digest = digest
+            self.worker = worker
+            self.failures = word(after: "[failed: ") ?? "0"
         }
     }
 
@@ -50,7 +52,10 @@ struct HAProxyDriver {
     /// The servers that a worker has last been given; nil after a failure.
     private var applied: (status: Status, servers: ServerPlan, time: Instant)?
 
-    init(process: HAProxyProcess, clock: any WallClock) { (self.process, self.clock) = (process, clock) }
+    init(process: HAProxyProcess, clock: any WallClock) {
+        self.process = process
+        self.clock = clock
+    }
 
     /// Changes servers through the run-time API, and reloads only for other changes.
     /// - Parameter localAddresses: the node's own addresses. Endpoints there at a port of the table are left out,
@@ -140,7 +145,8 @@ struct HAProxyDriver {
         guard self.applied != nil, configuration.listens, let table = self.rendered?.table,
             self.acceptedPEMs.isSuperset(of: table.keyPairs.values)
         else { return false }
-        let (text, process) = (try await offloaded { configuration.text { servers[$0] } }, self.process)
+        let text = try await offloaded { configuration.text { servers[$0] } }
+        let process = self.process
         do {
             try await process.install(text, files: configuration.files) {
                 self.note(try await self.load(digest: configuration.digest), has: servers)

@@ -13,7 +13,7 @@ package struct HAProxyProcess: Sendable {
 
     /// The seconds without an answer after which HAProxy is considered hung. It has more of them while it computes or
     /// waits for a processor, as in a large reload or on an overloaded node.
-    private static let patience = (idle: 5, busy: 60)
+    private static let timeout = (idle: 5, busy: 60)
     /// The time that a process gets to end.
     private static let timeoutMilliseconds: Int32 = 30_000
     /// The number of commands per line, limited so that a line fits into HAProxy's buffer.
@@ -36,7 +36,10 @@ package struct HAProxyProcess: Sendable {
     var logPipe: String { "\(self.directory)/access.pipe" }
 
     /// The HAProxy whose files are in a directory, whether it runs or not.
-    package init(directory: String, cgroup: String?) { (self.directory, self.cgroup) = (directory, cgroup) }
+    package init(directory: String, cgroup: String?) {
+        self.directory = directory
+        self.cgroup = cgroup
+    }
 
     /// The path of the program; nil where it is not installed.
     static var program: String? { Program("haproxy")?.path }
@@ -204,16 +207,18 @@ package struct HAProxyProcess: Sendable {
         try await offloaded {
             let socket = try UnixSocket.connect(to: self.socketPath)
             try socket.writeAll(Array((line + "\n").utf8))
-            var (answer, chunk) = ([UInt8](), [UInt8](repeating: 0, count: 16 << 10))
+            var answer = [UInt8]()
+            var chunk = [UInt8](repeating: 0, count: 16 << 10)
             // Waits are counted and not timed, so that a pause of the whole machine is not taken for a hang.
-            var (seconds, wasBusy) = (0, false)
+            var seconds = 0
+            var wasBusy = false
             while true {
                 var poller = Poller()
                 _ = poller.add(socket, for: .reading)
                 guard try poller.wait(milliseconds: 1000) > 0 else {
                     seconds += 1
                     let isBusy = self.isBusy
-                    let limit = isBusy || wasBusy ? Self.patience.busy : Self.patience.idle
+                    let limit = isBusy || wasBusy ? Self.timeout.busy : Self.timeout.idle
                     guard seconds < limit else { throw Hung(seconds: seconds) }
                     wasBusy = isBusy
                     continue

@@ -92,9 +92,8 @@ extension HAProxyProcess {
             try Task.checkCancellation()
             let text = try await self.run(commands: [HAProxyStatistics.command, "show info"])
             return try await offloaded {
-                let (statistics, info) = (
-                    HAProxyStatistics(text, prefix: origin ?? ""), text.suffix(8000).split(separator: "\n")
-                )
+                let statistics = HAProxyStatistics(text, prefix: origin ?? "")
+                let info = text.suffix(8000).split(separator: "\n")
                 func value(_ name: String) -> Int {
                     info.last { $0.hasPrefix(name) }.flatMap { Int($0.dropFirst(name.count)) } ?? 0
                 }

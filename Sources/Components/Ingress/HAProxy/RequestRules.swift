@@ -63,7 +63,8 @@ struct RequestRules {
 
     /// Leaves one trustworthy value in each `X-Forwarded-*` field.
     private var forwarding: [String] {
-        let (scheme, number) = (self.port.isTLS ? "https" : "http", self.port.publicNumber ?? self.port.number)
+        let scheme = self.port.isTLS ? "https" : "http"
+        let number = self.port.publicNumber ?? self.port.number
         let source = self.settings.trustsForwardedHeaders ? "%[src]" : "%[var(sess.client)]"
         let client = ["set-header x-forwarded-for \(source)", "set-header x-real-ip \(source)"]
         let host = "set-header x-forwarded-host %[req.fhdr(host)]"
@@ -93,7 +94,8 @@ struct RequestRules {
         ]
         return start
             + (1...Self.hopsMax).flatMap { hop in
-                let (address, isNext) = ("req.hdr_ip(x-forwarded-for,-\(hop))", "if { var(txn.hops) -m int \(hop) }")
+                let address = "req.hdr_ip(x-forwarded-for,-\(hop))"
+                let isNext = "if { var(txn.hops) -m int \(hop) }"
                 return [
                     "set-src \(address) \(isNext)",
                     "set-var(txn.hops) int(\(hop + 1)) \(isNext) { \(address) -f \(Self.trustedFile) }",
@@ -116,7 +118,8 @@ struct RequestRules {
         let matched =
             [decoding, "normalize-uri percent-to-uppercase strict"]
             + ["normalize-uri path-merge-slashes", "normalize-uri path-strip-dot"]
-        let (isOdd, invalid) = (" if { var(txn.query) -m found }", "[^!-~]|#")
+        let isOdd = " if { var(txn.query) -m found }"
+        let invalid = "[^!-~]|#"
         return [
             "set-var(txn.query) pathq,regsub(^[^?]*,) if { path -m reg '/[/.]|%|\(invalid)' }",
             "deny deny_status 400\(isOdd) { path -m reg '\(invalid)' }",

@@ -40,14 +40,16 @@ struct RuleMatcher {
     /// The map files by their names.
     private(set) var maps: [String: String] = [:]
 
-    init(directive: String, name: String) { (self.directive, self.name) = (directive, name) }
+    init(directive: String, name: String) {
+        self.directive = directive
+        self.name = name
+    }
 
     /// - Parameter backend: the name of the backend for an action.
     mutating func add(_ rules: [RoutingRule], owned: [RoutingTable.OwnedHost], backend: (RoutingAction) -> String) {
         let served = rules.filter { $0.choices.contains { $0.weight > 0 } }
-        let (rulesByLevel, ownedByLevel) = (
-            Dictionary(grouping: served) { Level($0.host) }, Dictionary(grouping: owned) { Level($0.host) }
-        )
+        let rulesByLevel = Dictionary(grouping: served) { Level($0.host) }
+        let ownedByLevel = Dictionary(grouping: owned) { Level($0.host) }
         guard let widest = rulesByLevel.keys.max() else { return }
         let levels = Set(rulesByLevel.keys).union(ownedByLevel.keys).filter { $0 <= widest }.sorted()
         // The scopes that the levels so far can have set.
@@ -108,21 +110,26 @@ struct RuleMatcher {
     ) {
         guard !rules.isEmpty else { return }
         var groups = Dictionary(grouping: rules) { [$0.host, $0.rule.pattern?.expression] }
-        var (maps, marked) = (PatternMaps(), [(mark: String, rules: [RoutingRule])]())
+        var maps = PatternMaps()
+        var marked = [(mark: String, rules: [RoutingRule])]()
         for (host, rule) in rules {
             guard let pattern = rule.pattern, let group = groups.removeValue(forKey: [host, pattern.expression]) else {
                 continue
             }
-            let (isPlain, mark) = (rule.conditions.isEmpty && rule.choices.count == 1, "?\(number).p\(marked.count)")
+            let isPlain = rule.conditions.isEmpty && rule.choices.count == 1
+            let mark = "?\(number).p\(marked.count)"
             if !isPlain { marked.append((mark, group.map(\.rule))) }
             maps.add(pattern, host: host, route: isPlain ? backend(rule.choices[0].action) : mark)
         }
-        let (file, texts, state) = ("\(self.name)-\(number)", maps.texts, "txn.patterns\(number)")
+        let file = "\(self.name)-\(number)"
+        let texts = maps.texts
+        let state = "txn.patterns\(number)"
         self.maps["\(file)-patterned.map"] = texts.hosts
         self.maps["\(file)-trials.map"] = texts.trials
         self.maps["\(file)-patterns.map"] = texts.routes
         let scope = level == .exact ? "" : "concat(@,txn.scope),"
-        let (subject, isCostly) = (scope + #"concat(\n,txn.path)"#, "{ var(\(state)) -m str costly } ")
+        let subject = scope + #"concat(\n,txn.path)"#
+        let isCostly = "{ var(\(state)) -m str costly } "
         let isShort = "{ var(txn.path) -m len :\(PatternMaps.pathBytesMax) } "
         self.set(state, at: level, by: "\(scope)map_str(\(file)-patterned.map)")
         self.set(state, at: level, by: "\(subject),map_reg(\(file)-trials.map)", if: isCostly + isShort)
@@ -144,7 +151,8 @@ struct RuleMatcher {
     /// For each point, the longest prefix that covers it.
     /// - Parameter order: the points by descending keys, so that in reverse a prefix comes right before what it covers.
     private static func fallbacks(in order: [Point]) -> [Point: Point] {
-        var (fallbacks, prefixes): ([Point: Point], [Point]) = ([:], [])
+        var fallbacks: [Point: Point] = [:]
+        var prefixes: [Point] = []
         for point in order.reversed() {
             while let last = prefixes.last, !point.key.utf8.starts(with: last.key.utf8) { prefixes.removeLast() }
             fallbacks[point] = prefixes.last
@@ -155,7 +163,8 @@ struct RuleMatcher {
 
     /// Sets a variable by applying converters to the part of the host that a level matches.
     private mutating func set(_ variable: String, at level: Level, by converters: String, if premise: String = "") {
-        var (host, condition) = (level == .any ? "str()" : "var(txn.host)", premise + "!routed")
+        var host = level == .any ? "str()" : "var(txn.host)"
+        var condition = premise + "!routed"
         if case .wildcard(let last, let depth) = level {
             condition += " { \(host),field(\(last - 1),.) -m len 1: }"
             if depth == .one { condition += " !{ \(host),field(\(last - 2),.) -m len 1: }" }

@@ -41,7 +41,8 @@ struct ServerSlots {
     /// Returns the commands that give a backend these endpoints, additions first; nil if it has too few spare servers.
     func commands(for backend: String, endpoints: [ServerAddress]) -> [String]? {
         let slots = self.backends[backend] ?? []
-        let (present, wanted) = (Set(slots.compactMap(\.server)), Set(endpoints))
+        let present = Set(slots.compactMap(\.server))
+        let wanted = Set(endpoints)
         let missing = endpoints.filter { !present.contains($0) }
         // The longest unused slot is taken first, because another may still have connections to its former pod.
         let spare = slots.filter { $0.server == nil }.sorted { $0.secondsUnchanged > $1.secondsUnchanged }

@@ -9,7 +9,8 @@ struct FairShares<Key: Hashable> {
 
     /// - Parameter demands: the amount that each key asks for, which is not negative.
     init(of capacity: Int, among demands: [Key: Int]) {
-        var (rest, limit) = (capacity, capacity)
+        var rest = capacity
+        var limit = capacity
         for (index, demand) in demands.values.sorted().enumerated() {
             let equalPart = rest / (demands.count - index)
             guard demand <= equalPart else {

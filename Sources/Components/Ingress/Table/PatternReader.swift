@@ -11,7 +11,10 @@ struct PatternReader {
         var isElastic = false
     }
 
-    private static let (bytesMax, sizeMax, depthMax, countMax) = (4096, 20_000, 16, 1000)
+    private static let bytesMax = 4096
+    private static let sizeMax = 20_000
+    private static let depthMax = 16
+    private static let countMax = 1000
     private static let classNames = ["alnum", "alpha", "digit", "lower", "punct", "space", "upper", "word", "xdigit"]
 
     private(set) var output = ""
@@ -25,7 +28,11 @@ struct PatternReader {
     /// True if it has only a few choices, and repeats nothing but a character at its end.
     var isLinear: Bool { self.choices <= 3 && !self.scansAhead }
 
-    init(_ text: String, field: String) { (self.text, self.field, self.rest) = (text, field, ArraySlice(text.utf8)) }
+    init(_ text: String, field: String) {
+        self.text = text
+        self.field = field
+        self.rest = ArraySlice(text.utf8)
+    }
 
     /// Reads the whole text, and returns an upper bound on its compiled size.
     mutating func read() throws(FieldProblem) -> Int {
@@ -51,10 +58,12 @@ struct PatternReader {
 
     private mutating func alternatives(depth: Int) throws(FieldProblem) -> Piece {
         guard depth <= Self.depthMax else { throw self.problem("its groups nest too deeply") }
-        var (group, starts) = (Piece(size: 10, isGroup: true), Set<UInt8?>())
+        var group = Piece(size: 10, isGroup: true)
+        var starts = Set<UInt8?>()
         while true {
             if !starts.insert(self.rest.first).inserted { group.isElastic = true }
-            var (hasFixedPart, hasElasticPart) = (false, false)
+            var hasFixedPart = false
+            var hasElasticPart = false
             while let first = self.rest.first, !"|)".utf8.contains(first) {
                 var piece = try self.atom(depth: depth)
                 let isRepeated = try self.repetition(of: &piece)

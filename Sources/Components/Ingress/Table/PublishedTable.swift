@@ -65,7 +65,8 @@ package enum PublishedTable {
 
     private static func secret(_ number: Int, data: [String: [UInt8]]) -> CoreV1.Secret {
         CoreV1.Secret {
-            ($0.metadata.namespace, $0.metadata.name) = (Self.namespace, Self.names[number])
+            $0.metadata.namespace = Self.namespace
+            $0.metadata.name = Self.names[number]
             $0.data = data
         }
     }

@@ -26,7 +26,8 @@ struct RoutingOptions: Hashable, Codable, Sendable {
 
     /// Limits for each client address, which each node counts for itself. Zero means no limit.
     struct Limits: Hashable, Codable, Sendable {
-        static let (countMax, burstFactorMax) = (100_000, 60)
+        static let countMax = 100_000
+        static let burstFactorMax = 60
 
         /// The name under which actions share their counters.
         var zone = ""

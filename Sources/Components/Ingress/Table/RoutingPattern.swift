@@ -19,7 +19,9 @@ struct RoutingPattern: RawRepresentable, Hashable, Codable, Sendable {
     init(_ text: String, at field: String) throws(FieldProblem) {
         var reader = PatternReader(text, field: field)
         let size = try reader.read()
-        (self.rawValue, self.expression, self.isAmbiguous) = (text, reader.output, reader.isAmbiguous)
+        self.rawValue = text
+        self.expression = reader.output
+        self.isAmbiguous = reader.isAmbiguous
         // A line of a map file holds 16 KiB, so a host's expressions may have 12 kB together.
         let length = 5 * (reader.output.utf8.count + 10)
         guard length <= Self.costPerHostMax else { throw .unsupported(field, "the regular expression is too long") }

@@ -12,14 +12,16 @@ final class TableCoder: Sendable {
     private let rules = Mutex(TextMap<RoutingRule>())
 
     func encode(_ table: RoutingTable) throws -> [UInt8] {
-        let (encoder, known) = (JSONEncoder(), self.lines.withLock { $0 })
+        let encoder = JSONEncoder()
+        let known = self.lines.withLock { $0 }
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         var frame = table
         for index in frame.ports.indices { frame.ports[index].rules = [] }
         // Quotes are escaped within strings, so the separator cannot be part of one.
         let pieces = String(decoding: try encoder.encode(frame), as: UTF8.self).split(separator: Self.opening)
         guard pieces.count == table.ports.count + 1 else { return Array(try encoder.encode(table)) }
-        var (text, lines) = (String(pieces[0]), [RoutingRule: String](minimumCapacity: known.count))
+        var text = String(pieces[0])
+        var lines = [RoutingRule: String](minimumCapacity: known.count)
         for (port, rest) in zip(table.ports, pieces.dropFirst()) {
             text += Self.opening
             for (index, rule) in port.rules.enumerated() {
@@ -34,8 +36,11 @@ final class TableCoder: Sendable {
     }
 
     func decode(_ bytes: [UInt8]) throws -> RoutingTable {
-        let (decoder, known) = (JSONDecoder(), self.rules.withLock { $0 })
-        var (frame, ports, rules) = (Data(), [[RoutingRule]](), TextMap<RoutingRule>())
+        let decoder = JSONDecoder()
+        let known = self.rules.withLock { $0 }
+        var frame = Data()
+        var ports = [[RoutingRule]]()
+        var rules = TextMap<RoutingRule>()
         for line in bytes.split(separator: UInt8(ascii: "\n")) {
             guard !ports.isEmpty, line.first != UInt8(ascii: "]") else {
                 frame += line

@@ -17,7 +17,8 @@ struct AuthenticationServers {
     /// Returns a Service if the URL names one, or if an Ingress that can be trusted routes it to one. Other hosts are
     /// left to DNS, since any namespace can claim a host that is served outside the cluster.
     func server(at url: HTTPURL, for entry: IngressEntry, field: String) throws(FieldProblem) -> ServiceBackend {
-        let (namespace, scheme) = (entry.owner.namespace, url.isSecure ? ServiceBackend.Scheme.https : .http)
+        let namespace = entry.owner.namespace
+        let scheme = url.isSecure ? ServiceBackend.Scheme.https : .http
         let host = url.host.isEmpty ? entry.host : .exact(url.host)
         if url.explicitPort == nil, let route = self.route(to: url.pathPrefix, on: host),
             route.owner.namespace == namespace || host == entry.host && host != .any

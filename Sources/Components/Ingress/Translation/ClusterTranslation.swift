@@ -47,7 +47,8 @@ struct ClusterTranslation: Sendable {
         self.needsDefaultCertificate = ingresses.certificates.isWanted
         let unserved = Self.problem(withNodesOf: settings, in: world).map { [$0] } ?? []
         self.problems = ingresses.problems.mapValues { unserved + $0 }
-        (self.statuses, self.gatewayObjects) = (gateways.statuses, gateways.objects)
+        self.statuses = gateways.statuses
+        self.gatewayObjects = gateways.objects
         self.memory = Memory(claims: builder.owners.claims, checks: builder.checks)
     }
 

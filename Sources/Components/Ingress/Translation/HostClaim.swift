@@ -16,7 +16,8 @@ struct HostClaim: Hashable, Sendable {
     /// - Parameter ports: the TCP ports of the ingress, which the load balancers' controller gives to no Service.
     static func configMap(for claims: [HostClaim], ports: [Int]) -> CoreV1.ConfigMap {
         CoreV1.ConfigMap {
-            ($0.metadata.namespace, $0.metadata.name) = (Self.configMapKey.namespace, Self.configMapKey.name)
+            $0.metadata.namespace = Self.configMapKey.namespace
+            $0.metadata.name = Self.configMapKey.name
             $0.data = ["claims": claims.map(\.line).joined()]
             $0.data["ports"] = ports.map { "\($0)/TCP" }.joined(separator: ",")
         }

@@ -91,7 +91,8 @@ struct HostOwners {
             guard owner.namespace == asked || owner.admits(claim.namespace, through: gateway) else {
                 return (host, owner.namespace)
             }
-            (next, asked) = (owner.wildcard, owner.namespace)
+            next = owner.wildcard
+            asked = owner.namespace
         }
         return nil
     }

@@ -21,10 +21,12 @@ struct IngressCertificates {
     static func makeSelfSigned(now: Instant) throws -> CoreV1.Secret {
         let authority = try CertificateAuthority(commonName: "Martlet ingress", now: now)
         var profile = CertificateProfile(commonName: "Martlet ingress default certificate", usages: [.server])
-        (profile.dnsNames, profile.validity) = (["ingress.local"], .seconds(9 * 365 * 86_400))
+        profile.dnsNames = ["ingress.local"]
+        profile.validity = .seconds(9 * 365 * 86_400)
         let pair = try authority.issue(profile, now: now)
         return CoreV1.Secret {
-            ($0.metadata.namespace, $0.metadata.name) = (Self.selfSigned.namespace, Self.selfSigned.name)
+            $0.metadata.namespace = Self.selfSigned.namespace
+            $0.metadata.name = Self.selfSigned.name
             $0.data = ["tls.crt": Array(pair.certificatePEM.utf8), "tls.key": Array(pair.privateKeyPEM.utf8)]
         }
     }
@@ -42,12 +44,15 @@ struct IngressCertificates {
 
     /// Serves an Ingress's certificates, and returns their problems.
     mutating func add(_ source: IngressSource, to builder: inout TableBuilder) -> [FieldProblem] {
-        let (spec, annotations, key) = (source.ingress.spec, source.annotations, source.key)
+        let spec = source.ingress.spec
+        let annotations = source.annotations
+        let key = source.key
         guard annotations.canary == nil, !annotations.isPassthrough else { return [] }
         if !spec.tls.isEmpty || annotations.wantsTLS || annotations.redirectsAlways { self.isWanted = true }
         var problems: [FieldProblem] = []
         for (index, tls) in spec.tls.enumerated() {
-            let (field, secret) = ("spec.tls[\(index)]", ObjectKey(namespace: key.namespace, name: tls.secretName))
+            let field = "spec.tls[\(index)]"
+            let secret = ObjectKey(namespace: key.namespace, name: tls.secretName)
             var pem: String?
             do {
                 if !secret.name.isEmpty {

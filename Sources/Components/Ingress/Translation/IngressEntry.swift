@@ -18,8 +18,13 @@ struct IngressEntry {
 
     /// - Parameter isSecured: true if `spec.tls` names the host.
     init(host: HostPattern, path: IngressPath, action: RoutingAction, source: IngressSource, isSecured: Bool) {
-        let (annotations, isChallenge) = (source.annotations, path.isChallenge)
-        (self.owner, self.host, self.path, self.action, self.pattern) = (source.key, host, path, action, path.pattern)
+        let annotations = source.annotations
+        let isChallenge = path.isChallenge
+        self.owner = source.key
+        self.host = host
+        self.path = path
+        self.action = action
+        self.pattern = path.pattern
         self.isGuarded = source.policy.isGuarded
         self.isOnHTTP = annotations.servesHTTP || annotations.redirectsAlways || isChallenge
         self.isOnHTTPS = annotations.servesHTTPS
@@ -50,7 +55,8 @@ struct IngressEntry {
         // As in ingress-nginx, a canary takes everything but its backend from the main Ingress.
         var other = main
         if case .service(let usual) = main.target {
-            (other.target, other.origin) = (own.target, own.origin)
+            other.target = own.target
+            other.origin = own.origin
             if case .service(var service) = own.target, service.scheme == .http {
                 service.scheme = usual.scheme
                 other.target = .service(service)
@@ -63,7 +69,8 @@ struct IngressEntry {
 
     private func rule(_ choices: [RoutingRule.Choice], conditions: [RoutingRule.Condition] = []) -> RoutingRule {
         var rule = RoutingRule(host: self.host, path: self.path.match, conditions: conditions, choices: choices)
-        (rule.scopes, rule.pattern) = ([RoutingScope(namespace: self.owner.namespace)], self.pattern)
+        rule.scopes = [RoutingScope(namespace: self.owner.namespace)]
+        rule.pattern = self.pattern
         return rule
     }
 
@@ -75,7 +82,8 @@ struct IngressEntry {
             uniquingKeysWith: min
         )
         guard !lowest.isEmpty else { return entries }
-        var (plain, patterned): ([IngressEntry], [(rank: Int, entry: IngressEntry)]) = ([], [])
+        var plain: [IngressEntry] = []
+        var patterned: [(rank: Int, entry: IngressEntry)] = []
         for var entry in entries {
             guard let lowest = lowest[entry.host], entry.path.rank >= lowest else {
                 plain.append(entry)

@@ -43,7 +43,10 @@ struct IngressPath {
     }
 
     /// Makes a path that has no pattern.
-    init(_ match: RoutingRule.Path = .prefix("")) { (self.claim, self.match) = (match, match) }
+    init(_ match: RoutingRule.Path = .prefix("")) {
+        self.claim = match
+        self.match = match
+    }
 
     /// Takes the text literally, until `read` has been called.
     init(_ path: NetworkingV1.HTTPIngressPath) {
@@ -67,7 +70,8 @@ struct IngressPath {
     ) throws(FieldProblem) {
         try TableBuilder.check(path: path.path, at: field)
         guard !self.isChallenge else { return }
-        let (text, isLiteral) = (path.path, Self.isLiteral(self.claim.text))
+        let text = path.path
+        let isLiteral = Self.isLiteral(self.claim.text)
         let rewrite = annotations.rewrite?.text == text ? nil : annotations.rewrite
         let suffix = Self.prefixSuffixes.first {
             text.hasSuffix($0.0) && Self.isLiteral(String(text.dropLast($0.0.count)))
@@ -118,7 +122,8 @@ struct IngressPath {
                 in: HAProxyText.path(String(self.literalStart)),
                 spell: RoutingPattern.escape
             )
-        (self.match, self.pattern) = (.prefix(self.enclosing), RoutingPattern(rawValue: start))
+        self.match = .prefix(self.enclosing)
+        self.pattern = RoutingPattern(rawValue: start)
     }
 
     /// Returns the pattern by which a path that has none can take its place among others.

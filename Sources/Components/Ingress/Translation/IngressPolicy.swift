@@ -37,8 +37,11 @@ struct IngressPolicy {
 
     init(_ annotations: IngressAnnotations, of metadata: MetaV1.ObjectMeta, objects: inout AnnotationObjects) {
         let key = ObjectKey(metadata)
-        (self.annotations, self.key, self.action) = (annotations, key, annotations.action)
-        (self.isClosed, self.problems) = (annotations.isClosed, annotations.problems)
+        self.annotations = annotations
+        self.key = key
+        self.action = annotations.action
+        self.isClosed = annotations.isClosed
+        self.problems = annotations.problems
         guard !annotations.verdicts.isEmpty else { return }
         self.action.options.limits?.zone = "\(key)"
         do { try self.addGuards(annotations.access, objects: &objects) } catch { self.close(for: error) }
@@ -135,7 +138,8 @@ struct IngressPolicy {
         if let rewrite = path.rewrite { action.options.rewrite = rewrite }
         guard var service else { return action }
         service.scheme = self.annotations.scheme ?? service.scheme
-        (action.target, action.origin) = (.service(service), origin)
+        action.target = .service(service)
+        action.origin = origin
         if action.options.affinity?.path == "" { action.options.affinity?.path = path.cookiePath }
         if action.options.errorPages != nil { action.options.errorPages?.headers = self.errorHeaders(for: service) }
         if var settings = self.backendTLS, service.scheme == .https {

@@ -39,12 +39,14 @@ final class IngressSource {
     }
 
     init(_ ingress: NetworkingV1.Ingress, objects: inout AnnotationObjects) {
-        (self.key, self.ingress) = (ObjectKey(ingress.metadata), ingress)
+        self.key = ObjectKey(ingress.metadata)
+        self.ingress = ingress
         let isForNginx = IngressClasses.isForNginx(ingress)
         self.annotations = .init(ingress.metadata.annotations, namespace: self.key.namespace, isForNginx: isForNginx)
         self.policy = IngressPolicy(self.annotations, of: ingress.metadata, objects: &objects)
         self.rules = ingress.spec.rules.enumerated().map { index, rule in
-            let (host, paths) = (HostPattern(ingress: rule.host), rule.ingressRuleValue.http?.paths ?? [])
+            let host = HostPattern(ingress: rule.host)
+            let paths = rule.ingressRuleValue.http?.paths ?? []
             return Rule(host: host, hostField: "spec.rules[\(index)].host", index: index, paths: paths, original: host)
         }
     }
@@ -58,7 +60,8 @@ final class IngressSource {
         for var rule in self.rules {
             guard let (hosts, field) = aliases[self.claim(to: rule.original)] else { continue }
             for host in hosts.map(HostPattern.init(ingress:)) where !named.contains(host) {
-                (rule.host, rule.hostField) = (host, field)
+                rule.host = host
+                rule.hostField = field
                 self.rules.append(rule)
             }
         }
@@ -66,7 +69,8 @@ final class IngressSource {
 
     /// Finds an upper bound on its size in the table. Each rule repeats its policy, and is on two ports.
     func measure(policyBytes: Int) {
-        let (spec, annotations) = (self.ingress.spec, self.annotations)
+        let spec = self.ingress.spec
+        let annotations = self.annotations
         let extras = [spec.defaultBackend != nil, annotations.applicationRoot != nil, annotations.wwwField != nil].count
         { $0 }
         let counts = self.rules.map { max($0.paths.count, 1) + extras }

@@ -46,7 +46,8 @@ struct IngressTranslation {
         // Canaries come last, because each needs its main Ingress.
         self.sources = all.filter { $0.annotations.canary == nil } + all.filter { $0.annotations.canary != nil }
         var aliases: [HostClaim: (hosts: [String], field: String)] = [:]
-        var (clientBytes, policyBytes): ([String: Int], [String: Int]) = ([:], [:])
+        var clientBytes: [String: Int] = [:]
+        var policyBytes: [String: Int] = [:]
         for source in self.sources.reversed() {
             if let own = source.annotations.aliases, let rule = source.rules.first {
                 aliases[source.claim(to: rule.host)] = own
@@ -72,7 +73,9 @@ struct IngressTranslation {
     /// Adds the hosts, the Secrets and the room that the Ingresses need.
     func ask(_ demand: inout TableDemand) {
         for source in self.sources {
-            let (tls, metadata, namespace) = (source.ingress.spec.tls, source.ingress.metadata, source.key.namespace)
+            let tls = source.ingress.spec.tls
+            let metadata = source.ingress.metadata
+            let namespace = source.key.namespace
             let sharing = HostRequest.Sharing(metadata)
             let hosts =
                 source.rules.map(\.host) + tls.flatMap(\.hosts).map(HostPattern.init(ingress:))

@@ -6,7 +6,10 @@ struct KeyPairChecks: Sendable {
     private var former: [KeyPair: String?] = [:]
 
     /// Forgets the pairs that were not asked about since the last call.
-    mutating func beginPass() { (self.former, self.current) = (self.current, [:]) }
+    mutating func beginPass() {
+        self.former = self.current
+        self.current = [:]
+    }
 
     /// The flaw for which a pair cannot be served; nil if it can.
     mutating func flaw(of pair: KeyPair) -> String? {

@@ -25,7 +25,8 @@ struct ServiceDirectory {
     init(_ world: World, domain: String = IngressSettings().domain) {
         self.domain = domain
         for service in world.list(CoreV1.Service.self) {
-            let (key, isAtNodes) = (ObjectKey(service.metadata), BalancerAddressSource(of: service) == .nodes)
+            let key = ObjectKey(service.metadata)
+            let isAtNodes = BalancerAddressSource(of: service) == .nodes
             var ports = Ports(externalName: service.spec.type == .externalName ? service.spec.externalName : nil)
             ports.guests = HostRequest.Sharing(service.metadata).namespaces
             for port in service.spec.ports where [.unset, .tcp].contains(port.protocol) {
@@ -41,7 +42,8 @@ struct ServiceDirectory {
                 default: break
                 }
                 ports.first = ports.first ?? Int(port.port)
-                (ports.byNumber[Int(port.port)], ports.byName[port.name]) = (backend, backend)
+                ports.byNumber[Int(port.port)] = backend
+                ports.byName[port.name] = backend
             }
             for port in isAtNodes ? service.ownPorts : [] where [.unset, .tcp].contains(port.protocol) {
                 self.balancers[Int(port.port)] = key
@@ -112,7 +114,8 @@ struct ServiceDirectory {
             }
             let next = try self.declared(key, port: (external.port, ""), at: field)
             backend.external = next.external ?? .init(host: host, port: external.port, service: "\(key)")
-            (backend.port, backend.wakeAddress) = (next.port, next.wakeAddress)
+            backend.port = next.port
+            backend.wakeAddress = next.wakeAddress
             if next.external == nil { return backend }
         }
         throw FieldProblem("BackendNotFound", at: field, "too many Services of type ExternalName name each other")

@@ -24,12 +24,16 @@ struct TableAttachment {
         }
         self.text = blocks.filter { ["CERTIFICATE", "X509 CRL"].contains($0.label) }.map(\.text).joined()
         self.name = "\(namespace)/ca.crt:\(HashName.sha256(self.text).prefix(32))"
-        (self.namespace, self.charge, self.holdsPasswords) = (namespace, TableBuilder.charge(forAuthority: pem), false)
+        self.namespace = namespace
+        self.charge = TableBuilder.charge(forAuthority: pem)
+        self.holdsPasswords = false
     }
 
     init(_ passwords: PasswordFile, of namespace: String) {
         self.text = passwords.text
         self.name = "\(namespace)/auth:\(HashName.sha256(self.text).prefix(32))"
-        (self.namespace, self.charge, self.holdsPasswords) = (namespace, passwords.charge, true)
+        self.namespace = namespace
+        self.charge = passwords.charge
+        self.holdsPasswords = true
     }
 }

@@ -40,7 +40,9 @@ struct TableBuilder {
         demand: TableDemand,
         memory: ClusterTranslation.Memory
     ) {
-        (self.settings, self.services, self.checks) = (settings, services, memory.checks)
+        self.settings = settings
+        self.services = services
+        self.checks = memory.checks
         self.checks.beginPass()
         self.table.settings = settings.proxy
         // Any other node could name the address of somebody's backend, to have it closed.

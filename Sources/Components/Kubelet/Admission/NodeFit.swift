@@ -15,7 +15,8 @@ struct NodeFit {
         if !EvictionRanking.isCritical(pod), let shortage = self.shortage(for: pod) {
             return .rejection(shortage.reason, shortage.message)
         }
-        let (name, labels) = (self.node.metadata.name, self.node.metadata.labels)
+        let name = self.node.metadata.name
+        let labels = self.node.metadata.labels
         if let requirement = NodeRequirement(pod.spec), !requirement.isMet(byNode: name, labels: labels) {
             return Self.refusal("NodeAffinity", "node(s) didn't match Pod's node affinity/selector")
         }

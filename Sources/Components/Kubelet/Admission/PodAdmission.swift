@@ -55,7 +55,7 @@ struct PodAdmission: Sendable {
     }
 
     /// The time for which a static pod waits for an API server that may be away.
-    private static let staticPodPatience = Duration.seconds(2)
+    private static let staticPodTimeout = Duration.seconds(2)
 
     private func node(for pod: CoreV1.Pod) async throws -> CoreV1.Node? {
         let name = self.context.node.name
@@ -63,7 +63,7 @@ struct PodAdmission: Sendable {
         return try await withThrowingTaskGroup(of: CoreV1.Node?.self) { group in
             group.addTask { try await self.cluster.node(name) }
             group.addTask {
-                try await self.context.clock.sleep(for: Self.staticPodPatience)
+                try await self.context.clock.sleep(for: Self.staticPodTimeout)
                 return nil
             }
             defer { group.cancelAll() }

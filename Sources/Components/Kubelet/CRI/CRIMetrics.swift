@@ -7,7 +7,8 @@ struct CRIMetrics: Sendable {
     private let durations: Metric<Histogram>
 
     init(in registry: MetricRegistry) {
-        let (prefix, labels) = ("kubelet_runtime_operations", ["operation_type"])
+        let prefix = "kubelet_runtime_operations"
+        let labels = ["operation_type"]
         self.calls = registry.counter(prefix + "_total", help: "Calls to the runtime.", labels: labels)
         self.errors = registry.counter(prefix + "_errors_total", help: "Calls that failed.", labels: labels)
         self.durations = registry.histogram(

@@ -9,12 +9,12 @@ enum TerminationMessage {
     private static let logLinesMax = 80
     /// The part of a log that is searched: more than `logLinesMax` entries of 16 KiB.
     private static let searchedBytesMax = 2 << 20
-    private static let patience = Duration.seconds(5)
+    private static let timeout = Duration.seconds(5)
 
     /// Returns the container's termination message; nil if there is none.
     static func read(_ status: CRI.ContainerStatus) async -> String? {
         let pod = BlockingWork.Pod(labels: status.labels)
-        return await BlockingWork.attempt("read a termination message", for: pod, patience: Self.patience) {
+        return await BlockingWork.attempt("read a termination message", for: pod, timeout: Self.timeout) {
             await Self.find(status)
         }
     }

@@ -77,7 +77,7 @@ final class CSIDrivers: Sendable {
                     if !self.has(driver.name) { try await self.announce(driver.name, nil) }
                     self.logger.succeeded(to: "add driver to CSINode", driver.name)
                 } catch {
-                    self.logger.failed(to: "add driver to CSINode", driver.name, cause: error, patience: .zero)
+                    self.logger.failed(to: "add driver to CSINode", driver.name, cause: error, logAfter: .zero)
                 }
             }
         }
@@ -94,10 +94,12 @@ final class CSIDrivers: Sendable {
             for name in self.drivers.withLock({ $0.keys.sorted() }) {
                 // `keepAnnounced` reports an API server that does not answer.
                 guard let seconds = try? await period(name) else { continue }
-                let (interval, now) = (Duration.seconds(max(seconds, 1)), self.clock.steady())
+                let interval = Duration.seconds(max(seconds, 1))
+                let now = self.clock.steady()
                 var left = countedAt[name].map { interval - (now - $0) } ?? .zero
                 if left <= .zero {
-                    (countedAt[name], left) = (now, interval)
+                    countedAt[name] = now
+                    left = interval
                     await self.recount(name)
                 }
                 pause = min(pause, left)
@@ -125,7 +127,7 @@ final class CSIDrivers: Sendable {
             if !self.has(name) { try await self.announce(name, nil) }
             self.logger.succeeded(to: "update the volume limit of driver", name)
         } catch {
-            self.logger.failed(to: "update the volume limit of driver", name, cause: error, patience: .zero)
+            self.logger.failed(to: "update the volume limit of driver", name, cause: error, logAfter: .zero)
         }
     }
 

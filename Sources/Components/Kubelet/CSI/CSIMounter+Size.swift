@@ -16,7 +16,8 @@ extension CSIMounter {
             $0.stagingTargetPath = record.staging
         }
         guard let usage = try? await driver.client.usage(request) else { return nil }
-        let (bytes, files) = (usage.first { $0.unit == .bytes }, usage.first { $0.unit == .inodes })
+        let bytes = usage.first { $0.unit == .bytes }
+        let files = usage.first { $0.unit == .inodes }
         guard let bytes else { return nil }
         return FileSystemUsage(
             type: 0,

@@ -81,7 +81,9 @@ struct CSIMounter: Sendable {
                     try await self.stage(volume, at: staging, on: driver, context: context, group: group)
                 }
                 var request = try await self.publication(of: volume, for: pod, description?.spec, tokens: tokens)
-                (request.stagingTargetPath, request.targetPath, request.publishContext) = (staging, target, context)
+                request.stagingTargetPath = staging
+                request.targetPath = target
+                request.publishContext = context
                 request.volumeCapability = volume.capability(of: driver, group: group)
                 try await driver.client.publish(request)
             }

@@ -11,7 +11,8 @@ struct CSIRootAlias: Hashable, Sendable {
         guard !endpoint.hasPrefix(root + "/"), let own = Files.identity(of: root) else { return nil }
         let above = sequence(first: endpoint) { $0.count > 1 ? Files.parent($0) : nil }
         guard let alias = above.first(where: { Files.identity(of: $0).map { $0 == own } ?? false }) else { return nil }
-        (self.root, self.alias) = (root, alias)
+        self.root = root
+        self.alias = alias
     }
 
     /// Translates one of the kubelet's paths to the path that the driver sees.

@@ -57,7 +57,8 @@ final class CertificateManager: Sendable {
 
     /// Rotates until cancelled.
     func run() async {
-        let (registry, isClient) = (self.requester.client.metrics, self.plan.signer == .client)
+        let registry = self.requester.client.metrics
+        let isClient = self.plan.signer == .client
         registry.reportKubeletCertificate(isClient ? "client" : "server", clock: self.clock) { [weak self] in
             self?.current?.certificatePEM
         }
@@ -87,7 +88,7 @@ final class CertificateManager: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 failures.add()
-                self.logger.failed(to: "request certificate", self.plan.signer.rawValue, cause: error, patience: .zero)
+                self.logger.failed(to: "request certificate", self.plan.signer.rawValue, cause: error, logAfter: .zero)
                 try? await self.clock.sleep(for: pause)
                 pause = min(pause * 2, Self.pause.max)
             }

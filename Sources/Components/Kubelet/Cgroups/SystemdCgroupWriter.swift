@@ -19,7 +19,8 @@ struct SystemdCgroupWriter: CgroupWriter {
             try await self.manager.set(properties, of: unit)
         } else {
             var all = properties
-            (all["Description"], all["DefaultDependencies"]) = (.string("Kubernetes pods \(group)"), .bool(false))
+            all["Description"] = .string("Kubernetes pods \(group)")
+            all["DefaultDependencies"] = .bool(false)
             do {
                 try await self.manager.startTransient(unit, all)
             } catch let error as BusError where error.name.hasSuffix(".UnitExists") {

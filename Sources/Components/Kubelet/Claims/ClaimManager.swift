@@ -61,7 +61,10 @@ final class ClaimManager: Sendable {
                 return seen.insert(health.resourceID).inserted ? health : nil
             }
             guard let name = use.statusName, !devices.isEmpty else { return nil }
-            return CoreV1.ResourceStatus { ($0.name, $0.resources) = (CoreV1.ResourceName(rawValue: name), devices) }
+            return CoreV1.ResourceStatus {
+                $0.name = CoreV1.ResourceName(rawValue: name)
+                $0.resources = devices
+            }
         }
     }
 
@@ -101,7 +104,8 @@ final class ClaimManager: Sendable {
         }
         if isGenerated, let fault = ResourceClaims.ownerFault(of: claim, for: pod) { throw OperationError(fault) }
         guard claim.isReserved(for: pod) else {
-            let (user, used) = ("\(pod.metadata.name) (\(pod.metadata.uid))", "\(name) (\(claim.metadata.uid))")
+            let user = "\(pod.metadata.name) (\(pod.metadata.uid))"
+            let used = "\(name) (\(claim.metadata.uid))"
             throw OperationError("pod \(user) is not allowed to use ResourceClaim \(used)")
         }
         return claim
@@ -124,7 +128,8 @@ final class ClaimManager: Sendable {
         for driver in record.drivers {
             devices += try await self.drivers.prepare(record.reference, by: driver).map { (driver, $0) }
         }
-        (record.devices, record.isPrepared) = (devices, true)
+        record.devices = devices
+        record.isPrepared = true
         try await self.save(record)
     }
 

@@ -59,7 +59,9 @@ struct ClaimRecord: Sendable {
     var reference: DRAPluginAPI.Claim {
         let metadata = self.claim.metadata
         return DRAPluginAPI.Claim {
-            ($0.namespace, $0.name, $0.uid) = (metadata.namespace, metadata.name, metadata.uid)
+            $0.namespace = metadata.namespace
+            $0.name = metadata.name
+            $0.uid = metadata.uid
         }
     }
 
@@ -79,7 +81,10 @@ struct ClaimRecord: Sendable {
         set {
             self.claim.status.devices = newValue.map { driver, prepared in
                 let data = APIRuntime.RawExtension { $0.raw = prepared.protobuf() }
-                return ResourceV1.AllocatedDeviceStatus { ($0.driver, $0.data) = (driver, data) }
+                return ResourceV1.AllocatedDeviceStatus {
+                    $0.driver = driver
+                    $0.data = data
+                }
             }
         }
     }

@@ -38,9 +38,8 @@ final class DRADrivers: Sendable {
                 let version = Self.versions.first(where: { info.supportedVersions.contains("\($0).DRAPlugin") })
             else { throw OperationError("a DRA plugin must have a name and support v1.DRAPlugin or v1beta1.DRAPlugin") }
             self.remove(info.name, socket: socket)
-            let (instance, removed) = (
-                DriverLedger.Instance(driver: info.name, socket: socket, version: version), WakeupSignal()
-            )
+            let instance = DriverLedger.Instance(driver: info.name, socket: socket, version: version)
+            let removed = WakeupSignal()
             self.removals.withLock { $0[socket] = removed }
             self.update { $0.add(instance) }
             self.arrivals.continuation.yield((instance, removed))
@@ -91,7 +90,7 @@ final class DRADrivers: Sendable {
                 continue
             }
             if let deadline = self.ledger.withLock({ $0.nextDeadline }) {
-                await self.wakeup.wait(atMost: min(deadline - now, DriverLedger.patience), on: self.clock)
+                await self.wakeup.wait(atMost: min(deadline - now, DriverLedger.timeout), on: self.clock)
             } else {
                 await self.wakeup.wait()
             }

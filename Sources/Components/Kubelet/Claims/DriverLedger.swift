@@ -17,7 +17,7 @@ struct DriverLedger {
     }
 
     /// The time that a driver may be away before its ResourceSlices are deleted, and a report's default lifetime.
-    static let patience = Duration.seconds(30)
+    static let timeout = Duration.seconds(30)
     private static let messageBytesMax = 1024
     private static let reportsMax = 65_536
 
@@ -61,7 +61,7 @@ struct DriverLedger {
         guard self.instances.contains(instance), self.unreachable.insert(instance).inserted,
             self.instances.allSatisfy({ $0.driver != instance.driver || self.unreachable.contains($0) })
         else { return }
-        self.departures[instance.driver] = now + Self.patience
+        self.departures[instance.driver] = now + Self.timeout
         self.reports[instance.driver] = nil
     }
 
@@ -80,7 +80,7 @@ struct DriverLedger {
                 $0.message = device.message.isEmpty ? nil : Self.shortened(device.message)
             }
             let seconds = device.healthCheckTimeoutSeconds
-            let expiry = now + (seconds > 0 ? .seconds(min(seconds, Int64(Int32.max))) : Self.patience)
+            let expiry = now + (seconds > 0 ? .seconds(min(seconds, Int64(Int32.max))) : Self.timeout)
             known["\(device.device.poolName)/\(device.device.deviceName)"] = Report(health: health, expiry: expiry)
         }
         self.reports[driver] = known

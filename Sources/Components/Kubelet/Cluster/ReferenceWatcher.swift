@@ -26,7 +26,7 @@ final class ReferenceWatcher: Sendable {
     }
 
     /// The time to wait for the API server before the watch's copy is used.
-    private static let patience = Duration.seconds(2)
+    private static let timeout = Duration.seconds(2)
 
     private let client: KubernetesClient
     private let clock: any WallClock
@@ -77,7 +77,7 @@ final class ReferenceWatcher: Sendable {
                 }
             }
             group.addTask {
-                try? await self.clock.sleep(for: Self.patience)
+                try? await self.clock.sleep(for: Self.timeout)
                 return cache.get(key)
             }
             defer { group.cancelAll() }

@@ -48,7 +48,8 @@ struct ContainerFiles {
     private func makeMountPoints(for mounts: [CRI.Mount]) throws(SyscallError) {
         let volumeMounts = Array(self.container.volumeMounts)
         for nested in NestedMount.all(among: mounts.map(\.containerPath)) where nested.outer < volumeMounts.count {
-            let (name, place) = (volumeMounts[nested.outer].name, mounts[nested.outer].hostPath)
+            let name = volumeMounts[nested.outer].name
+            let place = mounts[nested.outer].hostPath
             // A subPath has another place, which lasts only until the volume's next update.
             guard self.source(of: name)?.isMadeOfObjects == true, place == self.volumes[name] else { continue }
             // An image volume has no host path, and the runtime creates a missing one as a directory.

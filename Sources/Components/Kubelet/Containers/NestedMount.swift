@@ -13,7 +13,8 @@ struct NestedMount: Hashable {
         let places = paths.map(Self.components)
         // In this order, the mounts within a mount follow it directly.
         let order = places.indices.sorted { places[$0].lexicographicallyPrecedes(places[$1]) { $0 < $1 } }
-        var (enclosing, found) = ([Int](), [NestedMount]())
+        var enclosing = [Int]()
+        var found = [NestedMount]()
         for inner in order {
             let place = places[inner]
             while let outer = enclosing.last {

@@ -71,9 +71,15 @@ struct DeviceLedger {
         (self.assignments[holder] ?? [:]).sorted { $0.key < $1.key }.map { name, assignment in
             let devices = assignment.devices.sorted().map { id in
                 let isHealthy = self.resources[name]?.devices[id]?.isHealthy ?? true
-                return CoreV1.ResourceHealth { ($0.resourceID, $0.health) = (id, isHealthy ? .healthy : .unhealthy) }
+                return CoreV1.ResourceHealth {
+                    $0.resourceID = id
+                    $0.health = isHealthy ? .healthy : .unhealthy
+                }
             }
-            return CoreV1.ResourceStatus { ($0.name, $0.resources) = (CoreV1.ResourceName(rawValue: name), devices) }
+            return CoreV1.ResourceStatus {
+                $0.name = CoreV1.ResourceName(rawValue: name)
+                $0.resources = devices
+            }
         }
     }
 

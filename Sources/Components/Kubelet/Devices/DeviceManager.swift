@@ -128,7 +128,7 @@ final class DeviceManager: Sendable {
                 await self.save()
             }
         } catch {
-            self.logger.failed(to: "watch device plugin", name, cause: error, patience: .zero)
+            self.logger.failed(to: "watch device plugin", name, cause: error, logAfter: .zero)
         }
         let isLast = self.state.withLock { state in
             guard state.plugins[name]?.client.isSame(as: plugin.client) ?? false else { return false }

@@ -11,7 +11,8 @@ struct EnvironmentFile: Sendable {
         let path: [UInt8]
 
         init(_ selector: CoreV1.FileKeySelector) {
-            (self.volume, self.path) = (selector.volumeName, Array(selector.path.utf8))
+            self.volume = selector.volumeName
+            self.path = Array(selector.path.utf8)
         }
     }
 

@@ -6,7 +6,7 @@ struct PodUsageReader: Sendable {
     let context: KubeletContext
 
     /// The time for which eviction waits for a pod whose files do not answer.
-    private static let patience = Duration.seconds(5)
+    private static let timeout = Duration.seconds(5)
 
     /// The runtime's usage stats for all pods, by UID. `withFiles` adds their files on the node's disk, which requires
     /// a directory walk.
@@ -29,7 +29,7 @@ struct PodUsageReader: Sendable {
         guard withFiles else { return result }
         let measured = await pods.mapAtOnce { [result] pod -> PodUsage in
             var usage = result[pod.metadata.uid] ?? PodUsage()
-            await BlockingWork.attempt("measure local storage", for: BlockingWork.Pod(pod), patience: Self.patience) {
+            await BlockingWork.attempt("measure local storage", for: BlockingWork.Pod(pod), timeout: Self.timeout) {
                 await self.addFiles(of: pod, to: &usage)
             }
             return usage

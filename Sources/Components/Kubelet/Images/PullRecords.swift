@@ -33,7 +33,8 @@ final class PullRecords: Sendable {
 
     /// Returns the proofs of which a pod needs one to use an image without a pull; nil if it needs none.
     func requirement(for image: CRI.Image) -> [String]? {
-        let (policy, allowlist) = (self.configuration.imageVerification, self.configuration.unverifiedImages)
+        let policy = self.configuration.imageVerification
+        let allowlist = self.configuration.unverifiedImages
         return self.ledger.withLock { $0.requirement(for: image, policy: policy, allowlist: allowlist) }
     }
 

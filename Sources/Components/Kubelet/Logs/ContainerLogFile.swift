@@ -54,7 +54,8 @@ struct ContainerLogFile: Sendable {
 
     /// Returns the next bytes; empty at the current end of the file.
     mutating func read() async throws -> [UInt8] {
-        let (file, position) = (self.file, self.position)
+        let file = self.file
+        let position = self.position
         let bytes = try await FileThreads.run { try file.read(at: position, upTo: Self.chunkBytes) }
         self.position += Int64(bytes.count)
         return bytes

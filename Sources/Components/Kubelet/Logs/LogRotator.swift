@@ -17,7 +17,8 @@ struct LogRotator: Sendable {
     }
 
     func rotateAll() async {
-        let (root, limit) = (self.context.configuration.podLogsDirectory, self.context.configuration.logMaxBytes)
+        let root = self.context.configuration.podLogsDirectory
+        let limit = self.context.configuration.logMaxBytes
         let large = (try? await FileThreads.run { ContainerLogRotation.largeFiles(below: root, limit: limit) }) ?? []
         // Nothing is asked of the runtime while all files are small, which is nearly always.
         guard !large.isEmpty, let containers = try? await self.context.cri.listContainers() else { return }
@@ -31,7 +32,8 @@ struct LogRotator: Sendable {
     }
 
     private func rotate(_ path: String, of id: String) async {
-        let (filesMax, now) = (self.context.configuration.logMaxFiles, self.context.clock.now())
+        let filesMax = self.context.configuration.logMaxFiles
+        let now = self.context.clock.now()
         do {
             let aside = try await FileThreads.run {
                 try ContainerLogRotation.setAside(path, filesMax: filesMax, now: now)

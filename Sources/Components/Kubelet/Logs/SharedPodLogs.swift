@@ -18,7 +18,8 @@ package struct SharedPodLogs: Hashable, Sendable {
 
     /// Names the two directories below the machine's directory of logs.
     package init(below directory: String = "/var/log") {
-        (self.pods, self.links) = ("\(directory)/pods", "\(directory)/containers")
+        self.pods = "\(directory)/pods"
+        self.links = "\(directory)/containers"
     }
 
     /// Marks the log directory of a pod as this kubelet's.

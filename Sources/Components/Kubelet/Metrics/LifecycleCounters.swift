@@ -44,7 +44,8 @@ struct LifecycleCounters: Sendable {
     /// Counts the requests and limits that differ between two versions of a pod.
     func countResizes(from old: CoreV1.PodSpec, to new: CoreV1.PodSpec) {
         func count(_ old: Resource.Quantity?, to new: Resource.Quantity?, labels: [String]) {
-            let (before, after) = (old?.amount ?? .zero, new?.amount ?? .zero)
+            let before = old?.amount ?? .zero
+            let after = new?.amount ?? .zero
             guard before != after else { return }
             let operation = before.isZero ? "add" : after.isZero ? "remove" : after < before ? "decrease" : "increase"
             self.requestedResizes.add(to: [operation] + labels)

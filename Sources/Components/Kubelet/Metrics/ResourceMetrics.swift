@@ -10,7 +10,8 @@ struct ResourceMetrics {
         var writer = MetricsWriter()
         let readings = try? await UsageReading.all(self.provider, withLayers: false)
         let all = (readings ?? []).map { (Self.labels($0), $0) }.sorted { $0.0 < $1.0 }
-        let (containers, pods) = (all.filter { $1.container != nil }, all.filter { $1.container == nil })
+        let containers = all.filter { $1.container != nil }
+        let pods = all.filter { $1.container == nil }
         writer.add(
             "container_cpu_usage_seconds_total",
             .counter,

@@ -28,11 +28,14 @@ struct UsageReading: Sendable {
             ($0.id, UsageReading($0))
         }
         let places = await provider.processes.places(of: running.map { ($0, $1.podUID) }, cri: cri)
-        var (containers, pods) = ([String: UsageReading](), [String: UsageReading]())
+        var containers = [String: UsageReading]()
+        var pods = [String: UsageReading]()
         for (id, var reading) in running {
-            (reading.cgroup, reading.pid) = (places[id]?.cgroup, places[id]?.pid)
+            reading.cgroup = places[id]?.cgroup
+            reading.pid = places[id]?.pid
             containers[id] = reading
-            (reading.container, reading.cgroup) = (nil, places[id]?.podCgroup)
+            reading.container = nil
+            reading.cgroup = places[id]?.podCgroup
             if pods[reading.podUID]?.cgroup == nil { pods[reading.podUID] = reading }
         }
         var told: [UsageReading] = []
@@ -63,8 +66,10 @@ struct UsageReading: Sendable {
 
     private func with(_ cpu: CRI.CpuUsage, _ memory: CRI.MemoryUsage) -> UsageReading {
         var reading = self
-        (reading.cpuNanoseconds, reading.memoryBytes) = (cpu.usageCoreNanoSeconds.value, memory.usageBytes.value)
-        (reading.workingSetBytes, reading.anonymousBytes) = (memory.workingSetBytes.value, memory.rssBytes.value)
+        reading.cpuNanoseconds = cpu.usageCoreNanoSeconds.value
+        reading.memoryBytes = memory.usageBytes.value
+        reading.workingSetBytes = memory.workingSetBytes.value
+        reading.anonymousBytes = memory.rssBytes.value
         return reading
     }
 
@@ -74,8 +79,10 @@ struct UsageReading: Sendable {
             return nil
         }
         var reading = self
-        (reading.cpuNanoseconds, reading.memoryBytes) = (usage.cpuNanoseconds, usage.memoryBytes)
-        (reading.workingSetBytes, reading.anonymousBytes) = (usage.workingSetBytes, usage.anonymousBytes)
+        reading.cpuNanoseconds = usage.cpuNanoseconds
+        reading.memoryBytes = usage.memoryBytes
+        reading.workingSetBytes = usage.workingSetBytes
+        reading.anonymousBytes = usage.anonymousBytes
         return reading
     }
 }

@@ -9,7 +9,13 @@ extension CoreV1.Node {
     package mutating func awaitCloudProvider(providedIPs: String?) {
         let key = "node.cloudprovider.kubernetes.io/uninitialized"
         self.spec.taints.removeAll { $0.key == key }
-        self.spec.taints.append(CoreV1.Taint { ($0.key, $0.value, $0.effect) = (key, "true", .noSchedule) })
+        self.spec.taints.append(
+            CoreV1.Taint {
+                $0.key = key
+                $0.value = "true"
+                $0.effect = .noSchedule
+            }
+        )
         self.metadata.annotations[Self.providedIPAnnotation] = providedIPs
     }
 }

@@ -117,7 +117,8 @@ struct NodeReporter: Sendable {
         -> [(type: EventType, reason: String, message: String)]
     {
         var events: [(type: EventType, reason: String, message: String)] = []
-        let (name, bootID) = (node.metadata.name, status.nodeInfo.bootID)
+        let name = node.metadata.name
+        let bootID = status.nodeInfo.bootID
         if let former = node.status.nodeInfo.bootID.nonEmpty, former != bootID {
             events.append((.warning, "Rebooted", "Node \(name) has been rebooted, boot id: \(bootID)"))
         }
@@ -143,7 +144,8 @@ struct NodeReporter: Sendable {
     }
 
     private func builder() async -> NodeStatusBuilder {
-        let (root, system) = (self.configuration.rootDirectory, self.context.system)
+        let root = self.configuration.rootDirectory
+        let system = self.context.system
         let disk = try? await FileThreads.run {
             try? Files.makeDirectories(root)
             return (usage: try? system.usage(ofFileSystemAt: root), volumesInUse: VolumesInUse(below: root))

@@ -95,7 +95,7 @@ struct PluginRegistry: Sendable {
                 self.logger.succeeded(to: "get plugin info", path)
             } catch {
                 // The next scan tries again, because the plugin may not be listening yet.
-                self.logger.failed(to: "get plugin info", path, cause: error, patience: .seconds(10))
+                self.logger.failed(to: "get plugin info", path, cause: error, logAfter: .seconds(10))
             }
         }
     }

@@ -82,7 +82,8 @@ struct ContainerStops: Sendable {
 
     /// Records the Killing event and starts the preStop hook, once. Later calls can only shorten the grace period.
     private mutating func prepare(_ request: Request, now: Instant, into actions: inout [PodAction]) {
-        let (container, deadline) = (request.container, request.deadline)
+        let container = request.container
+        let deadline = request.deadline
         if let earlier = self.stops[container.id] {
             guard deadline + .seconds(1) < earlier.deadline else { return }
             self.stops[container.id] = Stop(deadline: deadline, isPrepared: earlier.isPrepared)

@@ -89,7 +89,8 @@ extension PodMachine {
 
     /// Returns a status with the observed generation and the resize conditions, which must change together.
     func acknowledging(_ status: CoreV1.PodStatus, isOver: Bool, wall: Instant) -> CoreV1.PodStatus {
-        var (status, conditions) = (status, status.conditions)
+        var status = status
+        var conditions = status.conditions
         status.observedGeneration = self.observedGeneration
         conditions.removeAll { $0.type == .podResizePending || $0.type == .podResizeInProgress }
         for index in conditions.indices where PodConditions.isOwn(conditions[index].type) {

@@ -268,7 +268,8 @@ struct PodMachine: Sendable {
     /// Takes the next step of a restart of all containers.
     /// - Returns: whether containers may run.
     private mutating func planRestart(now: Instant, into actions: inout [PodAction]) -> Bool {
-        let (containers, facts) = (self.containers, self.facts)
+        let containers = self.containers
+        let facts = self.facts
         switch self.restart.plan(containers, given: facts, now: now, into: &actions) {
         case .idle: return true
         case .kill(let alive):
@@ -345,7 +346,8 @@ struct PodMachine: Sendable {
         else { return }
         // A pod that has ended but is not deleted keeps its object and its logs, and releases everything else.
         guard termination.isDeleted else { return self.volumes.unmount(for: self.desired, now: now, into: &actions) }
-        let (containers, sandboxes) = (observation.containers.map(\.id), observation.sandboxes.map(\.id))
+        let containers = observation.containers.map(\.id)
+        let sandboxes = observation.sandboxes.map(\.id)
         if containers.isEmpty, sandboxes.isEmpty {
             self.phase.advance(to: .unmounting)
             actions.append(.unmountVolumes)

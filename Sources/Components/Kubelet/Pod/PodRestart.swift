@@ -76,7 +76,10 @@ struct PodRestart: Sendable {
         if ids == self.removing { self.removing = [] }
     }
 
-    mutating func finish(now: Instant) { (self.isUnderWay, self.notBefore) = (false, now + Self.interval) }
+    mutating func finish(now: Instant) {
+        self.isUnderWay = false
+        self.notBefore = now + Self.interval
+    }
 
     /// Returns the containers that a restart removes.
     static func containers(in observation: PodObservation, tracks: [String: ContainerTrack]) -> [ObservedContainer] {

@@ -20,7 +20,9 @@ struct PodVolumes: Sendable {
         /// Begins an attempt, if one is due.
         mutating func begin(now: Instant) -> Bool {
             guard !self.isUnderWay, self.isOutdated || self.dueAt.map({ $0 <= now }) ?? false else { return false }
-            (self.isUnderWay, self.isOutdated, self.dueAt) = (true, false, nil)
+            self.isUnderWay = true
+            self.isOutdated = false
+            self.dueAt = nil
             return true
         }
 
@@ -43,7 +45,7 @@ struct PodVolumes: Sendable {
 
     private static let backOff = BackOff(initial: .milliseconds(500), max: .seconds(122))
     /// The time that other pods' volumes get to detach from a full node.
-    private static let limitPatience = Duration.seconds(120)
+    private static let limitTimeout = Duration.seconds(120)
     /// The most volumes of one pod that are worked on at a time.
     private static let underWayMax = 16
 
@@ -121,7 +123,7 @@ struct PodVolumes: Sendable {
         self.tracks[name]?.finish(with: result, now: now)
         guard case .failure(let error) = result, isWanted else { return nil }
         actions.append(.event(.warning("FailedMount", error.description)))
-        guard let since = self.tracks[name]?.limitedSince, now - since >= Self.limitPatience else { return nil }
+        guard let since = self.tracks[name]?.limitedSince, now - since >= Self.limitTimeout else { return nil }
         let message = "Node has reached its volume attachment limit, rejecting pod. \(error)"
         return .rejection("VolumeAttachmentLimitExceeded", message)
     }

@@ -76,7 +76,9 @@ struct PodResize: Sendable {
 
     /// - Parameter pod: the pod with its allocated size.
     init(_ pod: CoreV1.Pod) {
-        (self.wanted, self.allocated, self.actuated) = (pod, pod.spec, pod.spec)
+        self.wanted = pod
+        self.allocated = pod.spec
+        self.actuated = pod.spec
         self.totals = Totals(allocated: pod.spec, actuated: pod.spec)
         for condition in pod.status.conditions {
             let content = Condition(
@@ -84,8 +86,14 @@ struct PodResize: Sendable {
                 reason: condition.reason,
                 message: condition.message
             )
-            if condition.type == .podResizePending { (self.pending, self.isUndecided) = (content, true) }
-            if condition.type == .podResizeInProgress { (self.inProgress, self.isCgroupStale) = (content, true) }
+            if condition.type == .podResizePending {
+                self.pending = content
+                self.isUndecided = true
+            }
+            if condition.type == .podResizeInProgress {
+                self.inProgress = content
+                self.isCgroupStale = true
+            }
         }
     }
 
@@ -100,7 +108,10 @@ struct PodResize: Sendable {
     /// Records a new version of the pod.
     /// - Returns: that version with the allocated size.
     mutating func propose(_ pod: CoreV1.Pod) -> CoreV1.Pod {
-        if !pod.spec.hasSize(of: self.wanted.spec) { (self.isUndecided, self.asked) = (true, nil) }
+        if !pod.spec.hasSize(of: self.wanted.spec) {
+            self.isUndecided = true
+            self.asked = nil
+        }
         self.wanted = pod
         return self.allocatedPod
     }
@@ -114,7 +125,8 @@ struct PodResize: Sendable {
     /// Asks for the wanted size. A return to the allocated size is asked for too, which withdraws a deferred resize.
     mutating func planAdmission(now: Instant, into actions: inout [PodAction]) {
         guard self.asked == nil, self.isUndecided || (self.askAt.map { $0 <= now } ?? false) else { return }
-        (self.asked, self.askAt) = (self.wanted, nil)
+        self.asked = self.wanted
+        self.askAt = nil
         actions.append(.admitResize(self.wanted))
     }
 
@@ -123,7 +135,10 @@ struct PodResize: Sendable {
     mutating func receive(_ admission: Admission, of pod: CoreV1.Pod, now: Instant, into actions: inout [PodAction])
         -> CoreV1.Pod?
     {
-        if self.asked == pod { (self.asked, self.isUndecided) = (nil, false) }
+        if self.asked == pod {
+            self.asked = nil
+            self.isUndecided = false
+        }
         var condition = Condition(generation: pod.metadata.generation)
         let cause: String
         self.askAt = nil
@@ -131,16 +146,23 @@ struct PodResize: Sendable {
         case .granted:
             self.pending = nil
             guard !pod.spec.hasSize(of: self.allocated) else { return nil }
-            (self.allocated, self.inProgress, self.isCgroupStale) = (pod.spec, condition, true)
-            (self.applyAt, self.backOff) = (nil, Self.backOff)
+            self.allocated = pod.spec
+            self.inProgress = condition
+            self.isCgroupStale = true
+            self.applyAt = nil
+            self.backOff = Self.backOff
             self.totals = Totals(allocated: self.allocated, actuated: self.actuated)
             actions.append(.event(.normal("ResizeStarted", condition.eventMessage("started", pod.spec))))
             return self.allocatedPod
         case .deferred(let check, let message):
-            (cause, condition.reason, condition.message) = (check, "Deferred", message)
+            cause = check
+            condition.reason = "Deferred"
+            condition.message = message
             self.askAt = now + Self.admissionInterval
         case .infeasible(let message):
-            (cause, condition.reason, condition.message) = ("Infeasible", "Infeasible", message)
+            cause = "Infeasible"
+            condition.reason = "Infeasible"
+            condition.message = message
         }
         if self.pending?.reason != condition.reason || self.pending?.generation != condition.generation {
             actions.append(.event(.warning("Resize\(condition.reason)", condition.eventMessage(cause, pod.spec))))
@@ -174,7 +196,8 @@ struct PodResize: Sendable {
             from: self.actuated.enforcedLimits["memory"],
             to: self.allocated.enforcedLimits["memory"]
         )
-        (self.applying, self.applyAt) = (self.allocated, nil)
+        self.applying = self.allocated
+        self.applyAt = nil
         actions.append(.applyResources(request))
         return []
     }
@@ -184,13 +207,15 @@ struct PodResize: Sendable {
         let isCurrent = applied.hasSize(of: self.allocated)
         switch result {
         case .success:
-            (self.actuated, self.isCgroupStale) = (applied, !isCurrent)
+            self.actuated = applied
+            self.isCgroupStale = !isCurrent
             self.totals = Totals(allocated: self.allocated, actuated: applied)
         case .failure(let error):
             guard isCurrent else { return }
             self.backOff.advance(failure: now, now: now)
             self.applyAt = self.backOff.retry(after: now)
-            (condition.reason, condition.message) = ("Error", error.description)
+            condition.reason = "Error"
+            condition.message = error.description
             guard condition != self.inProgress else { return }
             self.inProgress = condition
             actions.append(.event(.warning("ResizeError", condition.eventMessage("error", applied))))

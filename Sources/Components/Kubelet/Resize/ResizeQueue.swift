@@ -56,14 +56,16 @@ struct ResizeQueue: Sendable {
         var ranked: [(rank: (Int, Int64, Int, Int), allocated: CoreV1.Pod)] = []
         for (index, entry) in self.entries.enumerated() {
             guard let present = pods.first(where: { $0.metadata.uid == entry.pod.metadata.uid }) else { continue }
-            let (spec, allocated) = (entry.pod.spec, self.allocated(present))
+            let spec = entry.pod.spec
+            let allocated = self.allocated(present)
             let growth = Self.grows(from: allocated.spec, to: spec) ? 1 : 0
             let quality = CoreV1.PodQOSClass.of(spec) == .guaranteed ? 0 : 1
             ranked.append(((growth, -Int64(spec.priority ?? 0), quality, index), allocated))
         }
         var decisions: [Decision] = []
         for (rank, allocated) in ranked.sorted(by: { $0.rank < $1.rank }) {
-            let (entry, uid) = (self.entries[rank.3], allocated.metadata.uid)
+            let entry = self.entries[rank.3]
+            let uid = allocated.metadata.uid
             let answer = judge(entry.pod, allocated, pods.filter { $0.metadata.uid != uid }.map { self.allocated($0) })
             if answer == .granted { self.granted[uid] = entry.pod }
             self.entries[rank.3] = Entry(pod: entry.pod, answer: answer, wasDeferred: true)
@@ -76,7 +78,8 @@ struct ResizeQueue: Sendable {
 
     /// True if a resize requests more CPU or more memory.
     static func grows(from old: CoreV1.PodSpec, to new: CoreV1.PodSpec) -> Bool {
-        let (before, after) = (PodResources.requests(of: old), PodResources.requests(of: new))
+        let before = PodResources.requests(of: old)
+        let after = PodResources.requests(of: new)
         return CoreV1.ResourceRequirements.resizable.contains { after[$0] ?? .zero > before[$0] ?? .zero }
     }
 }

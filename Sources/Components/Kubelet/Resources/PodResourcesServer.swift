@@ -19,7 +19,8 @@ struct PodResourcesServer: Sendable {
             PodResourcesAPI.ListPodResourcesResponse { $0.podResources = self.active.map(self.holdings(of:)) }
         }
         router.register(Service.get) { request, _ in
-            let (namespace, name) = (request.podNamespace, request.podName)
+            let namespace = request.podNamespace
+            let name = request.podName
             guard let pod = self.active.first(where: { $0.metadata.namespace == namespace && $0.metadata.name == name })
             else { throw GRPCStatus(.unknown, "pod \(name) in namespace \(namespace) not found") }
             return PodResourcesAPI.GetPodResourcesResponse { $0.podResources = self.holdings(of: pod) }
@@ -47,9 +48,11 @@ struct PodResourcesServer: Sendable {
     }
 
     private func holdings(of pod: CoreV1.Pod) -> PodResourcesAPI.PodResources {
-        let (uid, ledger) = (pod.metadata.uid, self.resources.devices.ledger)
+        let uid = pod.metadata.uid
+        let ledger = self.resources.devices.ledger
         var result = PodResourcesAPI.PodResources {
-            ($0.namespace, $0.name) = (pod.metadata.namespace, pod.metadata.name)
+            $0.namespace = pod.metadata.namespace
+            $0.name = pod.metadata.name
         }
         for container in pod.spec.initContainers.filter(PodLifecycle.isSidecar) + pod.spec.containers {
             let assigned = ledger.assignments[DeviceLedger.Holder(uid: uid, container: container.name)] ?? [:]
@@ -70,7 +73,10 @@ struct PodResourcesServer: Sendable {
     private func devices(_ ids: [String: Set<String>], in ledger: DeviceLedger) -> [PodResourcesAPI.ContainerDevices] {
         ids.sorted { $0.key < $1.key }.flatMap { name, ids in
             ids.sorted().map { id in
-                var entry = PodResourcesAPI.ContainerDevices { ($0.resourceName, $0.deviceIds) = (name, [id]) }
+                var entry = PodResourcesAPI.ContainerDevices {
+                    $0.resourceName = name
+                    $0.deviceIds = [id]
+                }
                 for node in 0..<UInt64.bitWidth where ledger.resources[name]?.devices[id]?.nodes.contains(node) == true
                 {
                     entry.topology.nodes.append(PodResourcesAPI.NUMANode { $0.id = Int64(node) })
@@ -82,11 +88,14 @@ struct PodResourcesServer: Sendable {
 
     private func claim(_ name: String, uses: [ClaimUse], of pod: CoreV1.Pod) -> PodResourcesAPI.DynamicResource {
         var claim = PodResourcesAPI.DynamicResource {
-            ($0.claimNamespace, $0.claimName) = (pod.metadata.namespace, name)
+            $0.claimNamespace = pod.metadata.namespace
+            $0.claimName = name
         }
         claim.claimResources = uses.flatMap { self.claims?.devices(for: $0, in: pod) ?? [] }.map { driver, device in
             PodResourcesAPI.ClaimResource {
-                ($0.driverName, $0.poolName, $0.deviceName) = (driver, device.poolName, device.deviceName)
+                $0.driverName = driver
+                $0.poolName = device.poolName
+                $0.deviceName = device.deviceName
                 $0.shareId = device.shareId
                 $0.cdiDevices = device.cdiDeviceIds.map { id in PodResourcesAPI.CDIDevice { $0.name = id } }
             }

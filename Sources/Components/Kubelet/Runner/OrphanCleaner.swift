@@ -17,7 +17,7 @@ struct OrphanCleaner: Sendable {
 
     private static let interval = Duration.seconds(60)
     /// The time for which the cleanup of one orphan waits for a volume that does not answer.
-    private static let patience = Duration.seconds(10)
+    private static let timeout = Duration.seconds(10)
 
     /// Cleans up until cancelled. Must be started only after the node's desired pods are known.
     func run() async {
@@ -41,12 +41,12 @@ struct OrphanCleaner: Sendable {
         guard !self.pods.knows(uid: uid) else { return }
         let pod = CoreV1.Pod { $0.metadata.uid = uid }
         do {
-            try await BlockingWork.attempt("clean up", for: BlockingWork.Pod(pod), patience: Self.patience) {
+            try await BlockingWork.attempt("clean up", for: BlockingWork.Pod(pod), timeout: Self.timeout) {
                 try await self.tools.unmountVolumes(of: pod)
             }
             self.tools.context.logger.succeeded(to: "clean up orphaned pod", uid)
         } catch {
-            self.tools.context.logger.failed(to: "clean up orphaned pod", uid, cause: error, patience: .zero)
+            self.tools.context.logger.failed(to: "clean up orphaned pod", uid, cause: error, logAfter: .zero)
         }
     }
 
@@ -105,7 +105,7 @@ struct OrphanCleaner: Sendable {
             try await claims.release { isOrphan($0) || ended.contains($0) }
             self.tools.context.logger.succeeded(to: "unprepare ResourceClaims")
         } catch {
-            self.tools.context.logger.failed(to: "unprepare ResourceClaims", cause: error, patience: .zero)
+            self.tools.context.logger.failed(to: "unprepare ResourceClaims", cause: error, logAfter: .zero)
         }
     }
 

@@ -23,29 +23,29 @@ struct PodFailureLog {
         switch input {
         case .volumesPrepared(let result): self.note("create pod directory", result)
         // A new namespace gets its service account and its ConfigMap, and a volume its attachment, in a few seconds.
-        case .volumeMounted(let name, let result): self.note("mount volume", result, in: name, patience: .seconds(5))
+        case .volumeMounted(let name, let result): self.note("mount volume", result, in: name, logAfter: .seconds(5))
         case .volumesUnmounted(let result): self.note("unmount volumes", result)
         case .sandboxStarted(let result): self.note("create pod sandbox", result)
         case .sandboxStopped(_, let result): self.note("stop pod sandbox", result)
         case .podRemovedFromRuntime(let result): self.note("remove pod from the runtime", result)
         case .resourcesApplied(_, let result): self.note("resize pod", result)
         case .imageInspected(let name, let result): self.note("inspect image", result, in: name)
-        case .imagePulled(let name, let result): self.note("pull image", result, in: name, patience: .zero)
+        case .imagePulled(let name, let result): self.note("pull image", result, in: name, logAfter: .zero)
         case .containerStarted(let name, _, let failure):
             let cause = failure?.stage == .postStart ? "its postStart hook failed" : failure?.message
-            self.note("start container", cause: cause, in: name, patience: .zero)
+            self.note("start container", cause: cause, in: name, logAfter: .zero)
             // The image may have been imported, or pulled for another pod.
-            self.note("pull image", cause: nil, in: name, patience: .zero)
+            self.note("pull image", cause: nil, in: name, logAfter: .zero)
         case .probed(let name, _, let kind, let outcome) where kind != .readiness:
             switch outcome {
-            case .success, .warning: self.note("pass probe", cause: nil, in: name, patience: .zero)
+            case .success, .warning: self.note("pass probe", cause: nil, in: name, logAfter: .zero)
             case .failure, .timeout, .error: self.probed.insert(name)
             }
         default: break
         }
         for case .event(let event) in actions where event.reason == "Killing" {
             for name in self.probed where event.message.hasPrefix("Container \(name) failed ") {
-                self.note("pass probe", cause: event.message, in: name, patience: .zero)
+                self.note("pass probe", cause: event.message, in: name, logAfter: .zero)
             }
         }
     }
@@ -59,19 +59,19 @@ struct PodFailureLog {
         _ activity: StaticString,
         _ result: Result<Value, OperationError>,
         in container: String? = nil,
-        patience: Duration = .seconds(3)
+        logAfter: Duration = .seconds(3)
     ) {
         let cause: String? = if case .failure(let error) = result { error.description } else { nil }
-        self.note(activity, cause: cause, in: container, patience: patience)
+        self.note(activity, cause: cause, in: container, logAfter: logAfter)
     }
 
-    private mutating func note(_ activity: StaticString, cause: String?, in container: String?, patience: Duration) {
+    private mutating func note(_ activity: StaticString, cause: String?, in container: String?, logAfter: Duration) {
         guard cause != nil || !self.failing.isEmpty else { return }
         let object = self.pod + (container.map { "/\($0)" } ?? "")
         let key = "\(activity) \(object)"
         if let cause {
             self.failing[key] = (activity, object)
-            self.logger.failed(to: activity, object, cause: cause, patience: patience)
+            self.logger.failed(to: activity, object, cause: cause, logAfter: logAfter)
         } else if self.failing.removeValue(forKey: key) != nil {
             self.logger.succeeded(to: activity, object)
         }

@@ -80,7 +80,8 @@ final class PodManager: Sendable {
 
     /// Adds a pod, or passes on a change to it.
     func update(_ pod: CoreV1.Pod) {
-        let (uid, isDeleted) = (pod.metadata.uid, pod.metadata.deletionTimestamp != nil)
+        let uid = pod.metadata.uid
+        let isDeleted = pod.metadata.deletionTimestamp != nil
         // The deletion of a skipped pod is no reason to read its spec again.
         let staysSkipped = isDeleted && self.skipped.withLock { $0[uid] != nil }
         guard staysSkipped || (!self.hasRunner(uid: uid) && GuardedWork(pod: pod).isSkipped) else {
@@ -218,11 +219,12 @@ final class PodManager: Sendable {
 extension CoreV1.Pod {
     /// The pod as far as it is needed to stop its containers: its names and its grace period.
     fileprivate var withoutSpec: CoreV1.Pod {
-        let (metadata, source) = (self.metadata, StaticPod.sourceAnnotation)
+        let metadata = self.metadata
+        let source = StaticPod.sourceAnnotation
         return CoreV1.Pod {
-            ($0.metadata.namespace, $0.metadata.name, $0.metadata.uid) = (
-                metadata.namespace, metadata.name, metadata.uid
-            )
+            $0.metadata.namespace = metadata.namespace
+            $0.metadata.name = metadata.name
+            $0.metadata.uid = metadata.uid
             $0.metadata.annotations[source] = metadata.annotations[source]
             $0.spec.terminationGracePeriodSeconds =
                 metadata.deletionGracePeriodSeconds ?? self.spec.terminationGracePeriodSeconds

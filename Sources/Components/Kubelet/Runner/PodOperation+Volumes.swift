@@ -15,7 +15,7 @@ extension PodOperation {
     /// The republish interval for trust bundles, and for the volumes of CSI drivers that require it.
     private static let republishInterval = Duration.seconds(60)
     /// The time that a mount waits for the report of the node's status.
-    private static let reportPatience = Duration.seconds(15)
+    private static let reportTimeout = Duration.seconds(15)
 
     /// True if none of the pod's containers has run yet.
     private var isFirst: Bool { self.snapshot.observation.sandboxes.isEmpty }
@@ -23,7 +23,8 @@ extension PodOperation {
     /// Makes the pod's directory.
     /// - Returns: the names of the volumes that an earlier kubelet has mounted.
     func prepareVolumes() async -> Result<[String], OperationError> {
-        let (paths, system) = (self.paths, self.context.system)
+        let paths = self.paths
+        let system = self.context.system
         // Without a ready sandbox the node may have lost power, and with it the content of the volumes.
         let isRunning = self.snapshot.observation.sandboxes.contains(where: \.isReady)
         do {
@@ -110,7 +111,8 @@ extension PodOperation {
             builder.trustBundles = try await self.tools.cluster.trustBundles()
             refreshes.append(self.context.clock.steady() + Self.republishInterval)
         }
-        let (mounter, payloads) = (self.mounter, builder)
+        let mounter = self.mounter
+        let payloads = builder
         // A pod's volumes take turns, because they share one limit on their size.
         try await self.tools.volumeLock.with(self.paths.root) {
             let others = self.shared.volumes.withLock { $0 }.filter { $0.key != volume.name }
@@ -250,9 +252,10 @@ extension PodOperation {
     /// The attachment must then be checked again, since its deletion may have begun before.
     private func holdAttachment(driver: String, handle: String) async throws {
         let name = HashName.volumeInUse(handle: handle, driver: driver)
-        let deadline = self.context.clock.steady() + Self.reportPatience
+        let deadline = self.context.clock.steady() + Self.reportTimeout
         self.tools.statusWakeup.signal()
-        let (cluster, nodeName) = (self.tools.cluster, self.context.node.name)
+        let cluster = self.tools.cluster
+        let nodeName = self.context.node.name
         // Without a Node there is nothing to wait for.
         while let cached = try await cluster.node(nodeName) {
             // The cached Node may still list the volume for an earlier pod, so the API server must confirm it.
@@ -287,7 +290,8 @@ extension PodOperation {
 
     /// The pod with the supplemental groups that its PersistentVolumes add.
     var podWithVolumeGroups: CoreV1.Pod {
-        var (pod, security) = (self.pod, self.pod.spec.securityContext ?? CoreV1.PodSecurityContext())
+        var pod = self.pod
+        var security = self.pod.spec.securityContext ?? CoreV1.PodSecurityContext()
         let groups = Set(self.shared.volumes.withLock { $0.values.compactMap(\.group) })
         guard !groups.isEmpty else { return pod }
         security.supplementalGroups += groups.subtracting(security.supplementalGroups).sorted()

@@ -178,7 +178,8 @@ struct PodOperation: Sendable {
     /// True if a container wants recursively read-only mounts where they are possible, and its handler has them.
     func hasRecursiveReadOnly(for container: CoreV1.Container) async throws -> Bool {
         guard container.volumeMounts.contains(where: { $0.recursiveReadOnly == .ifPossible }) else { return false }
-        let (handler, handlers) = (try await self.runtimeHandler(), try await self.cri.status().runtimeHandlers)
+        let handler = try await self.runtimeHandler()
+        let handlers = try await self.cri.status().runtimeHandlers
         return handlers.contains { $0.name == handler && $0.features.recursiveReadOnlyMounts }
     }
 

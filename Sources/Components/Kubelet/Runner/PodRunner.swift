@@ -192,7 +192,8 @@ final class PodRunner: Sendable {
     }
 
     private func statusWithDeviceHealth(_ machine: PodMachine) -> CoreV1.PodStatus {
-        let (pod, devices) = (machine.pod, self.tools.resources?.devices.ledger)
+        let pod = machine.pod
+        let devices = self.tools.resources?.devices.ledger
         if pod.usesClaims || devices?.assignments.isEmpty == false {
             for container in pod.spec.containers {
                 var health = devices?.health(of: DeviceLedger.Holder(uid: self.uid, container: container.name)) ?? []

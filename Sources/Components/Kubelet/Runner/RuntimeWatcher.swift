@@ -87,7 +87,8 @@ struct RuntimeWatcher: Sendable {
 
     /// Lists all sandboxes and containers, and notifies the pods whose state has changed since the last relist.
     private func check(_ seen: inout Listing) async {
-        let (counters, start) = (self.context.counters, self.clock.steady())
+        let counters = self.context.counters
+        let start = self.clock.steady()
         if let last = seen.began { counters.relistIntervals.record(start - last) }
         seen.began = start
         defer { counters.relistDurations.record(self.clock.steady() - start) }

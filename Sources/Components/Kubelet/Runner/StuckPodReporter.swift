@@ -22,7 +22,7 @@ struct StuckPodReporter: Sendable {
 
     private func log(_ stalls: [BlockingWork.Stall], after former: [BlockingWork.Stall]) {
         for stall in stalls {
-            self.context.logger.failed(to: "access the files of pod", stall.pod, cause: stall, patience: .zero)
+            self.context.logger.failed(to: "access the files of pod", stall.pod, cause: stall, logAfter: .zero)
         }
         for pod in Set(former.map(\.pod)).subtracting(stalls.map(\.pod)).sorted() {
             self.context.logger.succeeded(to: "access the files of pod", pod)

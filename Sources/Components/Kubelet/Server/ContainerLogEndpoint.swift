@@ -10,7 +10,9 @@ struct ContainerLogEndpoint {
     let pods: PodManager
 
     func respond(_ target: RequestTarget, _ response: HTTPResponseWriter) async throws {
-        let (namespace, name, container) = (target.segments[1], target.segments[2], target.segments[3])
+        let namespace = target.segments[1]
+        let name = target.segments[2]
+        let container = target.segments[3]
         guard let pod = self.pods.pod(namespace: namespace, name: name) else {
             return try await KubeletHandler.reply(response, status: 404, text: "pod \"\(name)\" not found\n")
         }
@@ -35,7 +37,8 @@ struct ContainerLogEndpoint {
             return try await KubeletHandler.reply(response, status: 500, text: text + "\n")
         }
         try await response.sendHead(status: 200, headers: ["content-type": "text/plain; charset=utf-8"])
-        let (uid, pods) = (pod.metadata.uid, self.pods)
+        let uid = pod.metadata.uid
+        let pods = self.pods
         let reader = LogReader(options: options, clock: self.context.clock) {
             // Once the container of this restart has ended nothing is added to its log.
             guard let now = pods.pod(uid: uid) else { return false }

@@ -34,7 +34,8 @@ struct IngressEndpoint {
         } catch {
             return try await KubeletHandler.reply(response, status: 400, text: "\(error)\n")
         }
-        (options.tailLines, options.streamPrefix) = (nil, target.query["origin"] ?? "")
+        options.tailLines = nil
+        options.streamPrefix = target.query["origin"] ?? ""
         try await response.sendHead(status: 200, headers: ["content-type": "text/plain; charset=utf-8"])
         for file in [path + ".1", path] where Files.exists(file) {
             let reader = LogReader(options: options, clock: self.context.clock) { file == path }

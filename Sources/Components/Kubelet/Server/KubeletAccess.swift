@@ -36,7 +36,8 @@ struct KubeletAccess: Sendable {
         self.options = options
         var lifetimes = AccessReviewer.Lifetimes()
         lifetimes.token = options.tokenLifetime
-        (lifetimes.allowed, lifetimes.denied) = (options.allowedLifetime, options.deniedLifetime)
+        lifetimes.allowed = options.allowedLifetime
+        lifetimes.denied = options.deniedLifetime
         self.reviewer = AccessReviewer(client: client, lifetimes: lifetimes, clock: clock, logger: logger)
     }
 
@@ -68,7 +69,8 @@ struct KubeletAccess: Sendable {
 
     private func decide(_ user: AuthenticationV1.UserInfo, _ attributes: RequestAttributes) async -> Decision {
         if self.options.authorization == .alwaysAllow { return .allowed }
-        let (verb, subresources) = (attributes.verb, attributes.subresources)
+        let verb = attributes.verb
+        let subresources = attributes.subresources
         let name = "user=\(user.username), verb=\(verb), resource=nodes"
         for subresource in subresources {
             switch await self.reviewer.allows(user, .node(name: self.nodeName, subresource: subresource, verb: verb)) {

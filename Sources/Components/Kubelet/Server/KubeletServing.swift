@@ -118,7 +118,8 @@ struct KubeletServing: Sendable {
 
     /// Returns a self-signed certificate. It is valid for a year, and is reissued when a third of that is left.
     private static func selfSigned(in directory: String, _ context: KubeletContext) throws -> KeyPair {
-        let (certificate, key) = ("\(directory)/kubelet.crt", "\(directory)/kubelet.key")
+        let certificate = "\(directory)/kubelet.crt"
+        let key = "\(directory)/kubelet.key"
         let now = context.clock.now()
         if let pair = try KeyPair.read(certificatePath: certificate, keyPath: key) {
             let found = try X509Certificate(pem: pair.certificatePEM)

@@ -50,7 +50,8 @@ struct ShutdownManager: Sendable {
             for pod in self.pods.pods { self.pods.send(.resumed, uid: pod.metadata.uid) }
             return self.announce(false)
         }
-        let (configuration, start) = (self.context.configuration, self.clock.steady())
+        let configuration = self.context.configuration
+        let start = self.clock.steady()
         let plan = ShutdownPlan(
             self.pods.pods,
             configuration.shutdownPeriods,
@@ -82,7 +83,8 @@ struct ShutdownManager: Sendable {
         let start = self.clock.steady()
         var begun: Set<String> = []
         while !Task.isCancelled {
-            let (elapsed, left) = (self.clock.steady() - start, step.stops.filter { !self.hasStopped($0) })
+            let elapsed = self.clock.steady() - start
+            let left = step.stops.filter { !self.hasStopped($0) }
             let areHooksOver = !left.contains(where: \.hasHook)
             if areHooksOver { self.announce(true) }
             for stop in step.due(after: elapsed, areHooksOver: areHooksOver) where begun.insert(stop.uid).inserted {

@@ -44,7 +44,9 @@ final class StaticPodSource: Sendable {
     /// Starts the pods of new manifests, and terminates the pods whose manifests are gone.
     @discardableResult
     func scan() async -> [CoreV1.Pod] {
-        let (directory, nodeName, now) = (self.path, self.context.node.name, self.context.clock.now())
+        let directory = self.path
+        let nodeName = self.context.node.name
+        let now = self.context.clock.now()
         let results: [Result<CoreV1.Pod, OperationError>]
         do {
             results = try await FileThreads.run { try self.read(directory, nodeName: nodeName, now: now) }
@@ -53,7 +55,7 @@ final class StaticPodSource: Sendable {
             results = []
         } catch {
             // A directory that cannot be read says nothing about its pods.
-            self.context.logger.failed(to: "list static pod manifests", directory, cause: error, patience: .zero)
+            self.context.logger.failed(to: "list static pod manifests", directory, cause: error, logAfter: .zero)
             return self.pods.pods.filter(StaticPod.isStatic)
         }
         var wanted: [CoreV1.Pod] = []
@@ -65,7 +67,7 @@ final class StaticPodSource: Sendable {
                     to: "read static pod manifest",
                     String(error.description.prefix { $0 != ":" }),
                     cause: error,
-                    patience: .zero
+                    logAfter: .zero
                 )
             }
         }
@@ -131,7 +133,8 @@ final class StaticPodSource: Sendable {
         guard let cluster = self.cluster else { return }
         let known = wanted + self.pods.pods + self.pods.skippedPods
         for mirror in StaticPod.orphanedMirrors(among: cluster.podInformer.list(), known: known) {
-            let (namespace, name) = (mirror.metadata.namespace, mirror.metadata.name)
+            let namespace = mirror.metadata.namespace
+            let name = mirror.metadata.name
             do {
                 try await cluster.delete(mirror)
             } catch {
@@ -145,7 +148,8 @@ final class StaticPodSource: Sendable {
     /// Publishes the mirror pod; returns true if it exists.
     private func showMirror(of pod: CoreV1.Pod) async -> Bool {
         guard let client = self.client, let cluster = self.cluster else { return true }
-        let (namespace, name) = (pod.metadata.namespace, pod.metadata.name)
+        let namespace = pod.metadata.namespace
+        let name = pod.metadata.name
         do {
             if let mirror = cluster.podInformer.get(ObjectKey(pod.metadata)) {
                 let hash = mirror.metadata.annotations[CoreV1.Pod.mirrorAnnotation]
@@ -159,12 +163,12 @@ final class StaticPodSource: Sendable {
             self.adopt(try await client.create(StaticPodManifest.mirror(of: pod, node: node)), of: pod, cluster)
             return true
         } catch {
-            // The informer may not have seen the mirror yet, which the patience allows for.
+            // The informer may not have seen the mirror yet, so that is not logged at once.
             self.context.logger.failed(
                 to: "sync mirror pod",
                 "\(namespace)/\(name)",
                 cause: error,
-                patience: .seconds(10)
+                logAfter: .seconds(10)
             )
             return false
         }

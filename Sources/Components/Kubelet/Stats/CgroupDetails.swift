@@ -39,13 +39,17 @@ struct CgroupDetails: Sendable {
             // This reverses the conversion of shares (2 to 262,144) into weights (1 to 10,000).
             self.shares = number("cpu.weight").map { 2 + (min(max($0, 1), 10_000) - 1) * 262_142 / 9999 }
             let limit = (text("cpu.max") ?? "").split(separator: " ").map { UInt64($0) }
-            if limit.count == 2 { (self.quotaMicroseconds, self.periodMicroseconds) = (limit[0], limit[1]) }
+            if limit.count == 2 {
+                self.quotaMicroseconds = limit[0]
+                self.periodMicroseconds = limit[1]
+            }
             self.disks = Self.disks(unified: text("io.stat") ?? "")
             for resource in PressureStall.Resource.allCases {
                 self.pressures[resource] = PressureStall(resource, group: group, layout: layout)
             }
         } else {
-            (self.cacheBytes, self.swapBytes) = (memory["total_cache"], memory["total_swap"])
+            self.cacheBytes = memory["total_cache"]
+            self.swapBytes = memory["total_swap"]
             self.memoryLimitBytes = number("memory.limit_in_bytes").map { $0 >= 1 << 62 ? 0 : $0 }
             self.shares = number("cpu.shares")
             self.quotaMicroseconds = number("cpu.cfs_quota_us")
@@ -57,7 +61,8 @@ struct CgroupDetails: Sendable {
         }
         guard self.quotaMicroseconds != nil else { return }
         let cpu = CgroupTable(path: layout.path("cpu.stat", of: group))
-        (self.periods, self.throttledPeriods) = (cpu["nr_periods"], cpu["nr_throttled"])
+        self.periods = cpu["nr_periods"]
+        self.throttledPeriods = cpu["nr_throttled"]
         self.throttledSeconds =
             cpu["throttled_usec"].map { Double($0) / 1e6 } ?? cpu["throttled_time"].map { Double($0) / 1e9 }
     }

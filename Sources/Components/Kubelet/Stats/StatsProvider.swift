@@ -13,7 +13,7 @@ struct StatsProvider: Sendable {
     let processes = ContainerProcesses()
 
     /// The time for which stats and metrics wait for a pod whose files do not answer.
-    private static let patience = Duration.seconds(2)
+    private static let timeout = Duration.seconds(2)
 
     /// The file system usage of a pod's volume: as its driver says, if it does, or else as the kernel does.
     /// - Returns: nil if the volume does not answer.
@@ -32,7 +32,7 @@ struct StatsProvider: Sendable {
     }
 
     private func measuring<Value>(_ pod: CoreV1.Pod, _ body: () async -> Value?) async -> Value? {
-        await BlockingWork.attempt("measure volumes", for: BlockingWork.Pod(pod), patience: Self.patience) {
+        await BlockingWork.attempt("measure volumes", for: BlockingWork.Pod(pod), timeout: Self.timeout) {
             await body()
         }
     }

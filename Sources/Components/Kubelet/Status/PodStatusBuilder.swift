@@ -255,8 +255,10 @@ struct PodStatusBuilder {
         -> CoreV1.ContainerStatus
     {
         var completed = old ?? status
-        (completed.resources, completed.allocatedResources) = (status.resources, [:])
-        (completed.ready, completed.started) = (true, false)
+        completed.resources = status.resources
+        completed.allocatedResources = [:]
+        completed.ready = true
+        completed.started = false
         guard completed.state.terminated?.exitCode != 0 else { return completed }
         let message =
             "Unable to get init container status from container runtime and pod has been initialized, "

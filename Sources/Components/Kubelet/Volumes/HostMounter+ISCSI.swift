@@ -18,7 +18,8 @@ extension HostMounter {
         chap: () async throws -> [String: [UInt8]]
     ) async throws -> (MountedVolume, VolumeOwnership.Outcome) {
         let disk = try ISCSIDisk(source, named: volume.name)
-        let (target, shared) = (self.paths.volume(volume.name, plugin: Self.plugin), disk.mountPath(below: self.root))
+        let target = self.paths.volume(volume.name, plugin: Self.plugin)
+        let shared = disk.mountPath(below: self.root)
         return try await self.lock.with(disk.session.lockKey) {
             // Nothing is ever mounted there for a block volume.
             if try await !self.isMounted(target) {

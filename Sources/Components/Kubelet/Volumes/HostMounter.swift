@@ -19,7 +19,9 @@ struct HostMounter: Sendable {
     var isFirst = false
 
     init(pod: CoreV1.Pod, context: KubeletContext, lock: KeyedLock) {
-        (self.pod, self.context, self.lock) = (pod, context, lock)
+        self.pod = pod
+        self.context = context
+        self.lock = lock
         self.programs = MountPrograms(pod: BlockingWork.Pod(pod), clock: context.clock)
     }
 
@@ -152,7 +154,8 @@ struct HostMounter: Sendable {
         let directory = self.paths.volumes(of: Self.localPlugin)
         let names = try await FileThreads.run { try Files.names(inOptional: directory) }
         try await names.tryEach { name in
-            let (target, disk) = ("\(directory)/\(name)", self.diskPath(of: name))
+            let target = "\(directory)/\(name)"
+            let disk = self.diskPath(of: name)
             try await self.lock.with(disk) {
                 let isShared = try await FileThreads.run { () throws -> Bool in
                     try self.unbind(target)

@@ -12,7 +12,9 @@ struct HostVolume: Hashable, Sendable {
 
     /// An inline volume.
     init(named name: String, isReadOnly: Bool) {
-        (self.name, self.isReadOnly, self.isBlock) = (name, isReadOnly, false)
+        self.name = name
+        self.isReadOnly = isReadOnly
+        self.isBlock = false
         self.options = isReadOnly ? ["ro"] : []
     }
 

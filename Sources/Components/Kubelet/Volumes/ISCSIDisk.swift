@@ -49,7 +49,10 @@ struct ISCSIDisk: Hashable, Sendable {
         }
     }
 
-    private init(session: Session, lun: Int64) { (self.session, self.lun) = (session, lun) }
+    private init(session: Session, lun: Int64) {
+        self.session = session
+        self.lun = lun
+    }
 
     private static func withPort(_ portal: String) -> String {
         portal.utf8.contains(UInt8(ascii: ":")) && !portal.hasSuffix("]") ? portal : "\(portal):3260"

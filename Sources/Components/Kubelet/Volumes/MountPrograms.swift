@@ -77,7 +77,8 @@ struct MountPrograms: Sendable {
     /// two steps run to their end even if the pod is deleted, or the disk would be taken away in the middle of them.
     /// - Parameter type: empty for ext4.
     func mount(disk device: String, at target: String, type: String, options: [String]) async throws {
-        let (type, isReadOnly) = (type.isEmpty ? "ext4" : type, options.contains("ro"))
+        let type = type.isEmpty ? "ext4" : type
+        let isReadOnly = options.contains("ro")
         guard Self.diskTypes.contains(type) else {
             let known = Self.diskTypes.joined(separator: ", ")
             throw OperationError("fsType \"\(type)\" is not supported for disks; use one of \(known)")

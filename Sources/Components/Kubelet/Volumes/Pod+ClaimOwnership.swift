@@ -8,7 +8,8 @@ extension CoreV1.Pod {
             $0.volumeSource.ephemeral != nil && self.claimName(of: $0) == claim.metadata.name
         }
         guard isMadeForPod, claim.metadata.controllerReference?.uid != self.metadata.uid else { return }
-        let (theirs, ours) = (claim.metadata, self.metadata)
+        let theirs = claim.metadata
+        let ours = self.metadata
         throw OperationError(
             "PVC \(theirs.namespace)/\(theirs.name) was not created for pod \(ours.namespace)/\(ours.name) "
                 + "(pod is not owner)"

@@ -31,7 +31,8 @@ extension CoreV1.PodSpec {
         let devices = Set(containers.flatMap(\.volumeDevices).map(\.name))
         let regular = Set((self.initContainers + self.containers).flatMap(\.volumeNames))
         return self.volumes.compactMap { volume in
-            let (name, source) = (volume.name, volume.volumeSource)
+            let name = volume.name
+            let source = volume.volumeSource
             guard mounts.contains(name) || devices.contains(name), source.image == nil else { return nil }
             return PodVolume(
                 name: name,

@@ -41,7 +41,8 @@ extension FilterTable {
     }
 
     /// `NF_INET_LOCAL_IN` and `NF_INET_FORWARD`.
-    static let (inputHook, forwardHook) = (1, 2)
+    static let inputHook = 1
+    static let forwardHook = 2
 
     private static let families: [Int: IPFamily?] = [
         MARTLET_NFPROTO_INET: nil, MARTLET_NFPROTO_IPV4: .ipv4, MARTLET_NFPROTO_IPV6: .ipv6,

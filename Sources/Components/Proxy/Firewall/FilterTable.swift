@@ -90,7 +90,8 @@ struct FilterTable: Hashable, Sendable {
     /// Returns the removals of the rules with this tag that are not at one of the places or, if there are none, the
     /// insertions of those that are missing. The edits of one result do not move each other's indices.
     func edits(tag: String, places: [Place]) -> [Edit] {
-        var (removals, missing) = ([Edit](), places)
+        var removals = [Edit]()
+        var missing = places
         for (chain, rules) in self.chains.sorted(by: { $0.key < $1.key }) {
             for index in rules.indices.reversed() where rules[index].tag == tag {
                 if let found = missing.firstIndex(where: { $0.chain == chain && $0.indices.contains(index) }) {
@@ -109,7 +110,8 @@ struct FilterTable: Hashable, Sendable {
         let rules = self.chains[chain] ?? []
         var places: [Place] = []
         // The index after the last specific denial, and that of the first general log or denial after it.
-        var (first, last) = (0, Int?.none)
+        var first = 0
+        var last = Int?.none
         func end(at index: Int, refuses: Bool) -> ([Place], Bool) {
             (places + (refuses ? [Place(chain: chain, indices: first...(last ?? index))] : []), refuses)
         }
@@ -121,11 +123,17 @@ struct FilterTable: Hashable, Sendable {
             case (.deny, .broad), (.log, .all), (.log, .broad): last = last ?? index
             // A chain that lets some packets go on is a test that they must pass, such as that for a local address.
             case (.return, _) where depth > 0: return (places, false)
-            case (.deny, .narrow), (.return, _): (first, last) = (index + 1, nil)
+            case (.deny, .narrow), (.return, _):
+                first = index + 1
+                last = nil
             // That chain is the administrator's, and whatever it drops is meant to be dropped.
-            case (.jump("DOCKER-USER", _), _): (first, last) = (index + 1, nil)
+            case (.jump("DOCKER-USER", _), _):
+                first = index + 1
+                last = nil
             // A general denial that an acceptance follows, such as a rate limit, is not the chain's final one.
-            case (.accept, _) where last != nil: (first, last) = (index + 1, nil)
+            case (.accept, _) where last != nil:
+                first = index + 1
+                last = nil
             case (.jump(let target, let returns), let scope):
                 // firewalld addresses the rules that choose a zone or a policy by index: none may be added there.
                 let leadsToZone = self.isFirewalld && (chain.hasSuffix("_ZONES") || target.hasSuffix("_ZONES"))

@@ -29,7 +29,9 @@ package struct FirewallKeeper {
 
     /// Creates a keeper for the cluster whose service table has this name.
     package init(cluster: String, families: [IPFamily], logger: Logger) throws {
-        (self.cluster, self.families, self.logger) = (cluster, families, logger)
+        self.cluster = cluster
+        self.families = families
+        self.logger = logger
         self.channel = try Netlink.Channel(.netfilter)
         self.kernel = KernelTable(try NftClient())
     }
@@ -65,7 +67,8 @@ package struct FirewallKeeper {
             if let failure = self.failure { throw failure }
             guard traffic != nil, try self.kernel.look() != .whole else { return }
         }
-        (self.settled, self.failure) = ((survey, traffic, 0), nil)
+        self.settled = (survey, traffic, 0)
+        self.failure = nil
         do {
             try await self.write(traffic, into: survey)
         } catch {

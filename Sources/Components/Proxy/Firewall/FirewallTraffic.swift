@@ -114,7 +114,8 @@ package struct FirewallTraffic: Hashable, Sendable {
     }
 
     private var forwardRules: [String] {
-        let (from, to) = ("iifname \"\(self.bridge)\"", "oifname \"\(self.bridge)\"")
+        let from = "iifname \"\(self.bridge)\""
+        let to = "oifname \"\(self.bridge)\""
         // The policy for firewalld can only go by addresses.
         var rules = self.nodePodRanges.map {
             "iifname != \"\(self.bridge)\" \($0.family.nftHeader) saddr \($0.masked) drop"

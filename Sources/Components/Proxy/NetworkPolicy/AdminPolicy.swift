@@ -51,7 +51,8 @@ struct AdminPolicy: Hashable, Sendable {
         for direction in ParsedPolicy.Direction.allCases {
             let entries = direction == .ingress ? spec.ingress : spec.egress
             for (index, entry) in (entries ?? []).enumerated() {
-                let (action, peers) = (entry.action ?? .deny, direction == .ingress ? entry.from : entry.to)
+                let action = entry.action ?? .deny
+                let peers = direction == .ingress ? entry.from : entry.to
                 if let rule = Self.rule(action, peers: peers ?? [], ports: entry.ports ?? []) {
                     self.rules[direction, default: []].append(rule)
                     continue

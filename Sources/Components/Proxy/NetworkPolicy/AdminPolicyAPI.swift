@@ -43,7 +43,8 @@ enum AdminPolicyAPI {
             }
             self.priority = try? fields.decode(Int64.self, forKey: .priority)
             self.subject = try? fields.decode(Peer.self, forKey: .subject)
-            (self.ingress, self.egress) = (rules(.ingress), rules(.egress))
+            self.ingress = rules(.ingress)
+            self.egress = rules(.egress)
         }
     }
 

@@ -79,7 +79,8 @@ struct AdminRules {
 
     /// Returns the decision for a group and a peer, given the rules that match the peer and the peer's named ports.
     func decision(for group: Group, by matching: some Sequence<Int>, declared: [PolicyPorts.Name: [Int]]) -> Decision {
-        var (decision, decided) = (Decision(), [PolicyPorts.Transport: RangeSet<Int>]())
+        var decision = Decision()
+        var decided = [PolicyPorts.Transport: RangeSet<Int>]()
         for index in matching.filter(group.rules.contains).sorted() {
             let rule = self.rules[index]
             guard !rule.ports.isEverything else {

@@ -22,7 +22,8 @@ struct AdminWriter {
 
     /// - Parameter peers: the addresses of all pods of the cluster.
     mutating func write(peers: [PolicyPod.Identity: [PolicyAddress]]) {
-        let (classes, networks) = (self.peerVerdicts(peers), self.networkVerdicts())
+        let classes = self.peerVerdicts(peers)
+        let networks = self.networkVerdicts()
         self.table.collections["\(self.name)-peers"] = .init(mapOf: self.words.verdictsType, classes)
         self.table.collections["\(self.name)-pods"] = .init(mapOf: self.words.verdictsType, networks)
         // A class is entered by `goto`, so its verdict is final. It already covers the networks that its pods lie in.

@@ -63,7 +63,8 @@ package final class AttachedPods: Sendable {
 
     /// Records a new sandbox, and returns once the policies are enforced for it. Throws on timeout.
     package func admit(_ attachment: AttachedPod, sandbox id: String) async throws {
-        let (waiter, deadline) = (WakeupSignal(), self.clock.steady() + Self.timeout)
+        let waiter = WakeupSignal()
+        let deadline = self.clock.steady() + Self.timeout
         let version = self.state.withLock { state in
             state.version += 1
             state.sandboxes[id] = (state.version, attachment)
@@ -97,7 +98,8 @@ package final class AttachedPods: Sendable {
     /// Lets the sandboxes of a snapshot start.
     func didEnforce(_ snapshot: Snapshot) {
         let waiters = self.state.withLock { state in
-            (state.enforcedVersion, state.failure) = (snapshot.version, nil)
+            state.enforcedVersion = snapshot.version
+            state.failure = nil
             return Array(state.waiters.values)
         }
         for waiter in waiters { waiter.signal() }

@@ -24,7 +24,10 @@ package struct IngressPeer: Sendable {
     var account: Account?
 
     /// Describes the proxies that run as a user, in a cluster with one pod range for each IP family.
-    package init(userName: String, podRanges: [CIDR]) { (self.userName, self.podRanges) = (userName, podRanges) }
+    package init(userName: String, podRanges: [CIDR]) {
+        self.userName = userName
+        self.podRanges = podRanges
+    }
 
     /// Looks the user up again, since the proxy can be installed at any time; returns true if the account has changed.
     mutating func findAccount() -> Bool {

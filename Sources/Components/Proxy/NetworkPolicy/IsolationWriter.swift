@@ -23,7 +23,8 @@ struct IsolationWriter {
     ///   - peers: the addresses of all pods of the cluster.
     ///   - tiers: the chains of admin policies, which come first.
     mutating func write(peers: [PolicyPod.Identity: [PolicyAddress]], after tiers: [String]) {
-        let (pods, classes) = (self.podVerdicts(), self.peerVerdicts(peers))
+        let pods = self.podVerdicts()
+        let classes = self.peerVerdicts(peers)
         self.table.collections["\(self.name)-pods"] = .init(mapOf: self.words.verdictsType, pods)
         self.table.collections["\(self.name)-peers"] = .init(mapOf: self.words.verdictsType, classes)
         let hairpin =

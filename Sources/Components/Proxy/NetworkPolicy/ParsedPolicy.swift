@@ -15,7 +15,8 @@ struct ParsedPolicy: Hashable, Sendable {
     private(set) var grants: [Direction: Grants] = [:]
 
     init(_ policy: NetworkingV1.NetworkPolicy) {
-        let (spec, namespace) = (policy.spec, policy.metadata.namespace)
+        let spec = policy.spec
+        let namespace = policy.metadata.namespace
         let selector = try? LabelSelector(spec.podSelector)
         self.podSelector = selector ?? .everything
         let rules: [(type: NetworkingV1.PolicyType, Direction, [([NetworkingV1.NetworkPolicyPeer], PolicyPorts)])] = [

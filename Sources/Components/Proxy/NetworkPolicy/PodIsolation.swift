@@ -66,7 +66,8 @@ struct PodIsolation {
         _ direction: ParsedPolicy.Direction,
         policies: [String: ParsedPolicy]
     ) -> [ParsedPolicy.Grants: [PolicyAddress]] {
-        var (groups, weight) = ([ParsedPolicy.Grants: [PolicyAddress]](), 0)
+        var groups = [ParsedPolicy.Grants: [PolicyAddress]]()
+        var weight = 0
         for (pod, addresses) in pods {
             guard let grants = Self.grants(direction, of: pod, policies: policies) else {
                 self.open += addresses
@@ -85,7 +86,8 @@ struct PodIsolation {
     private static func weight(of grants: ParsedPolicy.Grants) -> Int {
         let listed = grants.values.reduce(0) { $0 + $1.size }
         guard listed <= Self.weightMax else { return listed }
-        var (ranges, layers) = (0, Set<PolicyPorts>())
+        var ranges = 0
+        var layers = Set<PolicyPorts>()
         for case (.addresses(let addresses), let ports) in grants {
             ranges += addresses.ranges.count
             layers.insert(ports)
@@ -99,7 +101,8 @@ struct PodIsolation {
         of pod: PolicyPod.Identity,
         policies: [String: ParsedPolicy]
     ) -> ParsedPolicy.Grants? {
-        var (sum, isIsolated) = (ParsedPolicy.Grants(), false)
+        var sum = ParsedPolicy.Grants()
+        var isIsolated = false
         for policy in policies.values {
             guard let grants = policy.grants[direction], policy.podSelector.matches(pod.labels) else { continue }
             isIsolated = true

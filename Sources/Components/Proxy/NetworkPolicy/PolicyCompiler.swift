@@ -52,7 +52,8 @@ package struct PolicyCompiler: Sendable {
         didRefuse: (_ namespace: String) -> Void = { _ in }
     ) -> NftTable {
         let ranges = RangeSet(self.nodePodRanges.flatMap(\.policyAddresses.ranges))
-        var (all, local): ([PolicyPod.Identity: [PolicyAddress]], [PolicyPod.Identity: [PolicyAddress]]) = ([:], [:])
+        var all: [PolicyPod.Identity: [PolicyAddress]] = [:]
+        var local: [PolicyPod.Identity: [PolicyAddress]] = [:]
         let owners = inputs.owners(on: self.nodeName, ranges: ranges, attached: attached)
         for (address, identity) in owners {
             all[identity, default: []].append(address)

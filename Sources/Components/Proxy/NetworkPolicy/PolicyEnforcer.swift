@@ -86,7 +86,8 @@ package final class PolicyEnforcer: Sendable {
     /// A tier whose CRD is missing has no policies.
     private func watch<T: AdminPolicyObject>(_ type: T.Type, in informers: SharedInformers) {
         informers.onChange(InformerScope(type)) { change in
-            let (name, object) = (change.metadata.name, change.new(as: type))
+            let name = change.metadata.name
+            let object = change.new(as: type)
             // A policy that no longer decodes stays in force as it was.
             guard object != nil || change.new == nil else { return }
             let policy = object.map { AdminPolicy(name: name, spec: $0.spec) }
@@ -147,9 +148,8 @@ package final class PolicyEnforcer: Sendable {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
         let running = InformerScope(self.pods, fieldSelector: "status.phase!=Succeeded,status.phase!=Failed")
         informers.onChange(running) { change in
-            let (old, new) = (
-                change.old.map(CoreV1.Pod.init(underlying:)), change.new.map(CoreV1.Pod.init(underlying:))
-            )
+            let old = change.old.map(CoreV1.Pod.init(underlying:))
+            let new = change.new.map(CoreV1.Pod.init(underlying:))
             self.change { $0.update(from: old, to: new) }
         }
         try informers.informer(CoreV1.Namespace.self).onChange { old, new in
@@ -159,7 +159,8 @@ package final class PolicyEnforcer: Sendable {
             informers.transform(InformerScope(CoreV1.Node.resource)) { message in
                 var node = CoreV1.Node(underlying: message)
                 let addresses = node.status.addresses
-                (node.metadata.managedFields, node.status) = ([], CoreV1.NodeStatus { $0.addresses = addresses })
+                node.metadata.managedFields = []
+                node.status = CoreV1.NodeStatus { $0.addresses = addresses }
                 return node.underlying
             }
             try informers.informer(CoreV1.Node.self).onChange { old, new in
@@ -172,7 +173,8 @@ package final class PolicyEnforcer: Sendable {
     }
 
     private func keepTable(_ nft: NftClient) async throws {
-        var (kernel, compiler) = (KernelTable(nft), self.compiler)
+        var kernel = KernelTable(nft)
+        var compiler = self.compiler
         var kept: (inputs: Int, sandboxes: Int)?
         var isBridgeFiltered = true
         var reported: Set<String> = []
@@ -206,7 +208,11 @@ package final class PolicyEnforcer: Sendable {
             "the NetworkPolicies of the namespace \(namespace) are too large for the node \(self.nodeName), so the "
             + "pods that they isolate are denied all traffic: use fewer address blocks with distinct ports"
         self.logger.warning("\(message)")
-        let subject = CoreV1.ObjectReference { ($0.kind, $0.namespace, $0.name) = ("Namespace", namespace, namespace) }
+        let subject = CoreV1.ObjectReference {
+            $0.kind = "Namespace"
+            $0.namespace = namespace
+            $0.name = namespace
+        }
         self.events.record(subject, .warning, reason: "NetworkPolicyTooLarge", message: message)
     }
 
@@ -220,7 +226,7 @@ package final class PolicyEnforcer: Sendable {
                 return self.logger.succeeded(to: "sync network policies")
             } catch {
                 try Task.checkCancellation()
-                self.logger.failed(to: "sync network policies", cause: error, level: .error, patience: .zero)
+                self.logger.failed(to: "sync network policies", cause: error, level: .error, logAfter: .zero)
                 self.attachments.didFail(error)
                 try await self.clock.sleep(for: delay)
                 delay = min(delay * 2, Self.retryDelay.last)

@@ -80,7 +80,9 @@ package struct PolicyInputs: Sendable {
 
     /// Forgets pods, namespaces and nodes, once their watches have ended.
     mutating func forgetAllButPolicies() {
-        (self.pods, self.namespaceLabels, self.nodes) = ([:], [:], [:])
+        self.pods = [:]
+        self.namespaceLabels = [:]
+        self.nodes = [:]
     }
 
     /// The addresses of the nodes that a selector matches.

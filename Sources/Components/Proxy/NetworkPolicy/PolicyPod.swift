@@ -25,7 +25,9 @@ struct PolicyPod: Hashable, Sendable {
 
     /// Nil for a pod that has no address of its own: it has ended, or is on the host's network.
     init?(_ pod: CoreV1.Pod) {
-        let (metadata, spec, status) = (pod.metadata, pod.spec, pod.status)
+        let metadata = pod.metadata
+        let spec = pod.spec
+        let status = pod.status
         guard !spec.hostNetwork, status.phase != .succeeded, status.phase != .failed else { return nil }
         self.uid = metadata.annotations["kubernetes.io/config.mirror"] ?? metadata.uid
         self.nodeName = spec.nodeName

@@ -38,7 +38,8 @@ struct PolicyPorts: Hashable, Sendable {
                 ranges[transport, default: []].append(Self.range)
                 continue
             }
-            let (first, last) = (Int(port.intVal), Int(entry.endPort ?? port.intVal))
+            let first = Int(port.intVal)
+            let last = Int(entry.endPort ?? port.intVal)
             if !port.strVal.isEmpty {
                 self.names.insert(Name(transport: transport, text: port.strVal))
             } else if first <= last, Self.range.contains(first), Self.range.contains(last) {

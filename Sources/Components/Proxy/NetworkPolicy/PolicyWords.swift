@@ -34,7 +34,8 @@ enum NftText {
     }
 
     static func range<Number: BinaryInteger>(_ range: Range<Number>, _ text: (Number) -> String) -> String {
-        let (first, last) = (range.lowerBound, range.upperBound - 1)
+        let first = range.lowerBound
+        let last = range.upperBound - 1
         return first == last ? text(first) : "\(text(first))-\(text(last))"
     }
 

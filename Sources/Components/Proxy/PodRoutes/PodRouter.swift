@@ -131,7 +131,7 @@ package struct PodRouter: Sendable {
                         try await self.sync(nodes.list())
                         self.logger.succeeded(to: "sync pod routes")
                     } catch  where !Task.isCancelled {
-                        self.logger.failed(to: "sync pod routes", cause: error, level: .error, patience: .zero)
+                        self.logger.failed(to: "sync pod routes", cause: error, level: .error, logAfter: .zero)
                     }
                     await wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
                 }
@@ -157,7 +157,8 @@ package struct PodRouter: Sendable {
     }
 
     private func sync(_ nodes: [CoreV1.Node]) async throws {
-        let (ranges, tunnel) = (self.configuration.podRanges, self.configuration.tunnel)
+        let ranges = self.configuration.podRanges
+        let tunnel = self.configuration.tunnel
         var kernel = try KernelRoutes(podRanges: ranges, tunnel: tunnel)
         let plan = RoutePlan(nodes: nodes, connected: kernel.connected, configuration: self.configuration)
         let linkCommands = try self.linkCommands(needsVXLAN: !plan.forwarding.isEmpty)
@@ -181,8 +182,10 @@ package struct PodRouter: Sendable {
 
     /// The input for `ip -batch` that makes, corrects or deletes the tunnel device.
     private func linkCommands(needsVXLAN: Bool) throws -> [String] {
-        let (ranges, tunnel) = (self.configuration.nodePodRanges, self.configuration.tunnel)
-        let (link, backend) = (try HostLinks().links[tunnel], self.configuration.backend)
+        let ranges = self.configuration.nodePodRanges
+        let tunnel = self.configuration.tunnel
+        let link = try HostLinks().links[tunnel]
+        let backend = self.configuration.backend
         let deletion = link == nil ? [] : ["link delete \(tunnel)"]
         guard needsVXLAN || backend == .wireguard else { return deletion }
         let source = self.configuration.nodeAddress

@@ -44,7 +44,8 @@ struct RoutePlan: Hashable, Sendable {
         // The oldest nodes come first, so that a new node cannot claim another node's range or key.
         var claimed: Set<CIDR> = []
         for node in nodes.sorted(by: { $0.seniority < $1.seniority }) {
-            let (ranges, addresses) = (configuration.podRanges(of: node), configuration.addresses(of: node))
+            let ranges = configuration.podRanges(of: node)
+            let addresses = configuration.addresses(of: node)
             guard claimed.isDisjoint(with: ranges) else { continue }
             claimed.formUnion(ranges)
             guard let first = ranges.first, first.family == configuration.nodeAddress.family,

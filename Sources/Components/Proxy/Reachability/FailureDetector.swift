@@ -53,12 +53,14 @@ struct FailureDetector {
     mutating func update(_ peers: [Peer], ownUID: String) {
         let ready = peers.filter(\.isReady).sorted { $0.uid < $1.uid }
         let ring = ready.filter { $0.uid > ownUID } + ready.filter { $0.uid < ownUID }
-        let (suspected, unreachable) = (Set(ready.flatMap(\.suspects)), self.unreachable)
+        let suspected = Set(ready.flatMap(\.suspects))
+        let unreachable = self.unreachable
         let reported = ring.dropFirst(Self.successorsMax).filter { suspected.contains($0.name) }
         // A node turns NotReady a moment before its endpoints do, so it must not be forgotten at that time.
         let lost = peers.filter { unreachable.contains($0.name) }
         let others = (reported.filter { !unreachable.contains($0.name) } + lost).prefix(Self.othersMax)
-        let (former, trustsReports) = (self.targets, self.reachesMost)
+        let former = self.targets
+        let trustsReports = self.reachesMost
         self.isSmallCluster = ring.count <= Self.successorsMax
         self.successors = ring.prefix(Self.successorsMax).map(\.name)
         self.targets = Dictionary((ring.prefix(Self.successorsMax) + others).map { ($0.name, $0) }) { $1 }

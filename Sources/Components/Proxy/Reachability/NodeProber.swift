@@ -34,8 +34,11 @@ package final class NodeProber: Sendable {
         clock: any WallClock,
         logger: Logger
     ) {
-        (self.nodeName, self.unreachable) = (nodeName, unreachable)
-        (self.client, self.clock, self.logger) = (client, clock, logger)
+        self.nodeName = nodeName
+        self.unreachable = unreachable
+        self.client = client
+        self.clock = clock
+        self.logger = logger
         self.events = EventRecorder(
             client: client,
             component: "node-prober",
@@ -80,7 +83,8 @@ package final class NodeProber: Sendable {
     }
 
     private func publish(_ detector: FailureDetector) {
-        let (old, new) = (self.unreachable.names, detector.unreachable)
+        let old = self.unreachable.names
+        let new = detector.unreachable
         guard old != new else { return }
         self.unreachable.replace(with: new)
         for name in old.subtracting(new).sorted() {

@@ -48,7 +48,8 @@ final class PacketQueue {
         let type = Int32(SOCK_RAW.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue)
         let opened = Glibc.socket(AF_NETLINK, type, NETLINK_NETFILTER)
         guard opened >= 0 else { throw SyscallError(call: "socket", object: "netlink", errno: errno) }
-        let (socket, inbox) = (Descriptor(takingOwnership: opened), Inbox())
+        let socket = Descriptor(takingOwnership: opened)
+        let inbox = Inbox()
         let header = [0, 0] + Netlink.bytes(number.bigEndian)
         var body = header + Netlink.attribute(Number.configuration.command, bytes: [Number.bind, 0, 0, 0])
         let parameters = Netlink.bytes(Self.copiedBytes.bigEndian) + [Number.copyPacket]
@@ -58,7 +59,9 @@ final class PacketQueue {
         if case let failure = Self.read(socket, into: inbox), failure != 0 {
             throw SyscallError(call: "bind", object: "netfilter queue \(number)", errno: failure)
         }
-        (self.socket, self.header, self.inbox) = (socket, header, inbox)
+        self.socket = socket
+        self.header = header
+        self.inbox = inbox
         self.source = DispatchSource.makeReadSource(fileDescriptor: opened)
         self.source.setEventHandler {
             // A verdict fails if the kernel has dropped the packet meanwhile, which leaves nothing to do.
@@ -83,10 +86,12 @@ final class PacketQueue {
 
     /// Reads the socket's messages, of which each is a datagram. Returns the last error number among them, or 0.
     private static func read(_ socket: Descriptor, into inbox: Inbox) -> Int32 {
-        var (buffer, failure) = ([UInt8](repeating: 0, count: 1024), Int32(0))
+        var buffer = [UInt8](repeating: 0, count: 1024)
+        var failure = Int32(0)
         for _ in 0..<Self.capacity {
             guard let count = buffer.withUnsafeMutableBytes({ try? socket.read(into: $0) }) else { break }
-            let (type, body) = (Netlink.number(buffer[4..<6]), buffer[..<count].dropFirst(MemoryLayout<nlmsghdr>.size))
+            let type = Netlink.number(buffer[4..<6])
+            let body = buffer[..<count].dropFirst(MemoryLayout<nlmsghdr>.size)
             if type == NLMSG_ERROR { failure = 0 &- Int32(bitPattern: Netlink.number(body.prefix(4))) }
             let attributes = NetlinkAttributes(body.dropFirst(4))
             guard type == Number.message.packet, let head = attributes.value(Number.attribute.packetHeader) else {

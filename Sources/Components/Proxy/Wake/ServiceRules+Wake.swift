@@ -20,8 +20,10 @@ extension ServiceRules {
         table.queue = .init(chain: Self.holdChain, number: number)
         table.chains[Self.holdChain] = .init(rules: ["drop"])
         for family in self.families {
-            let (watched, used) = (Self.watchedEndpoints(in: family), Self.usedEndpoints(in: family))
-            let (type, key) = ("\(family.nftAddressType) . inet_service", "\(family.nftHeader) daddr . th dport")
+            let watched = Self.watchedEndpoints(in: family)
+            let used = Self.usedEndpoints(in: family)
+            let type = "\(family.nftAddressType) . inet_service"
+            let key = "\(family.nftHeader) daddr . th dport"
             table.collections[watched] = .init(setOf: type)
             table.collections[watched]?.isBulk = true
             table.collections[used] = .init(dynamicSetOf: type)

@@ -32,7 +32,8 @@ struct ServiceUse {
         let unwatched = services.filter { !self.known.contains($0.key) && !$0.value.allSatisfy(\.isHeld) }
         self.note(Self.owners(of: used, among: services) + unwatched.keys, of: services, now: now)
         self.deadlines = self.deadlines.filter { services[$0.key] != nil }
-        (self.known, self.lastLook) = (Set(services.keys), now)
+        self.known = Set(services.keys)
+        self.lastLook = now
     }
 
     func needsScan(at now: Instant) -> Bool { self.deadlines.values.contains { $0 <= now } }

@@ -21,7 +21,8 @@ struct ServiceWaker {
 
     /// Lets the packets go whose Services have woken, and returns the report of the Services in use.
     mutating func step(_ maps: ServiceMaps, clock: any WallClock) async throws -> String {
-        let (now, services) = (clock.steady(), maps.wakingServices)
+        let now = clock.steady()
+        let services = maps.wakingServices
         let (verdicts, wanted) = self.held.step(arrivals: self.queue.take(), routes: maps.routes, now: now)
         for (id, verdict) in verdicts { try self.queue.decide(verdict, on: id) }
         self.use.note(wanted, of: services, now: now)

@@ -14,7 +14,7 @@ struct ContainerFactory: Sendable {
     private let filters = SeccompCache()
 
     /// The time for which a host path may fail to answer, as it does while a disk spins up or a share is mounted.
-    private static let hostPathPatience = Duration.seconds(30)
+    private static let hostPathTimeout = Duration.seconds(30)
 
     /// Creates a container without starting it. A repeated call with the same metadata returns the existing container.
     func createContainer(_ request: CRI.CreateContainerRequest) async throws -> String {
@@ -24,7 +24,8 @@ struct ContainerFactory: Sendable {
         else { throw RuntimeError(.notFound, "sandbox \(request.podSandboxId) not found") }
         guard sandbox.isReady else { throw RuntimeError(.failedPrecondition, "sandbox \(sandboxID) is not ready") }
         guard !config.metadata.name.isEmpty else { throw RuntimeError(.invalidArgument, "container has no name") }
-        let (name, pod) = (config.metadata, BlockingWork.Pod(sandbox))
+        let name = config.metadata
+        let pod = BlockingWork.Pod(sandbox)
         try await self.checkHostPaths(of: config, for: pod)
         // Identical requests are serialized, so that the second sees the result of the first.
         return try await self.operations.runToEnd("container \(sandboxID)/\(name.name)/\(name.attempt)") {
@@ -40,7 +41,7 @@ struct ContainerFactory: Sendable {
     private func checkHostPaths(of config: CRI.ContainerConfig, for pod: BlockingWork.Pod) async throws {
         let system = self.context.system
         for path in config.mounts.map(\.hostPath) where !path.isEmpty {
-            try await BlockingWork.attempt("open the host path", path, for: pod, patience: Self.hostPathPatience) {
+            try await BlockingWork.attempt("open the host path", path, for: pod, timeout: Self.hostPathTimeout) {
                 // Unlike a lookup, this is never answered from a cache. Any error is an answer, too.
                 try await BlockingWork.run { _ = try? system.usage(ofFileSystemAt: path) }
             }

@@ -128,7 +128,8 @@ struct ContainerManager: Sendable {
     }
 
     private func apply(_ resources: CRI.LinuxContainerResources, to record: ContainerRecord) async throws {
-        let (old, cgroups) = (record.config.linux.resources, self.context.host.cgroups)
+        let old = record.config.linux.resources
+        let cgroups = self.context.host.cgroups
         // runc remembers the limits, and would restore them with its next update.
         if Crun.matches(self.tasks.ociRuntime(of: record.id)),
             let resize = CgroupResize(from: old, to: Self.merged(old, with: resources), isUnified: cgroups.isUnified),

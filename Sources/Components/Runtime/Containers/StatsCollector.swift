@@ -157,10 +157,15 @@ struct StatsCollector: Sendable {
         func data(_ times: PressureStall.Times) -> CRI.PsiData {
             CRI.PsiData {
                 $0.total = times.nanoseconds
-                ($0.avg10, $0.avg60, $0.avg300) = (times.average10, times.average60, times.average300)
+                $0.avg10 = times.average10
+                $0.avg60 = times.average60
+                $0.avg300 = times.average300
             }
         }
-        return CRI.PsiStats { ($0.some, $0.full) = (data(stall.some), data(stall.full)) }
+        return CRI.PsiStats {
+            $0.some = data(stall.some)
+            $0.full = data(stall.full)
+        }
     }
 
     private static func value(_ number: UInt64) -> CRI.UInt64Value { CRI.UInt64Value { $0.value = number } }

@@ -81,7 +81,8 @@ extension ImageStore {
 
     /// Resolves the name by the word of other nodes or of the registry, in the order that `ImageSharing` chooses.
     private func pull(_ reference: ImageReference, _ sources: Sources) async throws -> ImageRecord {
-        let (choice, registry) = (await sources.peers?.resolve(reference), sources.registry)
+        let choice = await sources.peers?.resolve(reference)
+        let registry = sources.registry
         if case .first(let digest, let nodes) = choice,
             let image = try await self.copy(reference, as: digest, from: nodes, sources)
         {
@@ -150,7 +151,8 @@ extension ImageStore {
         try self.checkRoom(for: [config] + layers)
         await sources.peers?.locate(Set(([config] + layers).map(\.digest).filter { !self.content.contains($0) }))
         _ = try await self.fetch(config, sources)
-        let (inner, tags) = (digest, reference.tagged.map { [$0] } ?? [])
+        let inner = digest
+        let tags = reference.tagged.map { [$0] } ?? []
         let parts = try await BlockingWork.run { [manifest] in
             try ImageParts(manifest: inner, known: manifest, in: self.content, inspector: sources.inspector)
         }

@@ -103,7 +103,8 @@ package final class ImageStore: Sendable {
 
     /// Bytes and inodes that the store takes on disk, unpacked layers included. Blocks.
     package func usage() throws -> (bytes: UInt64, inodes: UInt64) {
-        let (content, layers) = (DirectoryUsage.of(self.paths.blobs), try self.layers.usage())
+        let content = DirectoryUsage.of(self.paths.blobs)
+        let layers = try self.layers.usage()
         return (UInt64(clamping: content.bytes + layers.bytes), UInt64(clamping: content.inodes + layers.inodes))
     }
 
@@ -111,7 +112,8 @@ package final class ImageStore: Sendable {
 
     func index() throws -> ImageIndex {
         try self.cache.withLock { cache in
-            let (known, identity) = (cache.stamp.flatMap(Files.identity(of:)), Files.identity(of: self.paths.stamp))
+            let known = cache.stamp.flatMap(Files.identity(of:))
+            let identity = Files.identity(of: self.paths.stamp)
             if let known, let identity, known == identity { return cache.index }
             // On a disk that is too full for a stamp, every lookup reads the records.
             let stamp = try? Descriptor(path: self.paths.stamp, [.readOnly, .create])

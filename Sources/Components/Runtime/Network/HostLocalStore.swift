@@ -38,7 +38,8 @@ struct HostLocalStore {
     private func reserve(in range: CIDR, number: Int, for sandboxID: String) throws -> CIDR {
         let latestPath = "\(self.directory)/last_reserved_ip.\(number)"
         // The network's own address, the gateway and IPv4's broadcast address are left out.
-        let (first, last) = (2, (1 << min(range.hostBits, 62)) - (range.family == .ipv4 ? 2 : 1))
+        let first = 2
+        let last = (1 << min(range.hostBits, 62)) - (range.family == .ipv4 ? 2 : 1)
         var index = Files.line(latestPath).flatMap { IPAddress($0) }.flatMap(range.index(of:)) ?? last
         for _ in stride(from: first, through: last, by: 1) {
             index = index < last ? max(index + 1, first) : first

@@ -20,7 +20,8 @@ package struct NetworkConfigurations: Sendable {
 
     /// - Parameter ignoredPlugins: the first plugins of the configurations that pods do not use.
     package init(directory: String, ignoredPlugins: Set<String> = []) {
-        (self.directory, self.ignoredPlugins) = (directory, ignoredPlugins)
+        self.directory = directory
+        self.ignoredPlugins = ignoredPlugins
     }
 
     /// All valid configurations, in the order in which they count.

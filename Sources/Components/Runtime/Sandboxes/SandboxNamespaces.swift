@@ -6,7 +6,8 @@ struct SandboxNamespaces: Sendable {
 
     /// Creates the namespaces, files and mounts, and pins the namespaces to files.
     func make(for record: SandboxRecord) throws {
-        let (config, files) = (record.config, self.context.paths.files(of: record))
+        let config = record.config
+        let files = self.context.paths.files(of: record)
         var pin = NamespacePin(paths: [:], identities: record.identities)
         let wanted: [(NamespacePin.Kind, String?)] = [
             (.network, files.network), (.ipc, files.ipc), (.uts, files.uts), (.user, files.users),

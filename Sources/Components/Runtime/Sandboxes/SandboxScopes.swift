@@ -16,7 +16,8 @@ struct SandboxScopes: Sendable {
     /// Returns the scopes of this machine; nil if it has no systemd.
     init?(_ context: RuntimeContext) {
         guard let manager = context.units else { return nil }
-        (self.manager, self.cgroups) = (manager, context.host.cgroups)
+        self.manager = manager
+        self.cgroups = context.host.cgroups
     }
 
     /// Returns the cgroup of a sandbox's containers; nil unless the sandbox is in a slice.

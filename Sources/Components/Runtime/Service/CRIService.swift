@@ -226,7 +226,8 @@ struct CRIService: Sendable {
     }
 
     private func registerStreaming(_ router: GRPCRouter) {
-        let (engine, streaming) = (self.engine, self.streaming)
+        let engine = self.engine
+        let streaming = self.streaming
         router.register(Methods.exec) { request, _ in
             _ = try engine.records.runningContainer(request.containerId)
             let url = try streaming.url(for: .exec(request))

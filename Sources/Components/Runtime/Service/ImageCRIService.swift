@@ -28,7 +28,8 @@ struct ImageCRIService: Sendable {
             return CRI.PullImageResponse { $0.imageRef = image.id.description }
         }
         router.register(Methods.removeImage) { request, _ in
-            let (name, layers) = (request.image.image, engine.records.layersInUse)
+            let name = request.image.image
+            let layers = engine.records.layersInUse
             try await BlockingWork.run { try engine.images.remove(name, layersInUse: layers) }
             return CRI.RemoveImageResponse()
         }
@@ -48,7 +49,8 @@ struct ImageCRIService: Sendable {
     }
 
     private func pull(_ request: CRI.PullImageRequest) async throws -> ImageRecord {
-        let (context, name) = (self.engine.context, request.image.image)
+        let context = self.engine.context
+        let name = request.image.image
         let settings = context.configuration.imagePeers
         let resolvesNames = request.image.annotations[ImagePeers.policyAnnotation] == "IfNotPresent"
         let peers = settings.map {

@@ -58,7 +58,8 @@ struct CDIEdits: Decodable, Sendable {
         guard !names.isEmpty else { return [] }
         let (documents, unreadable) = Self.read(directories)
         var edits: [CDIEdits?] = []
-        var (seen, used): (Set<String>, Set<Int>) = ([], [])
+        var seen: Set<String> = []
+        var used: Set<Int> = []
         for name in names where seen.insert(name).inserted {
             let found = documents.enumerated().flatMap { place, document in
                 document.devices.filter { "\(document.kind)=\($0.name)" == name }.map { (place, $0) }
@@ -78,7 +79,8 @@ struct CDIEdits: Decodable, Sendable {
 
     /// Reads all CDI specifications. A broken file is skipped, so that other vendors' devices still work.
     private static func read(_ directories: [String]) -> (documents: [Document], unreadable: [String]) {
-        var (documents, unreadable): ([Document], [String]) = ([], [])
+        var documents: [Document] = []
+        var unreadable: [String] = []
         for directory in directories {
             let names = ((try? Files.names(in: directory)) ?? []).sorted()
             for name in names where name.hasSuffix(".json") || name.hasSuffix(".yaml") {

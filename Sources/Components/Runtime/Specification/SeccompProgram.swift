@@ -27,7 +27,8 @@ struct SeccompProgram {
         guard !bytes.isEmpty, bytes.count % 8 == 0 else { return nil }
         for next in 1...(bytes.count / 8) {
             let word = bytes[(next * 8 - 8)..<(next * 8)].reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-            let (code, operand) = (UInt16(word & 0xffff), UInt32(word >> 32))
+            let code = UInt16(word & 0xffff)
+            let operand = UInt32(word >> 32)
             let ifTrue = next + (code == Jump.always ? Int(operand) : Int(word >> 16 & 0xff))
             let ifFalse = next + Int(word >> 24 & 0xff)
             guard max(ifTrue, ifFalse) <= bytes.count / 8 else { return nil }
@@ -45,7 +46,8 @@ struct SeccompProgram {
         }
         var start = 0
         while start < self.instructions.count {
-            var (end, numbers) = (start, Set<UInt32>())
+            var end = start
+            var numbers = Set<UInt32>()
             let target = self.instructions[start]?.ifTrue ?? 0
             while end < target, let test = self.instructions[end], test.code == Jump.ifEqual, test.ifTrue == target,
                 test.ifFalse == end + 1, end == start || !entries.contains(end)
@@ -61,7 +63,8 @@ struct SeccompProgram {
 
     /// Writes at most as many instructions as there are numbers, so no jump gets longer than it was.
     private mutating func place(testsFor numbers: Set<UInt32>, at start: Int, target: Int) {
-        var (position, rest) = (start, numbers.sorted()[...])
+        var position = start
+        var rest = numbers.sorted()[...]
         func add(_ code: UInt16, _ operand: UInt32, ifTrue: Int, ifFalse: Int) {
             self.instructions[position] = Instruction(code: code, operand: operand, ifTrue: ifTrue, ifFalse: ifFalse)
             position += 1

@@ -23,9 +23,11 @@ struct UserResolver {
         }
         var wanted = ImageUser(imageUser)
         if context.underlying.has(5) {
-            (wanted.user, wanted.group) = (.number(context.runAsUser.value), nil)
+            wanted.user = .number(context.runAsUser.value)
+            wanted.group = nil
         } else if !context.runAsUsername.isEmpty {
-            (wanted.user, wanted.group) = (ImageUser.Identity(context.runAsUsername), nil)
+            wanted.user = ImageUser.Identity(context.runAsUsername)
+            wanted.group = nil
         }
         let account = try self.account(wanted.user)
         var group = account.group

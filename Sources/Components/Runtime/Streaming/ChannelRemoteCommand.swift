@@ -15,7 +15,8 @@ struct ChannelRemoteCommand: WebSocketSession {
         if self.options.terminal { streams.resize = BytePipe() }
         if self.options.output { streams.output = self.sink(.output, socket) }
         if self.options.error { streams.error = self.sink(.error, socket) }
-        let (input, resize) = (streams.input, streams.resize)
+        let input = streams.input
+        let resize = streams.resize
         await withTaskGroup(of: Void.self) { group in
             group.addTask { await self.receive(socket, input: input, resize: resize) }
             if let outcome = await self.command.run(streams) {

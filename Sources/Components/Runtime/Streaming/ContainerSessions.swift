@@ -16,7 +16,8 @@ struct ContainerSessions: Sendable {
     /// Runs a command in a running container and returns its output. It is killed after the timeout (0 for none).
     func execSync(_ request: CRI.ExecSyncRequest) async throws -> CRI.ExecSyncResponse {
         guard !request.cmd.isEmpty else { throw RuntimeError(.invalidArgument, "command is empty") }
-        let (output, error) = (CollectedOutput(), CollectedOutput())
+        let output = CollectedOutput()
+        let error = CollectedOutput()
         let command = CRI.ExecRequest {
             $0.containerId = request.containerId
             $0.cmd = request.cmd

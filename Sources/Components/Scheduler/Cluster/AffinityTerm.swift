@@ -29,7 +29,8 @@ struct AffinityTerm: Hashable, Sendable {
     /// All terms of a pod in `namespace`.
     static func all(of affinity: CoreV1.Affinity?, namespace: String) -> [AffinityTerm] {
         guard let affinity else { return [] }
-        let (near, far) = (affinity.podAffinity, affinity.podAntiAffinity)
+        let near = affinity.podAffinity
+        let far = affinity.podAntiAffinity
         var terms: [(CoreV1.PodAffinityTerm, Kind)] = []
         for term in near?.requiredDuringSchedulingIgnoredDuringExecution ?? [] { terms.append((term, .affinity)) }
         for term in far?.requiredDuringSchedulingIgnoredDuringExecution ?? [] { terms.append((term, .antiAffinity)) }

@@ -6,16 +6,26 @@ extension CoreV1.Pod {
     /// Its spec has the requests that it holds during a resize, so that the containers' statuses need not be kept.
     var trimmedIfBound: CoreV1.Pod {
         guard !self.spec.nodeName.isEmpty else { return self }
-        let (metadata, spec, status) = (self.metadata, PodResources.heldSpec(of: self), self.status)
+        let metadata = self.metadata
+        let spec = PodResources.heldSpec(of: self)
+        let status = self.status
         return CoreV1.Pod { pod in
             pod.metadata = MetaV1.ObjectMeta {
-                ($0.namespace, $0.name, $0.uid) = (metadata.namespace, metadata.name, metadata.uid)
-                ($0.resourceVersion, $0.labels) = (metadata.resourceVersion, metadata.labels)
-                ($0.generation, $0.deletionTimestamp) = (metadata.generation, metadata.deletionTimestamp)
+                $0.namespace = metadata.namespace
+                $0.name = metadata.name
+                $0.uid = metadata.uid
+                $0.resourceVersion = metadata.resourceVersion
+                $0.labels = metadata.labels
+                $0.generation = metadata.generation
+                $0.deletionTimestamp = metadata.deletionTimestamp
             }
             pod.spec = CoreV1.PodSpec {
-                ($0.nodeName, $0.priority, $0.affinity) = (spec.nodeName, spec.priority, spec.affinity)
-                ($0.overhead, $0.resources, $0.resourceClaims) = (spec.overhead, spec.resources, spec.resourceClaims)
+                $0.nodeName = spec.nodeName
+                $0.priority = spec.priority
+                $0.affinity = spec.affinity
+                $0.overhead = spec.overhead
+                $0.resources = spec.resources
+                $0.resourceClaims = spec.resourceClaims
                 $0.initContainers = spec.initContainers.map(Self.trimmed)
                 $0.containers = spec.containers.map(Self.trimmed)
                 $0.volumes = spec.volumes.filter { volume in
@@ -25,7 +35,8 @@ extension CoreV1.Pod {
                 }
             }
             pod.status = CoreV1.PodStatus {
-                ($0.phase, $0.startTime) = (status.phase, status.startTime)
+                $0.phase = status.phase
+                $0.startTime = status.startTime
                 if PreemptionCondition.isSet(on: self) { $0.conditions = status.conditions }
             }
         }
@@ -33,7 +44,8 @@ extension CoreV1.Pod {
 
     private static func trimmed(_ container: CoreV1.Container) -> CoreV1.Container {
         CoreV1.Container {
-            ($0.name, $0.restartPolicy) = (container.name, container.restartPolicy)
+            $0.name = container.name
+            $0.restartPolicy = container.restartPolicy
             $0.resources.requests = container.resources.requests
             $0.ports = container.ports.filter { $0.hostPort > 0 }
         }

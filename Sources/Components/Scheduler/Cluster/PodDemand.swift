@@ -41,9 +41,12 @@ struct PodDemand: Hashable, Sendable {
     init(_ pod: CoreV1.Pod) {
         // While a pod is being resized, its node has to hold the old size and the new, unless it never can.
         let spec = PodResources.heldSpec(of: pod)
-        let (containers, initContainers) = (spec.containers, spec.initContainers)
-        let (running, initial) = (containers.map(Requests.init), initContainers.map(Requests.init))
-        let (overhead, podLevel) = (ResourceAmounts(spec.overhead), spec.resources?.requests ?? [:])
+        let containers = spec.containers
+        let initContainers = spec.initContainers
+        let running = containers.map(Requests.init)
+        let initial = initContainers.map(Requests.init)
+        let overhead = ResourceAmounts(spec.overhead)
+        let podLevel = spec.resources?.requests ?? [:]
         func total(_ amounts: (Requests) -> ResourceAmounts) -> ResourceAmounts {
             var sum = Self.sum(of: amounts, initial: initial, running: running)
             sum.set(podLevel)

@@ -35,7 +35,8 @@ final class ScheduledPod: Sendable {
     var profileName: String { self.pod.spec.schedulerName.nonEmpty ?? SchedulingProfile.defaultName }
 
     init(_ pod: CoreV1.Pod) {
-        let (metadata, spec) = (pod.metadata, pod.spec)
+        let metadata = pod.metadata
+        let spec = pod.spec
         let key = ObjectKey(metadata)
         self.pod = pod
         self.key = key

@@ -37,7 +37,8 @@ struct WorkloadSelectors {
 
     /// The selector of the pods that have the same Services and the same controller; nil if it has neither.
     func selector(for pod: ScheduledPod) -> LabelSelector? {
-        let (namespace, labels) = (pod.key.namespace, pod.traits.labels)
+        let namespace = pod.key.namespace
+        let labels = pod.traits.labels
         var requirements: [LabelRequirement] = []
         for (key, value) in self.services.isEmpty ? [:] : labels {
             guard let selectors = self.services[Label(namespace: namespace, key: key, value: value)] else { continue }

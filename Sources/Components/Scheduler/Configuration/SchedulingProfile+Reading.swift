@@ -149,7 +149,8 @@ extension SchedulingProfile {
         return (0...100).map { utilization in
             guard let place = points.firstIndex(where: { utilization <= $0.utilization }) else { return last.score }
             guard place > 0 else { return points[0].score }
-            let (left, right) = (points[place - 1], points[place])
+            let left = points[place - 1]
+            let right = points[place]
             let rise = (right.score - left.score) * (utilization - left.utilization)
             return left.score + rise / (right.utilization - left.utilization)
         }
@@ -164,7 +165,8 @@ extension SchedulingProfile {
     }
 
     private mutating func readSpread(_ field: SettingsField) throws(Fault) {
-        let (type, list) = (field["defaultingType"], try field["defaultConstraints"].elements())
+        let type = field["defaultingType"]
+        let list = try field["defaultConstraints"].elements()
         guard try type.string() == "List" else {
             guard try type.string() ?? "System" == "System", list.isEmpty else {
                 throw type.invalid("must be List, or System without defaultConstraints")

@@ -14,7 +14,8 @@ struct DeviceAllocator {
 
     /// - Throws: the reason why no node is feasible.
     mutating func add(_ claim: ResourceV1.ResourceClaim) throws(Rejection) {
-        let (place, first) = (self.claims.count, self.constraintCount)
+        let place = self.claims.count
+        let first = self.constraintCount
         for request in claim.spec.devices.requests {
             self.requests.append(
                 try DeviceRequest(request, of: claim, at: place, firstConstraint: first, classes: self.classes)
@@ -113,10 +114,14 @@ struct DeviceAllocator {
         of choice: DeviceSearch.Choice,
         random: inout SeededGenerator
     ) -> ResourceV1.DeviceRequestAllocationResult {
-        let (device, option) = (choice.candidate.device, choice.option)
+        let device = choice.candidate.device
+        let option = choice.option
         var result = ResourceV1.DeviceRequestAllocationResult()
-        (result.driver, result.pool, result.device) = (device.id.pool.driver, device.id.pool.name, device.id.name)
-        (result.request, result.tolerations) = (option.name, option.tolerations)
+        result.driver = device.id.pool.driver
+        result.pool = device.id.pool.name
+        result.device = device.id.name
+        result.request = option.name
+        result.tolerations = option.tolerations
         result.adminAccess = option.isAdmin ? true : nil
         result.bindingConditions = device.spec.bindingConditions
         result.bindingFailureConditions = device.spec.bindingFailureConditions
@@ -131,7 +136,8 @@ struct DeviceAllocator {
         options: [DeviceRequest.Option]
     ) -> [ResourceV1.DeviceAllocationConfiguration] {
         typealias Configuration = ResourceV1.DeviceAllocationConfiguration
-        var (names, classNames) = (Set<String>(), Set<String>())
+        var names = Set<String>()
+        var classNames = Set<String>()
         let chosen = options.filter { names.insert($0.name).inserted }
         var all: [Configuration] = []
         for className in chosen.map(\.className) where classNames.insert(className).inserted {
@@ -160,7 +166,11 @@ struct DeviceAllocator {
         var term = CoreV1.NodeSelectorTerm()
         if devices.contains(where: { $0.reach.nodeName != nil || $0.spec.bindsToNode == true }) {
             term.matchFields = [
-                CoreV1.NodeSelectorRequirement { ($0.key, $0.operator, $0.values) = ("metadata.name", .in, [node]) }
+                CoreV1.NodeSelectorRequirement {
+                    $0.key = "metadata.name"
+                    $0.operator = .in
+                    $0.values = [node]
+                }
             ]
         } else {
             for other in devices.flatMap({ $0.reach.selector?.nodeSelectorTerms ?? [] }) {

@@ -24,7 +24,8 @@ final class DeviceInventory {
             if self.poolsOfNodes[node]?.isEmpty == true { self.poolsOfNodes[node] = nil }
         }
         guard let new else { return }
-        let (spec, name) = (new.spec, new.metadata.name)
+        let spec = new.spec
+        let name = new.metadata.name
         let pool = DevicePool.ID(driver: spec.driver, name: spec.pool.name)
         self.pools[pool] = nil
         self.slices[pool, default: [:]][name] = DevicePool.Slice(spec)

@@ -49,7 +49,8 @@ struct DevicePool {
     init(_ id: ID, slices all: [String: Slice]) {
         let generation = all.values.map(\.spec.pool.generation).max()
         let slices = all.filter { $0.value.spec.pool.generation == generation }.sorted { $0.key < $1.key }.map(\.value)
-        let (devices, sets) = (slices.flatMap(\.devices), slices.flatMap(\.spec.sharedCounters))
+        let devices = slices.flatMap(\.devices)
+        let sets = slices.flatMap(\.spec.sharedCounters)
         var counters: [Counter: Quantity] = [:]
         for set in sets {
             for (name, counter) in set.counters {

@@ -51,9 +51,13 @@ struct DeviceRequest {
         let owner = "claim \(ObjectKey(claim.metadata))"
         let exact = request.exactly.map { exact in
             ResourceV1.DeviceSubRequest {
-                ($0.name, $0.deviceClassName, $0.selectors) = (request.name, exact.deviceClassName, exact.selectors)
-                ($0.allocationMode, $0.count) = (exact.allocationMode, exact.count)
-                ($0.tolerations, $0.capacity) = (exact.tolerations, exact.capacity)
+                $0.name = request.name
+                $0.deviceClassName = exact.deviceClassName
+                $0.selectors = exact.selectors
+                $0.allocationMode = exact.allocationMode
+                $0.count = exact.count
+                $0.tolerations = exact.tolerations
+                $0.capacity = exact.capacity
             }
         }
         for spec in exact.map({ [$0] }) ?? request.firstAvailable {

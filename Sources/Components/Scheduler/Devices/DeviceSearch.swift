@@ -118,7 +118,8 @@ struct DeviceSearch {
     }
 
     private mutating func fits(_ candidate: Candidate, _ demand: Demand) throws(AllocationFailure) -> Bool {
-        let (device, option) = (candidate.device, demand.option)
+        let device = candidate.device
+        let option = demand.option
         let holders = self.holders[ObjectIdentifier(device)] ?? []
         if !device.isShareable, holders.contains(where: { !option.isAdmin || self.choices[$0].claim == demand.claim }) {
             return false

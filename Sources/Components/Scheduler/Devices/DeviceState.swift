@@ -34,7 +34,8 @@ struct DeviceState {
         self.claims[key] = claim
         self.usage.count(old?.status.allocation, times: -1)
         self.usage.count(claim?.status.allocation, times: 1)
-        let (former, owner) = (old.flatMap(ExtendedResourceClaim.owner), claim.flatMap(ExtendedResourceClaim.owner))
+        let former = old.flatMap(ExtendedResourceClaim.owner)
+        let owner = claim.flatMap(ExtendedResourceClaim.owner)
         if let former {
             self.extendedClaims[former]?.remove(key)
             if self.extendedClaims[former]?.isEmpty == true { self.extendedClaims[former] = nil }

@@ -21,12 +21,16 @@ struct ExtendedResourceClaim {
     /// - Parameter classes: the name of the class for each resource.
     init(for pod: CoreV1.Pod, classes: [String: String]) {
         self.claim.metadata = MetaV1.ObjectMeta {
-            ($0.namespace, $0.name) = (pod.metadata.namespace, "<extended-resources>")
+            $0.namespace = pod.metadata.namespace
+            $0.name = "<extended-resources>"
             $0.generateName = "\(pod.metadata.name)-extended-resources-"
             $0.annotations = [ResourceClaims.extendedAnnotation: "true"]
             $0.ownerReferences = [
                 MetaV1.OwnerReference {
-                    ($0.apiVersion, $0.kind, $0.name, $0.uid) = ("v1", "Pod", pod.metadata.name, pod.metadata.uid)
+                    $0.apiVersion = "v1"
+                    $0.kind = "Pod"
+                    $0.name = pod.metadata.name
+                    $0.uid = pod.metadata.uid
                     $0.controller = true
                 }
             ]
@@ -64,7 +68,8 @@ struct ExtendedResourceClaim {
         let lasting = needs.filter { !$0.isBrief }
         var borrowers: [(rest: Need, lenders: [Need])] = []
         for (place, need) in needs.enumerated() where need.isBrief {
-            var (rest, lenders) = (need, [Need]())
+            var rest = need
+            var lenders = [Need]()
             for later in needs[place...] where !later.isBrief && rest.count > 0 {
                 lenders.append(later)
                 rest.count -= later.count
@@ -81,7 +86,9 @@ struct ExtendedResourceClaim {
             ResourceV1.DeviceRequest {
                 $0.name = need.request
                 $0.exactly = ResourceV1.ExactDeviceRequest {
-                    ($0.deviceClassName, $0.allocationMode, $0.count) = (className, "ExactCount", need.count)
+                    $0.deviceClassName = className
+                    $0.allocationMode = "ExactCount"
+                    $0.count = need.count
                 }
             }
         }
@@ -90,7 +97,9 @@ struct ExtendedResourceClaim {
     private mutating func give(_ needs: [Need], of resource: String, to container: String) {
         self.mappings += needs.map { need in
             CoreV1.ContainerExtendedResourceRequest {
-                ($0.containerName, $0.resourceName, $0.requestName) = (container, resource, need.request)
+                $0.containerName = container
+                $0.resourceName = resource
+                $0.requestName = need.request
             }
         }
     }

@@ -65,7 +65,8 @@ final class PublishedDevice {
 
     /// An attribute by its name with a domain, which the device may leave out if it is its driver's.
     func attribute(_ name: String) -> ResourceV1.DeviceAttribute? {
-        let (attributes, prefix) = (self.spec.attributes, self.id.pool.driver + "/")
+        let attributes = self.spec.attributes
+        let prefix = self.id.pool.driver + "/"
         return attributes[name] ?? (name.hasPrefix(prefix) ? attributes[String(name.dropFirst(prefix.count))] : nil)
     }
 

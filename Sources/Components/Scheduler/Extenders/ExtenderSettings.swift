@@ -74,7 +74,8 @@ struct ExtenderSettings: Sendable {
         let field = extender["tlsConfig"]
         try field.allow(["insecure", "serverName", "certFile", "keyFile", "caFile", "certData", "keyData", "caData"])
         func pem(_ name: String) throws(SchedulerSettingsError) -> String? {
-            let (data, file) = (field[name + "Data"], field[name + "File"])
+            let data = field[name + "Data"]
+            let file = field[name + "File"]
             var text = try data.read("must be base64") { $0.string.flatMap { Base64.decode($0).bytes } }
                 .map { String(decoding: $0, as: UTF8.self) }
             if text == nil, let path = try file.string()?.nonEmpty {
@@ -86,9 +87,8 @@ struct ExtenderSettings: Sendable {
         }
         let authorities = try pem("ca")
         // As with kube-scheduler, `enableHTTPS` without a CA verifies nothing.
-        let (isInsecure, enablesHTTPS) = (
-            try field["insecure"].bool() == true, try extender["enableHTTPS"].bool() == true
-        )
+        let isInsecure = try field["insecure"].bool() == true
+        let enablesHTTPS = try extender["enableHTTPS"].bool() == true
         let fallback: TLSClientConfiguration.Trust = isInsecure || enablesHTTPS ? .anyone : .system
         return TLSClientConfiguration(
             trust: authorities.map { .authorities(pem: $0) } ?? fallback,

@@ -38,7 +38,8 @@ struct Extenders: Sendable {
 
     /// Runs the extenders' filters in sequence, and then has all of them prioritize the remaining nodes.
     func judge(_ nodes: [CoreV1.Node], for pod: ScheduledPod) async throws(ExtenderError) -> ExtenderVerdict {
-        var (nodes, verdict) = (nodes, ExtenderVerdict(feasible: []))
+        var nodes = nodes
+        var verdict = ExtenderVerdict(feasible: [])
         for number in self.interested(in: pod, with: \.filterVerb) where !nodes.isEmpty {
             do {
                 nodes = try await self.filter(nodes, for: pod, by: number, rejections: &verdict.rejections)
@@ -156,7 +157,7 @@ extension Extenders {
                 logger.succeeded(to: "call extender", "\(number)/\(verb)")
                 return answer
             } catch {
-                logger.failed(to: "call extender", "\(number)/\(verb)", cause: error, patience: .zero)
+                logger.failed(to: "call extender", "\(number)/\(verb)", cause: error, logAfter: .zero)
                 throw error
             }
         }
@@ -215,7 +216,8 @@ extension ExtenderSettings {
             }
             return (candidate.node, ["Pods": .array(pods), "NumPDBViolations": .integer(Int64(candidate.violations))])
         }
-        let (json, victims) = (pod.pod.underlying.jsonValue, JSONValue.object(JSONObject(byNode)))
+        let json = pod.pod.underlying.jsonValue
+        let victims = JSONValue.object(JSONObject(byNode))
         return self.isNodeCacheCapable
             ? ["Pod": json, "NodeNameToVictims": nil, "NodeNameToMetaVictims": victims]
             : ["Pod": json, "NodeNameToVictims": victims, "NodeNameToMetaVictims": nil]

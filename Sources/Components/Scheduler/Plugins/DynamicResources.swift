@@ -188,7 +188,8 @@ final class DynamicResourcesFilter: Filter {
     /// PostFilter: a change to a claim that keeps the pod from some node.
     var release: ClaimRelease? {
         if let leftover { return ClaimRelease(claim: leftover, action: .delete) }
-        let (claims, uid) = (self.unavailable.sorted().map { self.allocated[$0] }, self.pod.uid)
+        let claims = self.unavailable.sorted().map { self.allocated[$0] }
+        let uid = self.pod.uid
         if let own = claims.first(where: { $0.status.reservedFor.allSatisfy { $0.uid == uid } }) {
             return ClaimRelease(claim: own, action: .deallocate)
         }

@@ -9,7 +9,8 @@ struct PodAffinityFilter: Filter {
     private let isSelfMatching: Bool
 
     init?(_ input: PluginInput) {
-        let (pod, cluster) = (input.pod.traits, input.cluster)
+        let pod = input.pod.traits
+        let cluster = input.cluster
         let affinity = pod.terms.filter { $0.kind == .affinity }
         self.wanted = affinity.map { cluster.counts(.init(query: .matchingAll(affinity), topologyKey: $0.topologyKey)) }
         self.unwanted = pod.terms.filter { $0.kind == .antiAffinity }.map(cluster.counts(matching:))
@@ -41,7 +42,8 @@ struct PodAffinityFilter: Filter {
 /// InterPodAffinity: scores nodes by the affinity and anti-affinity preferences of the pod and of existing pods.
 enum PodAffinityScore: Score {
     static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
-        let (pod, cluster) = (input.pod.traits, input.cluster)
+        let pod = input.pod.traits
+        let cluster = input.cluster
         var weighted: [(counts: DomainCounts, weight: Int)] = []
         for term in pod.terms {
             if case .preferred(let weight) = term.kind { weighted.append((cluster.counts(matching: term), weight)) }

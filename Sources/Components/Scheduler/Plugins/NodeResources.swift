@@ -18,7 +18,8 @@ struct ResourceFitFilter: Filter {
     }
 
     func removeInfeasible(from nodes: inout [NodeSlot]) {
-        let (resources, wanted) = (self.cluster.resources, self.requests)
+        let resources = self.cluster.resources
+        let wanted = self.requests
         nodes.keep { slot in
             let node = resources[slot]
             return node.hasRoomForPod && node.has(wanted, of: .cpu) && node.has(wanted, of: .memory)

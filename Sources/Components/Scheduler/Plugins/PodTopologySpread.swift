@@ -14,7 +14,8 @@ private struct SpreadConstraint {
     /// The pod's constraints of one kind, or the profile's if it has none at all.
     /// - Parameter needsAllKeys: nodes that lack one of the topology keys count for none of the constraints.
     static func all(_ input: PluginInput, required: Bool, needsAllKeys: Bool) -> [SpreadConstraint] {
-        let (pod, spec) = (input.pod, input.pod.pod.spec)
+        let pod = input.pod
+        let spec = input.pod.pod.spec
         let own = spec.topologySpreadConstraints
         let chosen = (own.isEmpty ? input.profile.defaultConstraints : own)
             .filter { ($0.whenUnsatisfiable != .scheduleAnyway) == required }
@@ -69,7 +70,8 @@ struct TopologySpreadFilter: Filter {
 
     func removeInfeasible(from nodes: inout [NodeSlot]) {
         for constraint in self.constraints {
-            let (counts, countMax) = (constraint.counts.snapshot, constraint.countMax)
+            let counts = constraint.counts.snapshot
+            let countMax = constraint.countMax
             nodes.keep { counts[$0] ?? .max <= countMax }
         }
     }
@@ -104,10 +106,12 @@ enum TopologySpreadScore: Score {
                 sums[place] += Double(count) * weight + Double(constraint.maxSkew - 1)
             }
         }
-        var (least, greatest) = (Double.infinity, 0.0)
+        var least = Double.infinity
+        var greatest = 0.0
         for place in places {
             sums[place] = Double(Int(sums[place] + 0.5))
-            (least, greatest) = (min(least, sums[place]), max(greatest, sums[place]))
+            least = min(least, sums[place])
+            greatest = max(greatest, sums[place])
         }
         var scores = [Int](repeating: 0, count: nodes.count)
         for place in places {

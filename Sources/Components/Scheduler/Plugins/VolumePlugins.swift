@@ -56,10 +56,12 @@ struct VolumeLimitsFilter: Filter {
     }
 
     func removeInfeasible(from nodes: inout [NodeSlot]) {
-        let (states, volumes) = (self.cluster.nodes, self.cluster.volumes)
+        let states = self.cluster.nodes
+        let volumes = self.cluster.volumes
         for (driver, handles, limits) in self.drivers {
             nodes.keep { slot in
-                let (node, limit) = (states[slot], limits[slot])
+                let node = states[slot]
+                let limit = limits[slot]
                 let attached = volumes.attachments[node.name] ?? [:]
                 // Most nodes are within the limit even if all their volumes are different ones of this driver.
                 if node.claims.counts.count + attached.count + handles.count <= limit { return true }

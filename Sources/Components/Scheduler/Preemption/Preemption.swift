@@ -53,7 +53,8 @@ struct Preemption {
         refusals: inout ReasonHistogram,
         random: inout SeededGenerator
     ) -> [PreemptionCandidate] {
-        let (profile, budgets) = (self.cycle.input.profile, DisruptionBudgets(self.cluster.budgets.values))
+        let profile = self.cycle.input.profile
+        let budgets = DisruptionBudgets(self.cluster.budgets.values)
         let enough = max(nodes.count * profile.candidateNodesPercentage / 100, profile.candidateNodesMin)
         let start = nodes.indices.randomElement(using: &random) ?? 0
         var candidates: [PreemptionCandidate] = []

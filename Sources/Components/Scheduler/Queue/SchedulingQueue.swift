@@ -85,7 +85,9 @@ struct SchedulingQueue {
 
     /// The number of waiting pods by the names of kube-scheduler's queues.
     var pendingCounts: [(queue: String, count: Int)] {
-        var (active, backoff, unschedulable) = (0, 0, 0)
+        var active = 0
+        var backoff = 0
+        var unschedulable = 0
         for entry in self.entries.values {
             switch entry.place {
             case .active: active += 1
@@ -113,7 +115,8 @@ struct SchedulingQueue {
             self.remove(pod.key)
             return self.move(Entry(pod: pod, attempt: Attempt(began: now, queued: now), added: now), to: .active)
         }
-        let (old, new) = (entry.pod.pod, pod.pod)
+        let old = entry.pod.pod
+        let new = pod.pod
         // A pod that has lost its nominated node must look for another.
         let isOutdone = !old.status.nominatedNodeName.isEmpty && new.status.nominatedNodeName.isEmpty
         let hasChanged =
@@ -163,7 +166,8 @@ struct SchedulingQueue {
     ) {
         guard var entry = self.entries[key], case .inFlight(let events) = entry.place else { return }
         entry.added = now
-        (entry.rejections, entry.errors) = (entry.rejections + 1, 0)
+        entry.rejections = entry.rejections + 1
+        entry.errors = 0
         if hasPreempted { entry.maySkipBackoff = false }
         self.move(entry, to: events == self.eventCount ? .unschedulable(plugins: plugins) : .backoff)
     }
@@ -198,7 +202,8 @@ struct SchedulingQueue {
         self.leavePlace(old)
         self.ticketCount += 1
         var entry = old
-        (entry.place, entry.ticket) = (place, self.ticketCount)
+        entry.place = place
+        entry.ticket = self.ticketCount
         var ticket = Ticket(rank: 0, time: entry.added, key: entry.pod.key, number: entry.ticket)
         self.entries[ticket.key] = entry
         switch place {

@@ -18,8 +18,11 @@ internal import Glibc
 struct LMDBInspection {
     private static let headerSize = 16
     private static let nodeHeaderSize = 8
-    private static let (branchFlag, leafFlag, overflowFlag): (UInt16, UInt16, UInt16) = (1, 2, 4)
-    private static let (largeValue, treeValue): (UInt16, UInt16) = (1, 2)
+    private static let branchFlag: UInt16 = 1
+    private static let leafFlag: UInt16 = 2
+    private static let overflowFlag: UInt16 = 4
+    private static let largeValue: UInt16 = 1
+    private static let treeValue: UInt16 = 2
 
     private let file: any DiskFile
     private let path: String

@@ -246,7 +246,8 @@ package final class WriteAheadLog {
 
     /// Traps if a hard state goes back behind the one on disk, changes its vote, or commits what the log lacks.
     private func checkInvariants(of next: HardState, lastIndex: LogIndex) {
-        let (stored, committed) = (self.hardState, next.commitIndex)
+        let stored = self.hardState
+        let committed = next.commitIndex
         precondition(next.term >= stored.term, "term \(next.term) is written after term \(stored.term)")
         let keepsVote = next.term > stored.term || stored.vote == nil || next.vote == stored.vote
         precondition(keepsVote, "the vote of term \(stored.term) is changed")

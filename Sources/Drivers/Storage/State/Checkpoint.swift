@@ -159,7 +159,8 @@ package final class Checkpoint {
 
     /// Reads one copy of the checkpoint; nil if it is missing or damaged.
     static func read(at path: String) -> (boot: [UInt8], pages: [UInt8])? {
-        let (head, pageBytes) = (8 + Self.bootBytes, 2 * Self.pageSize)
+        let head = 8 + Self.bootBytes
+        let pageBytes = 2 * Self.pageSize
         guard let bytes = try? ForeignFile.open(path).read(at: 0, count: head + pageBytes + 4),
             bytes.count == head + pageBytes + 4, bytes.span.bigEndian64(at: 0) == Self.magic,
             Checksum.of(bytes.dropLast(4)) == bytes.span.bigEndian32(at: head + pageBytes)

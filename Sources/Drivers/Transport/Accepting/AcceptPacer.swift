@@ -37,7 +37,7 @@ final class AcceptPacer: ChannelInboundHandler {
     /// error is not passed on, because it would end the stream of an asynchronous listener.
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         guard error is IOError else { return context.fireErrorCaught(error) }
-        self.logger.failed(to: "accept connections", cause: error, patience: .zero)
+        self.logger.failed(to: "accept connections", cause: error, logAfter: .zero)
         guard !self.isBackingOff else { return }
         self.isBackingOff = true
         self.update(context)

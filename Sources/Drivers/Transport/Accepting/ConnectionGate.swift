@@ -82,6 +82,6 @@ package final class ConnectionGate: Sendable {
         let channels = self.state.withLock { state in evicted.compactMap { state.channels[$0.id] } }
         for channel in channels { channel.eventLoop.execute { channel.abort() } }
         let cause = "too many connections for \(self.descriptorLimit()) descriptors: closing the oldest of \(client)"
-        logger.failed(to: "keep all connections", cause: cause, patience: .zero)
+        logger.failed(to: "keep all connections", cause: cause, logAfter: .zero)
     }
 }

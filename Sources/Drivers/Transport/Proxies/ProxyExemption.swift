@@ -40,7 +40,8 @@ struct ProxyExemption: Hashable, Sendable {
     /// Splits `host:port` or `[host]:port`. Returns nil for anything else, such as a bare IPv6 address.
     private static func split(_ text: String) -> (host: String, port: String)? {
         guard let colon = text.lastIndex(of: ":") else { return nil }
-        let (host, port) = (text[..<colon], String(text[colon...].dropFirst()))
+        let host = text[..<colon]
+        let port = String(text[colon...].dropFirst())
         if host.hasPrefix("["), host.hasSuffix("]") { return (String(host.dropFirst().dropLast()), port) }
         return host.contains(":") ? nil : (String(host), port)
     }

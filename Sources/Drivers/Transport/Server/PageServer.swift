@@ -59,7 +59,7 @@ package struct PageServer: Sendable {
                 try await server.run()
             } catch {
                 guard !Task.isCancelled else { return }
-                logger.failed(to: "listen", place, cause: error, patience: .zero)
+                logger.failed(to: "listen", place, cause: error, logAfter: .zero)
                 if delay == Self.retryDelay.first { self.didFail(error) }
                 try? await clock.sleep(for: delay)
                 delay = min(delay * 2, Self.retryDelay.last)

@@ -38,7 +38,10 @@ struct UnsentLedger {
         var account = self.accounts[id] ?? Account(takenAt: self.updates)
         self.bytes += bytes - account.bytes
         account.bytes = bytes
-        if hasSent { (account.takenAt, account.idleTicks) = (self.updates, 0) }
+        if hasSent {
+            account.takenAt = self.updates
+            account.idleTicks = 0
+        }
         self.accounts[id] = bytes == 0 ? nil : account
         return bytes > self.limits.connectionBytesMax || self.bytes > self.limits.bytesMax
     }
@@ -47,7 +50,9 @@ struct UnsentLedger {
     /// - Returns: the connections to drop, longest stalled first, which the ledger forgets; and whether a limit is
     ///   still exceeded.
     mutating func tick() -> (dropped: [ID], isTooMuch: Bool) {
-        var (dropped, isTooMuch, left) = ([ID](), false, self.bytes)
+        var dropped = [ID]()
+        var isTooMuch = false
+        var left = self.bytes
         for (id, account) in self.accounts.sorted(by: { $0.value.takenAt < $1.value.takenAt }) {
             guard account.bytes > self.limits.connectionBytesMax || left > self.limits.bytesMax else { continue }
             left -= account.bytes

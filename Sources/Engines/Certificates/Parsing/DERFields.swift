@@ -4,8 +4,13 @@ internal import SwiftASN1
 struct DERFields {
     /// The first byte of an element, which has its class, its form and its number (X.690 §8.1.2).
     enum Tag {
-        static let (boolean, integer, bitString, octetString): (UInt8, UInt8, UInt8, UInt8) = (1, 2, 3, 4)
-        static let (objectID, sequence, set): (UInt8, UInt8, UInt8) = (6, 0x30, 0x31)
+        static let boolean: UInt8 = 1
+        static let integer: UInt8 = 2
+        static let bitString: UInt8 = 3
+        static let octetString: UInt8 = 4
+        static let objectID: UInt8 = 6
+        static let sequence: UInt8 = 0x30
+        static let set: UInt8 = 0x31
 
         static func primitive(_ number: UInt8) -> UInt8 { 0x80 | number }
         static func constructed(_ number: UInt8) -> UInt8 { 0xA0 | number }
@@ -18,7 +23,8 @@ struct DERFields {
     /// Parses one element, which becomes the only field.
     init(_ der: ArraySlice<UInt8>, named name: String) throws(CertificateError) {
         guard let node = try? DER.parse(der) else { throw .malformed(name) }
-        (self.nodes, self.name) = ([node], name)
+        self.nodes = [node]
+        self.name = name
     }
 
     /// Takes the children of an element; a primitive one has none.
@@ -52,7 +58,8 @@ struct DERFields {
     mutating func list(_ tag: UInt8 = Tag.sequence, of element: UInt8 = Tag.sequence) throws(CertificateError)
         -> [DERFields]
     {
-        var (list, elements) = (try self.enter(tag), [DERFields]())
+        var list = try self.enter(tag)
+        var elements = [DERFields]()
         while !list.isEmpty { elements.append(try list.enter(element)) }
         return elements
     }

@@ -7,7 +7,9 @@ struct EmailAddress: Hashable, Sendable {
 
     /// Returns nil for a text that is no address.
     init?(_ text: String) {
-        let (quote, backslash, dot) = (UInt8(ascii: "\""), UInt8(ascii: "\\"), UInt8(ascii: "."))
+        let quote = UInt8(ascii: "\"")
+        let backslash = UInt8(ascii: "\\")
+        let dot = UInt8(ascii: ".")
         var rest = Array(text.utf8)[...]
         let isQuoted = rest.first == quote
         if isQuoted { rest.removeFirst() }

@@ -14,7 +14,8 @@ struct X509Extensions: Sendable {
         static func all(from outer: inout DERFields) throws(CertificateError) -> [Entry] {
             var entries: [Entry] = []
             for var fields in try outer.list() {
-                let (id, isCritical) = (try fields.objectID(), try fields.flag())
+                let id = try fields.objectID()
+                let isCritical = try fields.flag()
                 entries.append(Entry(id: id, isCritical: isCritical, value: try fields.next(Tag.octetString).bytes))
             }
             guard Set(entries.map(\.id)).count == entries.count else {

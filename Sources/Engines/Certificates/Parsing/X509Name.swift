@@ -2,7 +2,8 @@ internal import SwiftASN1
 
 /// The name of a subject or an issuer (RFC 5280 §4.1.2.4). Two names are the same only if their bytes are.
 package struct X509Name: Sendable, CustomStringConvertible {
-    private static let (commonNameType, organizationType): (UInt, UInt) = (3, 10)
+    private static let commonNameType: UInt = 3
+    private static let organizationType: UInt = 10
     /// Kubernetes' attribute for a user's UID.
     private static let userUIDType: ASN1ObjectIdentifier = [1, 3, 6, 1, 4, 1, 57683, 2]
 

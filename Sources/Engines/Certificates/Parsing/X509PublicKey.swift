@@ -14,9 +14,8 @@ package struct X509PublicKey: Sendable {
         case other
     }
 
-    private static let (ed25519, p224): (ASN1ObjectIdentifier, ASN1ObjectIdentifier) = (
-        [1, 3, 101, 112], [1, 3, 132, 0, 33]
-    )
+    private static let ed25519: ASN1ObjectIdentifier = [1, 3, 101, 112]
+    private static let p224: ASN1ObjectIdentifier = [1, 3, 132, 0, 33]
 
     /// The SubjectPublicKeyInfo.
     package let der: ArraySlice<UInt8>
@@ -24,7 +23,8 @@ package struct X509PublicKey: Sendable {
 
     init(_ node: ASN1Node) throws(CertificateError) {
         var fields = DERFields(of: node, named: "public key")
-        let (algorithm, bytes) = (try AlgorithmIdentifier(from: &fields), try fields.bitsAsBytes())
+        let algorithm = try AlgorithmIdentifier(from: &fields)
+        let bytes = try fields.bitsAsBytes()
         let kind: Kind? =
             switch algorithm.id {
             case .AlgorithmIdentifier.rsaEncryption: algorithm.hasNullParameters ? try Self.rsa(bytes) : nil
@@ -33,14 +33,16 @@ package struct X509PublicKey: Sendable {
             default: .other
             }
         guard let kind else { throw fields.failure }
-        (self.der, self.kind) = (node.encodedBytes, kind)
+        self.der = node.encodedBytes
+        self.kind = kind
     }
 
     /// Reads an RSAPublicKey (RFC 8017 §A.1.1).
     private static func rsa(_ bytes: ArraySlice<UInt8>) throws(CertificateError) -> Kind? {
         var outer = try DERFields(bytes, named: "RSA public key")
         var fields = try outer.enter()
-        let (modulus, exponent) = (try fields.magnitude(), try fields.integer())
+        let modulus = try fields.magnitude()
+        let exponent = try fields.integer()
         guard let first = modulus.first, exponent > 0 else { return nil }
         return exponent > Int32.max ? .other : .rsa(bits: modulus.count * 8 - first.leadingZeroBitCount)
     }

@@ -24,9 +24,8 @@ struct X509Signature: Sendable {
         "2.16.840.1.101.3.4.2.1": (.sha256, 32), "2.16.840.1.101.3.4.2.2": (.sha384, 48),
         "2.16.840.1.101.3.4.2.3": (.sha512, 64),
     ]
-    private static let (ed25519, mgf1): (ASN1ObjectIdentifier, ASN1ObjectIdentifier) = (
-        "1.3.101.112", "1.2.840.113549.1.1.8"
-    )
+    private static let ed25519: ASN1ObjectIdentifier = "1.3.101.112"
+    private static let mgf1: ASN1ObjectIdentifier = "1.2.840.113549.1.1.8"
 
     private let signed: ArraySlice<UInt8>
     private let value: ArraySlice<UInt8>

@@ -37,7 +37,9 @@ struct NameConstraints: Sendable {
 
     /// The permitted or the excluded names.
     private struct Subtrees {
-        var (dns, uris, emailDomains) = (Domains(), Domains(), Domains())
+        var dns = Domains()
+        var uris = Domains()
+        var emailDomains = Domains()
         var emails: Set<EmailAddress> = []
         /// The ranges without host bits, by their prefix lengths.
         var ranges: [Int: Set<CIDR>] = [:]
@@ -81,7 +83,8 @@ struct NameConstraints: Sendable {
         }
     }
 
-    private var (permitted, excluded) = (Subtrees(), Subtrees())
+    private var permitted = Subtrees()
+    private var excluded = Subtrees()
 
     /// True if there are constraints for other kinds of names, such as the subject's. Those are not checked.
     var hasOtherKinds: Bool { self.permitted.hasOtherKinds || self.excluded.hasOtherKinds }
@@ -89,7 +92,8 @@ struct NameConstraints: Sendable {
     private(set) var isEffective = false
 
     init(_ fields: DERFields) throws(CertificateError) {
-        var (fields, count) = (fields, 0)
+        var fields = fields
+        var count = 0
         for (number, subtrees) in [(UInt8(0), \Self.permitted), (1, \Self.excluded)] {
             guard fields.has(DERFields.Tag.constructed(number)) else { continue }
             for var subtree in try fields.list(DERFields.Tag.constructed(number)) {

@@ -46,7 +46,8 @@ struct PathSearch {
     private mutating func completion(of path: [X509Certificate]) throws(CertificateError) -> [X509Certificate] {
         let child = path[path.count - 1]
         let roots = self.roots.possibleIssuers(of: child)
-        var (hint, failure) = ("", CertificateError?.none)
+        var hint = ""
+        var failure = CertificateError?.none
         for (index, issuer) in (roots + self.intermediates.possibleIssuers(of: child)).enumerated() {
             try self.countAttempt(for: path[0])
             guard !path.contains(where: issuer.isSameEntity) else { continue }
@@ -84,7 +85,9 @@ struct PathSearch {
     private func checkRootsReach(_ leaf: X509Certificate, through intermediates: [X509Certificate])
         throws(CertificateError)
     {
-        var (budget, issuers, rest) = (self, self.roots, [leaf] + intermediates)
+        var budget = self
+        var issuers = self.roots
+        var rest = [leaf] + intermediates
         while true {
             var reached: [X509Certificate] = []
             for certificate in rest {

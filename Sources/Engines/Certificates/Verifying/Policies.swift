@@ -12,7 +12,8 @@ struct Policies: Sendable {
     private var mappings: [Identifier: Set<Identifier>] = [:]
     /// The numbers of further certificates after which a policy is required, mappings are forbidden, and `any` stops
     /// counting. A negative number sets no limit.
-    private var (requiresPolicyAfter, inhibitsMappingAfter) = (-1, -1)
+    private var requiresPolicyAfter = -1
+    private var inhibitsMappingAfter = -1
     var inhibitsAnyAfter = -1
 
     mutating func read(identifiers list: [DERFields]) throws(CertificateError) {
@@ -35,7 +36,8 @@ struct Policies: Sendable {
 
     mutating func read(constraints: DERFields) throws(CertificateError) {
         var fields = constraints
-        let (first, second) = (DERFields.Tag.primitive(0), DERFields.Tag.primitive(1))
+        let first = DERFields.Tag.primitive(0)
+        let second = DERFields.Tag.primitive(1)
         if fields.has(first) { self.requiresPolicyAfter = try fields.integer(first) }
         if fields.has(second) { self.inhibitsMappingAfter = try fields.integer(second) }
     }
@@ -60,7 +62,11 @@ struct Policies: Sendable {
         private var expected: Set<Identifier>? = [Policies.any]
         private var (untilRequired, untilNoMapping, untilNoAny): (Int, Int, Int)
 
-        init(steps: Int) { (self.untilRequired, self.untilNoMapping, self.untilNoAny) = (steps, steps, steps) }
+        init(steps: Int) {
+            self.untilRequired = steps
+            self.untilNoMapping = steps
+            self.untilNoAny = steps
+        }
 
         /// Goes past an intermediate CA. Returns false if it has a mapping that is not allowed.
         mutating func pass(_ policies: Policies, isSelfIssued: Bool) -> Bool {

@@ -27,7 +27,8 @@ extension X509Certificate {
 
     /// A wildcard stands for the whole first label (RFC 9525 §6.3). A text that is no host name matches only itself.
     private static func pattern(_ pattern: String, matches host: String) -> Bool {
-        let (pattern, host) = (DomainName.folded(pattern), DomainName.folded(host))
+        let pattern = DomainName.folded(pattern)
+        let host = DomainName.folded(host)
         let relative = host.hasSuffix(".") ? String(host.dropLast()) : host
         guard DomainName.isHostName(relative), DomainName.isHostName(pattern.trimmingPrefix("*.")) else {
             return pattern == host && !["", "."].contains(host)

@@ -71,7 +71,8 @@ package struct KeyCounts: Sendable {
     private mutating func cut(_ block: Int, in space: some KeyspaceReader) throws(MVCCError) {
         let first = self.heads[block] / 2
         var middle: [UInt8] = []
-        var (seen, seenLive): (Int32, Int32) = (0, 0)
+        var seen: Int32 = 0
+        var seenLive: Int32 = 0
         try space.visitHeads(in: self.range(of: block)) { key, head throws(MVCCError) in
             guard seen < first else {
                 middle = key.withUnsafeBufferPointer { Array($0) }

@@ -26,7 +26,8 @@ extension KeyspaceReader {
     ) throws(MVCCError) -> Int64? {
         guard revision < .max else { return 0 }
         var changed: Set<[UInt8]> = []
-        var (seen, isKnown): (Int64, Bool) = (0, true)
+        var seen: Int64 = 0
+        var isKnown: Bool = true
         try self.visitRecords(from: Revision(main: revision + 1)) { _, bytes in
             seen += 1
             guard seen <= recordsMax, let key = RevisionRecord.key(in: bytes) else {

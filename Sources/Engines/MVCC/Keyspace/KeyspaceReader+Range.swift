@@ -17,7 +17,8 @@ extension KeyspaceReader {
             return result
         }
         let limit = query.limit > 0 && !mustSeeAll ? query.limit : .max
-        var (bytes, isCut) = (0, false)
+        var bytes = 0
+        var isCut = false
         try self.visitHeads(in: query.range) { key, head throws(MVCCError) in
             guard let record = try self.locate(head, at: revision) else { return true }
             result.count += 1

@@ -10,7 +10,8 @@ extension ChannelProtocol {
         guard payload.readableBytes > Self.payloadBytesMax else {
             return self.frame(channel: channel, payload, mask: mask)
         }
-        var (rest, frames) = (payload, ByteBuffer())
+        var rest = payload
+        var frames = ByteBuffer()
         while rest.readableBytes > 0, let piece = rest.readSlice(length: min(rest.readableBytes, Self.payloadBytesMax))
         {
             frames.writeImmutableBuffer(self.frame(channel: channel, piece, mask: mask))

@@ -30,7 +30,8 @@ struct FeedLog {
 
     /// Notes an event, or the regular end of a watch.
     mutating func received() {
-        (self.isOpen, self.brokenWatches) = (false, 0)
+        self.isOpen = false
+        self.brokenWatches = 0
         self.recover()
     }
 
@@ -48,7 +49,7 @@ struct FeedLog {
         if status?.isExpired == true || isUnserved && self.allowsUnserved { return self.recover() }
         self.isFailing = true
         // The informer of a custom resource outlives its definition for a moment.
-        self.logger?.failed(to: "list and watch", self.object, cause: error, patience: .seconds(isUnserved ? 60 : 3))
+        self.logger?.failed(to: "list and watch", self.object, cause: error, logAfter: .seconds(isUnserved ? 60 : 3))
     }
 
     /// Notes that the feed has ended.

@@ -44,7 +44,9 @@ package struct InformerScope: Hashable, Sendable {
     /// The scope of all objects of the same resource and type.
     var whole: InformerScope {
         var whole = self
-        (whole.namespace, whole.labelSelector, whole.fieldSelector) = (nil, "", "")
+        whole.namespace = nil
+        whole.labelSelector = ""
+        whole.fieldSelector = ""
         return whole
     }
 

@@ -203,7 +203,10 @@ extension ObjectStore {
             self.recent[key] = version
         }
 
-        mutating func beginGeneration() { (self.older, self.recent) = (self.recent, [:]) }
+        mutating func beginGeneration() {
+            self.older = self.recent
+            self.recent = [:]
+        }
 
         mutating func remove(_ key: ObjectKey) {
             self.recent[key] = nil

@@ -78,18 +78,24 @@ package struct Reflector: Sendable {
     /// Records that the watch ended without an error.
     package mutating func watchEnded(now: Instant) {
         guard self.hasWatchLasted(now: now) else { return self.pause(now: now) }
-        (self.failures, self.expirations) = (0, 0)
+        self.failures = 0
+        self.expirations = 0
     }
 
     /// Ends a pause, because the cause of the failures is likely gone.
     package mutating func resume() {
-        (self.pausedUntil, self.failures, self.expirations) = (nil, 0, 0)
+        self.pausedUntil = nil
+        self.failures = 0
+        self.expirations = 0
     }
 
     /// Records a failed list or watch. `isExpired` means that the resource version is too old, which forces a relist.
     /// - Parameter retryAfter: the pause that the server has asked for.
     package mutating func failed(isExpired: Bool, retryAfter: Duration = .zero, now: Instant) {
-        if self.hasReceived, self.hasWatchLasted(now: now) { (self.failures, self.expirations) = (0, 0) }
+        if self.hasReceived, self.hasWatchLasted(now: now) {
+            self.failures = 0
+            self.expirations = 0
+        }
         if isExpired {
             if self.resourceVersion != nil { self.expirations += 1 }
             self.resourceVersion = nil
@@ -106,7 +112,8 @@ package struct Reflector: Sendable {
     /// Records a list or watch that could not be sent. Earlier failures are forgotten, since the server that answers
     /// next may have been restarted or restored.
     package mutating func foundNoServer(now: Instant) {
-        (self.failures, self.expirations) = (0, 0)
+        self.failures = 0
+        self.expirations = 0
         self.pause(after: self.missedAttempts, atMost: Self.unreachableDelayMax, now: now)
         self.missedAttempts += 1
     }

@@ -65,7 +65,8 @@ extension SharedInformers {
 
     /// Returns a signal of the changes to a scope's CRD, which stays silent unless all CRDs are cached.
     func signalOfDefinition(_ scope: InformerScope) -> WakeupSignal {
-        let (signal, name) = (WakeupSignal(), "\(scope.resource.groupResource)")
+        let signal = WakeupSignal()
+        let name = "\(scope.resource.groupResource)"
         let handler: Handler = { if $0.metadata.name == name { signal.signal() } }
         self.state.withLock { $0.handlers[Self.definitions, default: []].append(handler) }
         return signal

@@ -9,7 +9,10 @@ enum DeepObjects {
     /// - Parameter objectDepth: the depth of the objects in the text: 2 in a watch event, and 3 in a list.
     static func invalidated(in text: [UInt8], objectDepth: Int) -> [UInt8] {
         var result: [UInt8] = []
-        var (depth, isInString, isEscaped, isCut) = (0, false, false, false)
+        var depth = 0
+        var isInString = false
+        var isEscaped = false
+        var isCut = false
         for byte in text {
             let opens = !isInString && (byte == UInt8(ascii: "{") || byte == UInt8(ascii: "["))
             let closes = !isInString && (byte == UInt8(ascii: "}") || byte == UInt8(ascii: "]"))

@@ -61,8 +61,10 @@ public struct KubernetesClient: Sendable {
             return
         }
         let renewing = RenewingTransport(timeout: configuration.requestTimeout, logger: logger) {
-            var (current, renewed) = (configuration, try profile.connect())
-            (current.tls, current.token) = (renewed.configuration.tls, renewed.configuration.token)
+            var current = configuration
+            var renewed = try profile.connect()
+            current.tls = renewed.configuration.tls
+            current.token = renewed.configuration.token
             renewed.configuration = current
             return renewed
         }
@@ -229,7 +231,8 @@ public struct KubernetesClient: Sendable {
         var request = request
         if var custom = body.unstructured {
             // One type may stand for several versions of its resource.
-            let (group, version) = (request.resource.group, request.resource.version)
+            let group = request.resource.group
+            let version = request.resource.version
             if custom.apiVersion.hasPrefix(group + "/") { custom.apiVersion = "\(group)/\(version)" }
             request.setBody(json: custom.json)
             return try await self.inJSON.object(request)

@@ -16,9 +16,9 @@ public struct ObjectPages<Object: APIObject>: AsyncSequence, Sendable {
             guard var options = self.rest.options else { return nil }
             if options.limit <= 0 { options.limit = ObjectFeed<Object>.smallPageSize }
             let page = try await self.rest.client.list(namespace: self.rest.namespace, options)
-            (options.continueToken, options.resourceVersion, options.resourceVersionMatch) = (
-                page.continueToken, "", ""
-            )
+            options.continueToken = page.continueToken
+            options.resourceVersion = ""
+            options.resourceVersionMatch = ""
             self.rest.options = page.continueToken.isEmpty ? nil : options
             return page
         }

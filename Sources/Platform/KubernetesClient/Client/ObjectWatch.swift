@@ -93,7 +93,8 @@ public struct ObjectWatch<Object: APIObject>: AsyncSequence, Sendable {
             if let old = self.known[key] {
                 if old.metadata.resourceVersion == metadata.resourceVersion { return [] }
                 if old.metadata.uid != metadata.uid {
-                    (events, self.known[key]) = ([Event(type: .deleted, object: old)], nil)
+                    events = [Event(type: .deleted, object: old)]
+                    self.known[key] = nil
                 }
             }
             do {

@@ -81,7 +81,8 @@ enum ResponseReader {
 
     /// Decodes a list in protobuf as it arrives.
     static func list(_ body: APIBody, allowsStandIns: Bool = false) async throws -> ObjectList<Message> {
-        var (reader, slice) = (ListReader(), TimeSlice())
+        var reader = ListReader()
+        var slice = TimeSlice()
         reader.allowsStandIns = allowsStandIns
         while let chunk = try await body.next() {
             try reader.append(chunk)

@@ -33,7 +33,8 @@ final class RetryingTransport: APITransport {
 
     func send(_ request: APIRequest) async throws -> APIResponse {
         // Watches have a backoff of their own.
-        var (retriesLeft, backoff) = (request.verb == .watch ? 0 : self.retriesMax, Self.firstPause)
+        var retriesLeft = request.verb == .watch ? 0 : self.retriesMax
+        var backoff = Self.firstPause
         while true {
             var pause = backoff * Double.random(in: 0.75...1)
             let cause: String
@@ -47,16 +48,18 @@ final class RetryingTransport: APITransport {
                     throw StatusError(.notFound, "the server does not serve \(name): is its CRD installed?")
                 }
                 guard isBusy, retriesLeft > 0 else { return self.handOver(response) }
-                (pause, cause) = (max(pause, response.retryAfter ?? .zero), "it answers with status \(response.status)")
+                pause = max(pause, response.retryAfter ?? .zero)
+                cause = "it answers with status \(response.status)"
             } catch let error as TransportError {
                 guard retriesLeft > 0, Self.mayRepeat(request, after: error) else {
                     throw ClientError(error, server: self.server)
                 }
                 cause = error.description
             }
-            self.logger.failed(to: "reach the API server", self.server, cause: cause, patience: .zero)
+            self.logger.failed(to: "reach the API server", self.server, cause: cause, logAfter: .zero)
             try await self.clock.sleep(for: min(pause, Self.pauseMax))
-            (retriesLeft, backoff) = (retriesLeft - 1, min(backoff * 2, Self.pauseMax))
+            retriesLeft = retriesLeft - 1
+            backoff = min(backoff * 2, Self.pauseMax)
         }
     }
 

@@ -17,7 +17,11 @@ struct UnreadableObject {
         }
         metadata.annotations = [:]
         self.kind = GroupVersionKind(apiVersion: version, kind: kind)
-        let object = Unstructured.Object { ($0.apiVersion, $0.kind, $0.metadata) = (version, kind, metadata) }
+        let object = Unstructured.Object {
+            $0.apiVersion = version
+            $0.kind = kind
+            $0.metadata = metadata
+        }
         self.error = ObjectCodingError(object.underlying, reason: reason)
     }
 

@@ -57,6 +57,7 @@ extension ClientConfiguration {
             throw ClientError(.invalidConfiguration, "no cluster is configured: \(advice)")
         }
         self = try profile.connect(runsPlugin: false).configuration
-        (self.profile, self.namespace) = (profile, profile.namespace)
+        self.profile = profile
+        self.namespace = profile.namespace
     }
 }

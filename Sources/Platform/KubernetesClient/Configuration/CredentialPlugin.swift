@@ -17,7 +17,8 @@ struct CredentialPlugin {
     func addCredentials(to user: inout JSONValue, for cluster: JSONValue, isAllowed: (UserProgram) throws -> Bool)
         throws -> Int64?
     {
-        let (name, mode) = (self.settings.text("command"), self.settings.text("interactiveMode"))
+        let name = self.settings.text("command")
+        let mode = self.settings.text("interactiveMode")
         guard var program = UserProgram(name) else {
             throw Self.failure(
                 "executable \(name) not found" + (self.settings["installHint"]?.string.map { "\n\n" + $0 } ?? "")

@@ -11,12 +11,16 @@ package struct GuardedWork: Sendable {
 
     /// The work of a component on an object of any kind.
     package init(_ component: String, on object: Message) {
-        (self.component, self.object, self.key) = (component, object, "")
+        self.component = component
+        self.object = object
+        self.key = ""
     }
 
     /// The work of a component on a work queue key whose object is gone, or that never stands for one.
     package init(_ component: String, key: String) {
-        (self.component, self.object, self.key) = (component, nil, key)
+        self.component = component
+        self.object = nil
+        self.key = key
     }
 
     /// True if the work must not be done. The object then gets a Warning event.
@@ -54,7 +58,8 @@ package struct GuardedWork: Sendable {
     var content: [UInt8] {
         guard var object = self.object else { return [] }
         var metadata = self.metadata
-        (metadata.resourceVersion, metadata.managedFields) = ("", [])
+        metadata.resourceVersion = ""
+        metadata.managedFields = []
         object[1] = metadata.fieldValue
         if let status = object.schema.field(json: "status") { object[status.number] = nil }
         return object.protobuf()

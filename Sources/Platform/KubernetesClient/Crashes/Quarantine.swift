@@ -68,7 +68,8 @@ package final class Quarantine: Sendable {
         let now = self.clock.steady()
         self.state.withLock { state in
             if let last = state.reportedAt[entry.suspect], now - last < Self.retryInterval / 2 { return }
-            (state.reportedAt[entry.suspect], state.unreported[entry.suspect]) = (now, work)
+            state.reportedAt[entry.suspect] = now
+            state.unreported[entry.suspect] = work
         }
         self.wakeup.signal()
         return true

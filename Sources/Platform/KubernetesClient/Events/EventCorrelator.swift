@@ -61,7 +61,8 @@ package struct EventCorrelator: Sendable {
         if self.seen.isMultiple(of: Self.sweepInterval) { self.forgetExpired(now: now) }
         if var entry = self.entries[identity] {
             entry.count += 1
-            (entry.last, entry.lastSeen) = (now, self.seen)
+            entry.last = now
+            entry.lastSeen = self.seen
             self.entries[identity] = entry
             return self.makeEvent(identity, entry, now: now)
         }
@@ -105,17 +106,23 @@ package struct EventCorrelator: Sendable {
             $0.type = identity.type.rawValue
         }
         guard let action = identity.action else {
-            (event.source.component, event.source.host) = (self.component, self.host)
-            (event.firstTimestamp, event.lastTimestamp) = (MetaV1.Time(entry.first), MetaV1.Time(now))
+            event.source.component = self.component
+            event.source.host = self.host
+            event.firstTimestamp = MetaV1.Time(entry.first)
+            event.lastTimestamp = MetaV1.Time(now)
             event.count = entry.count
             return event
         }
-        (event.action, event.related) = (action.name, action.related)
+        event.action = action.name
+        event.related = action.related
         event.reportingInstance = Self.cut("\(self.component)-\(self.host)", to: Self.bytesMax.instance)
         event.message = Self.cut(identity.message, to: Self.bytesMax.note)
         event.eventTime = MetaV1.MicroTime(entry.first)
         guard entry.count > 1 else { return event }
-        event.series = CoreV1.EventSeries { ($0.count, $0.lastObservedTime) = (entry.count, MetaV1.MicroTime(now)) }
+        event.series = CoreV1.EventSeries {
+            $0.count = entry.count
+            $0.lastObservedTime = MetaV1.MicroTime(now)
+        }
         return event
     }
 

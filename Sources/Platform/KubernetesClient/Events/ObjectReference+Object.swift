@@ -1,7 +1,12 @@
 extension CoreV1.ObjectReference {
     /// Creates a node reference for events. The UID is the node's name, by which `kubectl describe node` finds them.
     package init(node name: String) {
-        self.init { ($0.apiVersion, $0.kind, $0.name, $0.uid) = ("v1", "Node", name, name) }
+        self.init {
+            $0.apiVersion = "v1"
+            $0.kind = "Node"
+            $0.name = name
+            $0.uid = name
+        }
     }
 
     /// A reference to an object of any kind.

@@ -75,7 +75,7 @@ package final class CachedStore: Sendable {
                 for try await batch in watch { try self.state.withLock { try $0.copy?.take(batch) } }
             } catch {
                 if Task.isCancelled { break }
-                self.logger.failed(to: "watch etcd", cause: error, patience: .zero)
+                self.logger.failed(to: "watch etcd", cause: error, logAfter: .zero)
             }
             self.drop()
             try? await SystemWallClock().sleep(for: Self.pauseAfterFailure)
@@ -86,7 +86,10 @@ package final class CachedStore: Sendable {
     /// Discards the cached data and ends its watches with an error, so that their clients restart them.
     private func drop() {
         let copy = self.state.withLock { state in
-            defer { (state.copy, state.watch) = (nil, nil) }
+            defer {
+                state.copy = nil
+                state.watch = nil
+            }
             return state.copy
         }
         copy?.hub.end(StoreError(.unavailable, "the etcd cache has lost its watch"))

@@ -14,7 +14,10 @@ extension EtcdStore {
 
     /// Adds a member that does not count towards the quorum until it is promoted; returns all members.
     package func addLearner(peerURL: String) async throws -> [Etcd.Member] {
-        let request = Etcd.MemberAddRequest { ($0.peerURLs, $0.isLearner) = ([peerURL], true) }
+        let request = Etcd.MemberAddRequest {
+            $0.peerURLs = [peerURL]
+            $0.isLearner = true
+        }
         return try await self.write(Etcd.ClusterService.memberAdd, request).members
     }
 

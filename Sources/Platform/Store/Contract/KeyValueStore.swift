@@ -87,7 +87,8 @@ extension KeyValueStore {
         end: [UInt8],
         _ body: (StoredValue) throws -> Void
     ) async throws -> Int64 {
-        var (next, revision) = (start, ReadRevision.newest)
+        var next = start
+        var revision = ReadRevision.newest
         while true {
             let page = try await self.list(start: next, end: end, limit: 1_000, revision: revision)
             revision = page.revision

@@ -21,7 +21,7 @@ extension StoreError {
                 logger.succeeded(to: "send a request to the store")
                 return value
             } catch let error as StoreError where [.unavailable, .notLeader, .tooManyRequests].contains(error.code) {
-                logger.failed(to: "send a request to the store", cause: error, patience: .zero)
+                logger.failed(to: "send a request to the store", cause: error, logAfter: .zero)
                 try await clock.sleep(for: Self.retryPause)
             }
         }

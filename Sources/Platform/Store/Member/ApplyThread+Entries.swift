@@ -76,7 +76,8 @@ extension ApplyThread {
             guard committed.entry.index > self.applied.index else { continue }
             // The state's own number comes from the disk, which may have lost a write, so this is no precondition.
             guard committed.entry.index == change.numbers.applied.index.next else {
-                let (index, applied) = (committed.entry.index, change.numbers.applied.index)
+                let index = committed.entry.index
+                let applied = change.numbers.applied.index
                 throw StoreError(.corrupt, "\(self.context.state.path): entry \(index) would follow entry \(applied)")
             }
             self.checkpoints.didApply(bytes: committed.entry.weight)

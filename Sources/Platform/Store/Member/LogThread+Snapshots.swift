@@ -14,7 +14,7 @@ extension LogThread {
                 logger.succeeded(to: "make a snapshot for a peer")
             } catch {
                 // The peer asks again with every heartbeat.
-                logger.failed(to: "make a snapshot for a peer", cause: error, level: .error, patience: .zero)
+                logger.failed(to: "make a snapshot for a peer", cause: error, level: .error, logAfter: .zero)
                 inbox.put(.snapshotMade(for: peer, nil))
             }
         }

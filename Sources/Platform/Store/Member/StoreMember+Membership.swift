@@ -29,7 +29,10 @@ extension StoreMember {
         guard let own = self.book.member(NodeID(self.memberID)) else { return }
         let service = EtcdClusterService(member: self)
         if own.peerURLs != peerURLs {
-            let request = Etcd.MemberUpdateRequest { ($0.id, $0.peerURLs) = (own.id, peerURLs) }
+            let request = Etcd.MemberUpdateRequest {
+                $0.id = own.id
+                $0.peerURLs = peerURLs
+            }
             _ = try await self.asLeader(StorePeer.PeerService.updateMember, request: request) {
                 try await service.update(request)
             }

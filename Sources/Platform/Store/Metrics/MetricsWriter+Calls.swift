@@ -26,7 +26,8 @@ extension MetricsWriter {
 
     private static func labels(of counts: GRPCMethodCounts) -> String {
         let parts = counts.path.split(separator: "/")
-        let (service, method) = (parts.first ?? "", parts.last ?? "")
+        let service = parts.first ?? ""
+        let method = parts.last ?? ""
         return "grpc_method=\"\(method)\",grpc_service=\"\(service)\",grpc_type=\"\(counts.kind.rawValue)\""
     }
 }

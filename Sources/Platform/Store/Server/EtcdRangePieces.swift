@@ -33,7 +33,8 @@ final class EtcdRangePieces: Sendable {
                 return count
             }
             guard view.isIntact else {
-                (self.view, self.tail) = (nil, nil)
+                self.view = nil
+                self.tail = nil
                 return nil
             }
             return piece

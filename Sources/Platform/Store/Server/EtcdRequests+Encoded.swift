@@ -15,9 +15,13 @@ extension RangeQuery {
     }
 
     fileprivate init?(usual reader: inout EtcdFieldReader) {
-        var (key, rangeEnd): ([UInt8], [UInt8]) = ([], [])
-        var (limit, revision): (Int64, Int64) = (0, 0)
-        var (keysOnly, countOnly, isSerializable) = (false, false, false)
+        var key: [UInt8] = []
+        var rangeEnd: [UInt8] = []
+        var limit: Int64 = 0
+        var revision: Int64 = 0
+        var keysOnly = false
+        var countOnly = false
+        var isSerializable = false
         while !reader.isAtEnd {
             switch reader.number() {
             case 0x0A: if let field = reader.field() { key = field } else { return nil }
@@ -66,7 +70,8 @@ extension PutOperation {
 extension Comparison {
     fileprivate init?(usual reader: inout EtcdFieldReader) {
         var key: [UInt8] = []
-        var (relation, target): (UInt64, UInt64) = (0, 0)
+        var relation: UInt64 = 0
+        var target: UInt64 = 0
         var operands: [UInt64: Int64] = [:]
         while !reader.isAtEnd {
             switch reader.number() {
@@ -144,7 +149,8 @@ extension Operation {
 
 extension DeleteOperation {
     fileprivate init?(usual reader: inout EtcdFieldReader) {
-        var (key, rangeEnd): ([UInt8], [UInt8]) = ([], [])
+        var key: [UInt8] = []
+        var rangeEnd: [UInt8] = []
         var wantsPrevious = false
         while !reader.isAtEnd {
             switch reader.number() {

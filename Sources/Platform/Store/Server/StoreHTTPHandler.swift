@@ -68,7 +68,8 @@ struct StoreHTTPHandler: HTTPHandler {
             let text = #"{"health":"\#(reason == nil)","reason":"\#(reason ?? "")"}"#
             return PlainResponse(status: reason == nil ? 200 : 503, type: json, body: text)
         case "/version":
-            let (version, cluster) = (EtcdMaintenanceService.version, EtcdMaintenanceService.clusterVersion)
+            let version = EtcdMaintenanceService.version
+            let cluster = EtcdMaintenanceService.clusterVersion
             return PlainResponse(
                 status: 200,
                 type: json,

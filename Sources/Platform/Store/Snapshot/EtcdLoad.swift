@@ -51,7 +51,8 @@ final class EtcdLoad {
             }
         }
         if !self.dropsAuthentication {
-            let (isEnabled, revision) = (self.summary.hasAuthentication, max(1, self.summary.authRevision))
+            let isEnabled = self.summary.hasAuthentication
+            let revision = max(1, self.summary.authRevision)
             try self.change.setAuthRecord(.settings(isEnabled: isEnabled, revision: revision))
         }
         self.change.setCurrentRevision(self.revision)

@@ -27,7 +27,9 @@ package struct DeviceSelectorProgram: Sendable {
 
     /// The sizes that the validation of ResourceSlices allows.
     private static let bounds: CELBounds = {
-        let (domain, name, value) = (CELBounds(sizeMax: 63), CELBounds(sizeMax: 32), CELBounds(sizeMax: 64))
+        let domain = CELBounds(sizeMax: 63)
+        let name = CELBounds(sizeMax: 32)
+        let value = CELBounds(sizeMax: 64)
         let attributes = CELBounds(sizeMax: 32, element: value, key: name, otherFields: value)
         let capacity = CELBounds(sizeMax: 32, element: CELBounds(sizeMax: 0), key: name)
         let fields = [

@@ -57,7 +57,8 @@ package enum PolicyPatch {
         var reader = PolicyValueReader()
         var patcher = JSONPatcher(document: object)
         for element in try reader.json(value).array ?? [] {
-            let (name, path) = (element["op"]?.string ?? "", element["path"]?.string ?? "")
+            let name = element["op"]?.string ?? ""
+            let path = element["path"]?.string ?? ""
             guard let kind = JSONPatchOperation.Kind(rawValue: name) else {
                 throw Fault(text: "JSON Patch: Unexpected kind: \(name)")
             }
@@ -80,7 +81,8 @@ package enum PolicyPatch {
     private static func complaint(_ kind: JSONPatchOperation.Kind, path: String, key: String, parent: JSONValue?)
         -> String
     {
-        let (inside, outside) = ("error in \(kind) for path: '\(path)'", "\(kind) operation does not apply")
+        let inside = "error in \(kind) for path: '\(path)'"
+        let outside = "\(kind) operation does not apply"
         return switch (kind, parent) {
         case (.add, .array?), (.remove, .array?):
             "\(inside): Unable to access invalid index: \(key): invalid index referenced"

@@ -37,7 +37,8 @@ struct CustomColumn: Sendable {
 
     /// The same for an object's text, of which only the part on the path is parsed; nil if all of it must be.
     func cell(text: [UInt8]) -> JSONValue? {
-        var (names, rest) = ([String](), (self.path?.steps ?? [])[...])
+        var names = [String]()
+        var rest = (self.path?.steps ?? [])[...]
         while case .member(let name)? = rest.first {
             names.append(name)
             rest.removeFirst()

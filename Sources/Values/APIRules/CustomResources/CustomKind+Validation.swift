@@ -44,7 +44,8 @@ extension CustomKind {
 
     /// Both states as JSON. A member that did not change is parsed once.
     private func values(_ new: Unstructured.Object, _ old: Unstructured.Object?) -> (new: JSONValue, old: JSONValue?) {
-        var (new, old) = (new, old)
+        var new = new
+        var old = old
         let texts = new.encodedMembers
         // The managed fields matter only to checks of the whole object, and to whether that is unchanged.
         if self.schema.programs.isEmpty, self.schema.rules.options.isEmpty, texts != old?.encodedMembers {

@@ -35,7 +35,8 @@ struct SchemaDefaulter {
             }
             return .some(.array(elements.map { $0.isNull ? self.standard(of: items) ?? .null : $0 }))
         case .object(var object):
-            var (dropped, isChanged) = (TextSet(), false)
+            var dropped = TextSet()
+            var isChanged = false
             for member in object.members where member.value.isNull {
                 guard let inner = schema.member(member.key), !inner.isNullable else { continue }
                 if let standard = self.standard(of: inner) {

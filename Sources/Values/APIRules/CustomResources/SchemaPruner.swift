@@ -34,7 +34,8 @@ struct SchemaPruner {
             }
         }
         let isResource = isResource || schema?.isEmbedded ?? false
-        var (unknown, isChanged) = (TextSet(), false)
+        var unknown = TextSet()
+        var isChanged = false
         for member in object.members {
             let name = member.key
             if isResource, name == "apiVersion" || name == "kind" || name == "metadata" { continue }

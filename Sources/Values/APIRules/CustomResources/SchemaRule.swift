@@ -47,7 +47,9 @@ struct SchemaRule: Sendable {
 
     /// Returns a `fieldPath` as errors show it, such as `.labels[app]`; nil unless it names a field of the schema.
     static func path(_ text: String, in schema: StructuralSchema) -> String? {
-        var (rest, schema, path) = (Array(text.utf8)[...], schema, "")
+        var rest = Array(text.utf8)[...]
+        var schema = schema
+        var path = ""
         while let mark = rest.popFirst() {
             var name: [UInt8] = []
             if mark == UInt8(ascii: ".") {

@@ -25,7 +25,8 @@ extension SchemaValidator {
 
     mutating func validate(number value: JSONValue, _ schema: StructuralSchema, _ place: SchemaPlace) {
         guard let number = value.number else { return }
-        let (shown, rules) = (BadValue(value), schema.rules)
+        let shown = BadValue(value)
+        let rules = schema.rules
         if let format = rules.format, !SchemaFormat.isInRange(value, type: schema.type, format: format) {
             let text = "Checked value must be of type \(schema.type) with format \(format) in \(place.name)"
             self.add(.invalid(FieldPath(), "", text))

@@ -41,7 +41,8 @@ package struct StoredJSON {
     /// the sorting with which it was stored.
     static func metadataText(of text: [UInt8]) -> [UInt8]? {
         text.withUnsafeBufferPointer { text -> [UInt8]? in
-            var (scanner, result) = (Self(text), [UInt8]())
+            var scanner = Self(text)
+            var result = [UInt8]()
             result.reserveCapacity(text.count)
             guard scanner.enter("metadata") == true, scanner.copy(MetaV1.ObjectMeta.schema, to: &result) else {
                 return nil
@@ -126,8 +127,10 @@ package struct StoredJSON {
     /// Passes a string. It is usual if it has only ASCII, escaped in ways that `JSONWriter` is known to repeat.
     private mutating func string() -> (content: Range<Int>, isUsual: Bool)? {
         guard self.take("\"") else { return nil }
-        let (text, start) = (self.text, self.position)
-        var (index, isUsual) = (start, true)
+        let text = self.text
+        let start = self.position
+        var index = start
+        var isUsual = true
         while index < text.count {
             switch text[index] {
             case UInt8(ascii: "\""):
@@ -253,9 +256,11 @@ package struct StoredJSON {
             index += 1
             return self.text[index] == UInt8(ascii: "n") ? UInt8(ascii: "\n") : self.text[index]
         }
-        var (first, second) = (left.lowerBound, right.lowerBound)
+        var first = left.lowerBound
+        var second = right.lowerBound
         while first < left.upperBound, second < right.upperBound {
-            let (one, other) = (unescaped(at: &first), unescaped(at: &second))
+            let one = unescaped(at: &first)
+            let other = unescaped(at: &second)
             if one != other { return one < other }
         }
         return second < right.upperBound

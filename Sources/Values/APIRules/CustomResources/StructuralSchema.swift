@@ -112,7 +112,8 @@ package final class StructuralSchema: Sendable {
     }
 
     private func place(of name: String) -> Int? {
-        var (low, high) = (0, self.sortedProperties.count)
+        var low = 0
+        var high = self.sortedProperties.count
         while high - low > 8 {
             let middle = (low + high) / 2
             if name < self.sortedProperties[middle].name { high = middle } else { low = middle }

@@ -42,7 +42,8 @@ extension ConditionalDefaults {
             if selector.divisor.string.isEmpty { selector.divisor = Resource.Quantity(.zero) }
         }
         table.add(CoreV1.ResourceRequirements.self) { resources in
-            var (limits, requests) = (resources.limits, resources.requests)
+            var limits = resources.limits
+            var requests = resources.requests
             if Self.round(&limits) { resources.limits = limits }
             if Self.round(&requests) { resources.requests = requests }
         }
@@ -60,7 +61,8 @@ extension ConditionalDefaults {
     private static func requestsFromLimits(_ spec: inout CoreV1.PodSpec) {
         func fill(_ containers: inout [CoreV1.Container]) {
             for index in containers.indices {
-                let (limits, requests) = (containers[index].resources.limits, containers[index].resources.requests)
+                let limits = containers[index].resources.limits
+                let requests = containers[index].resources.requests
                 guard limits.keys.contains(where: { requests[$0] == nil }) else { continue }
                 containers[index].resources.requests = limits.merging(requests) { $1 }
             }
@@ -73,7 +75,8 @@ extension ConditionalDefaults {
     /// what its containers request, or else its limit.
     private static func podLevelResources(_ spec: inout CoreV1.PodSpec) {
         guard var resources = spec.resources else { return }
-        var (requests, limits) = (resources.requests, resources.limits)
+        var requests = resources.requests
+        var limits = resources.limits
         guard !requests.isEmpty || !limits.isEmpty else { return }
         for (name, limit) in PodResources.containerLimits(of: spec)
         where name.hasPrefix("hugepages-") && requests[name] == nil && limits[name] == nil {

@@ -111,7 +111,8 @@ package struct FieldApplication<Schema: OwnershipSchema> {
         let versions = owned.keys.sorted { left, right in
             (left == prunedVersion ? 0 : 1, left) < (right == prunedVersion ? 0 : 1, right)
         }
-        var (merged, pruned) = (merged, pruned)
+        var merged = merged
+        var pruned = pruned
         for version in versions {
             guard let mergedThere = try self.convert(merged, version),
                 let prunedThere = try self.convert(pruned, version)

@@ -37,14 +37,16 @@ struct FieldChanges {
         switch some.structure {
         case .whole: changes.kinds = .modified
         case .members, .free:
-            let (before, after) = (old?.members ?? [], new?.members ?? [])
+            let before = old?.members ?? []
+            let after = new?.members ?? []
             if before.isEmpty, after.isEmpty {
                 changes.kinds = .modified
             } else {
                 changes = Self.inside(before, after)
             }
         case .set, .keyed:
-            let (before, after) = (old?.elements ?? [], new?.elements ?? [])
+            let before = old?.elements ?? []
+            let after = new?.elements ?? []
             if before.isEmpty, after.isEmpty {
                 changes.kinds = .modified
             } else if let inside = Self.inside(some, before: before, after: after) {
@@ -67,11 +69,13 @@ struct FieldChanges {
         func note(_ name: String, old: Tree?, new: Tree?) {
             found.note(Self.between(old, new), at: .member(name))
         }
-        var (o, n) = (0, 0)
+        var o = 0
+        var n = 0
         while o < before.count || n < after.count {
             if o < before.count, n < after.count, before[o].name == after[n].name {
                 note(before[o].name, old: before[o].value, new: after[n].value)
-                (o, n) = (o + 1, n + 1)
+                o = o + 1
+                n = n + 1
             } else if n == after.count || (o < before.count && before[o].name < after[n].name) {
                 note(before[o].name, old: before[o].value, new: nil)
                 o += 1
@@ -105,7 +109,8 @@ struct FieldChanges {
         let oldBySteps = Dictionary(grouping: before.indices, by: { oldSteps[$0] })
         let newBySteps = Dictionary(grouping: after.indices, by: { newSteps[$0] })
         for step in Set(oldSteps).union(newSteps).sorted() {
-            let (old, new) = (oldBySteps[step] ?? [], newBySteps[step] ?? [])
+            let old = oldBySteps[step] ?? []
+            let new = newBySteps[step] ?? []
             let changes = Self.between(old.map { before[$0] }, new.map { after[$0] })
             found.note(changes, at: step)
         }

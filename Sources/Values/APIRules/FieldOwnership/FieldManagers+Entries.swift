@@ -35,8 +35,10 @@ extension FieldManagers {
     /// The entries in the order in which Kubernetes writes them: appliers first, then by time.
     package var entries: [MetaV1.ManagedFieldsEntry] {
         let sorted = self.owned.sorted { one, other in
-            let (left, right) = (one.key, other.key)
-            let (leftTime, rightTime) = (one.value.time?.seconds ?? 0, other.value.time?.seconds ?? 0)
+            let left = one.key
+            let right = other.key
+            let leftTime = one.value.time?.seconds ?? 0
+            let rightTime = other.value.time?.seconds ?? 0
             if left.operation != right.operation { return left.operation == .apply }
             if leftTime != rightTime { return leftTime < rightTime }
             if left.manager != right.manager { return left.manager < right.manager }

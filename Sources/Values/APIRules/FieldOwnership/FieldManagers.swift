@@ -12,7 +12,10 @@ package struct FieldManagers: Hashable, Sendable {
         package var fields: FieldSet {
             // A stored text with a name that is no path element owns nothing.
             get { self.unparsed.flatMap { try? FieldSet(json: Array($0.utf8)) } ?? self.parsed }
-            set { (self.parsed, self.unparsed) = (newValue, nil) }
+            set {
+                self.parsed = newValue
+                self.unparsed = nil
+            }
         }
 
         /// The version of the object that the fields are of.
@@ -88,7 +91,8 @@ package struct FieldManagers: Hashable, Sendable {
         var count = updaters.count
         guard count > Self.updatersMax else { return }
         let byAge = updaters.sorted { left, right in
-            let (leftTime, rightTime) = (self.owned[left]?.time?.seconds ?? 0, self.owned[right]?.time?.seconds ?? 0)
+            let leftTime = self.owned[left]?.time?.seconds ?? 0
+            let rightTime = self.owned[right]?.time?.seconds ?? 0
             return leftTime == rightTime ? left.text < right.text : leftTime < rightTime
         }
         var firsts: TextMap<FieldManagerKey> = [:]

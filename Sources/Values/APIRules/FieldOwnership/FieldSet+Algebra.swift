@@ -70,12 +70,14 @@ extension FieldSet {
         both: (Node, Node) -> Node
     ) -> FieldSet {
         var nodes: [Node] = []
-        var (l, r) = (0, 0)
+        var l = 0
+        var r = 0
         while l < left.nodes.count, r < right.nodes.count {
             if left.nodes[l].element == right.nodes[r].element {
                 let node = both(left.nodes[l], right.nodes[r])
                 if !node.isEmpty { nodes.append(node) }
-                (l, r) = (l + 1, r + 1)
+                l = l + 1
+                r = r + 1
             } else if left.nodes[l].element < right.nodes[r].element {
                 if keepsLeft { nodes.append(left.nodes[l]) }
                 l += 1

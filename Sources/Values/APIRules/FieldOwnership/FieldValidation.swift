@@ -64,7 +64,8 @@ struct FieldValidation {
             return self.fail("expected list, got &{\(value.goText)}")
         }
         guard let rules = schema.element else { return }
-        let (list, structure) = (JSONTree(value, schema), schema.structure)
+        let list = JSONTree(value, schema)
+        let structure = schema.structure
         let steps = list.steps(to: list.elements)
         var seen = Set<FieldPathElement>(minimumCapacity: elements.count)
         for (index, element) in elements.enumerated() {

@@ -11,7 +11,8 @@ extension JSONTree {
         switch schema.structure(of: config) {
         case .whole: return config
         case .members, .free:
-            let (lives, configs) = (live.object ?? JSONObject(), config.object ?? JSONObject())
+            let lives = live.object ?? JSONObject()
+            let configs = config.object ?? JSONObject()
             // Empty and null are distinct values here, so the configuration's is used as it is.
             if lives.isEmpty, configs.isEmpty { return config }
             var merged = lives
@@ -28,7 +29,8 @@ extension JSONTree {
             if merged.isEmpty { return nil }
             return .object(merged)
         case .set, .keyed:
-            let (lives, configs) = (live.array ?? [], config.array ?? [])
+            let lives = live.array ?? []
+            let configs = config.array ?? []
             if lives.isEmpty, configs.isEmpty { return config }
             let merged = Self.merge(lives: lives, configs: configs, list: JSONTree(config, schema))
             if merged.isEmpty { return nil }
@@ -50,7 +52,8 @@ extension JSONTree {
         let isInConfig = Set(configSteps)
         var shared = configSteps.filter { livePlaces[$0] != nil }[...]
         var merged: [JSONValue] = []
-        var (l, c) = (0, 0)
+        var l = 0
+        var c = 0
         while l < lives.count || c < configs.count {
             if l < lives.count, !isInConfig.contains(liveSteps[l]) {
                 merged.append(lives[l])

@@ -33,7 +33,8 @@ package struct EncodedRow: Sendable {
 
     /// The row's JSON text at a moment.
     package func text(at now: Instant) -> [UInt8] {
-        var (text, copied) = ([UInt8](), 0)
+        var text = [UInt8]()
+        var copied = 0
         text.reserveCapacity(self.bytes.count + 32 * self.ages.count)
         for age in self.ages {
             text += self.bytes[copied..<age.offset]

@@ -96,7 +96,8 @@ package struct Table: Sendable {
 
     private func encode(_ row: TableRow, including included: [UInt8]) -> EncodedRow {
         let included = self.include == .none ? Array("null".utf8) : included
-        var (writer, ages) = (JSONWriter(reserving: included.count + 384), [EncodedRow.Age]())
+        var writer = JSONWriter(reserving: included.count + 384)
+        var ages = [EncodedRow.Age]()
         writer.raw(#"{"cells":["#)
         for (index, cell) in row.cells.enumerated() {
             if index > 0 { writer.raw(",") }

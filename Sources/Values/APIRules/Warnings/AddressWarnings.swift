@@ -10,7 +10,8 @@ enum AddressWarnings {
             guard let text = AddressText(address: value), text.fault != nil || !text.address.isIPv4,
                 text.canonical != value
             else { return nil }
-            let (given, wanted) = (GoSyntax.quoted(value), GoSyntax.quoted(text.canonical))
+            let given = GoSyntax.quoted(value)
+            let wanted = GoSyntax.quoted(text.canonical)
             return text.fault == nil
                 ? "\(path(index)): IPv6 address \(given) should be in RFC 5952 canonical format (\(wanted))"
                 : "\(path(index)): non-standard IP address \(given) is invalid: use \(wanted)"
@@ -21,7 +22,8 @@ enum AddressWarnings {
     static func texts(ranges: [String], at path: (Int) -> FieldPath) -> [String] {
         ranges.enumerated().flatMap { index, value -> [String] in
             guard let text = AddressText(range: value), text.canonical != value else { return [] }
-            let (given, wanted) = (GoSyntax.quoted(value), GoSyntax.quoted(text.canonical))
+            let given = GoSyntax.quoted(value)
+            let wanted = GoSyntax.quoted(text.canonical)
             var warnings: [String] = []
             if text.address != text.range?.address {
                 let single = GoSyntax.quoted("\(text.address)/\(text.address.family.bits)")

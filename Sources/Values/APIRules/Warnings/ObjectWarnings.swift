@@ -131,9 +131,12 @@ package enum ObjectWarnings {
     private static func indexedJob(_ object: Message) -> [String] {
         let (spec, path): (BatchV1.JobSpec, String)
         switch object.schema {
-        case BatchV1.Job.schema: (spec, path) = (BatchV1.Job(underlying: object).spec, "spec")
+        case BatchV1.Job.schema:
+            spec = BatchV1.Job(underlying: object).spec
+            path = "spec"
         case BatchV1.CronJob.schema:
-            (spec, path) = (BatchV1.CronJob(underlying: object).spec.jobTemplate.spec, "spec.jobTemplate.spec")
+            spec = BatchV1.CronJob(underlying: object).spec.jobTemplate.spec
+            path = "spec.jobTemplate.spec"
         default: return []
         }
         guard spec.completionMode == .indexed, spec.completions ?? 0 > 100_000, spec.parallelism ?? 0 > 10_000 else {

@@ -29,7 +29,10 @@ extension CELCostEstimator {
             ?? self.functionCost(name, arguments)
         let cost = all.reduce(own.cost) { $0.plus($1.cost) }
         var node = Node(cost: cost, type: type, size: own.size)
-        if name == "dyn" { (node.size, node.elementSize) = (self.size(all[0]), all[0].elementSize) }
+        if name == "dyn" {
+            node.size = self.size(all[0])
+            node.elementSize = all[0].elementSize
+        }
         if name == "_+_" { node.elementSize = Self.elementSize(of: all[0], or: all[1]) }
         return node
     }
@@ -41,7 +44,8 @@ extension CELCostEstimator {
             return UInt64(clamping: value)
         }
         guard let first = operands.first, let last = operands.last else { return nil }
-        var (size, factor) = (self.size(first), 1.0)
+        var size = self.size(first)
+        var factor = 1.0
         switch name {
         case "reverse": break
         case "lists.range": size = .exactly(number(first) ?? .max)
@@ -62,7 +66,8 @@ extension CELCostEstimator {
     private func functionCost(_ name: String, _ arguments: [Node]) -> (cost: UInt64, size: CELSizeEstimate?) {
         let types = arguments.map { self.checker.bindings.substitute($0.type) }
         guard let first = arguments.first, let last = arguments.last else { return (1, nil) }
-        let (left, right) = (self.size(first), self.size(last))
+        let left = self.size(first)
+        let right = self.size(last)
         // An operand of type `dyn` matches several overloads, of which the most expensive counts.
         let operands = self.checker.matches.compactMap(\.parameters.first)
         let isText = operands.contains { $0 == .string || $0 == .bytes }
@@ -182,14 +187,16 @@ extension CELCostEstimator {
         var kept = CELSizeEstimate.exactly(0)
         // An empty string matches before and after every character.
         if old.min == 0 {
-            (times.max, kept.max) = (size.max.plus(1), size.max)
+            times.max = size.max.plus(1)
+            kept.max = size.max
         } else if new.max <= old.min {
             kept.max = size.max
         } else {
             times.max = count(size.max, old.min)
         }
         if old.max == 0 {
-            (times.min, kept.min) = (size.min.plus(1), size.min)
+            times.min = size.min.plus(1)
+            kept.min = size.min
         } else if old.max <= new.min {
             kept.min = size.min
         } else {

@@ -149,7 +149,8 @@ struct CELCostEstimator {
         var types: (key: CELType, value: CELType)?
         var sizes = CELSizeEstimate.exactly(0)
         for entry in entries {
-            let (key, value) = (entry.key.map { self.estimate($0) }, self.estimate(entry.value))
+            let key = entry.key.map { self.estimate($0) }
+            let value = self.estimate(entry.value)
             cost = cost.plus(key?.cost ?? 0).plus(value.cost)
             types = types ?? (key?.type ?? .dyn, value.type)
             sizes = sizes.union(self.size(value))
@@ -215,7 +216,8 @@ struct CELCostEstimator {
 
     private mutating func bind(_ name: String, to value: Node, in body: CELExpression) -> Node {
         var variable = value
-        (variable.cost, variable.literal) = (1, nil)
+        variable.cost = 1
+        variable.literal = nil
         self.scopes.append([name: variable])
         let result = self.estimate(body)
         self.scopes.removeLast()

@@ -89,7 +89,8 @@ struct CELEvaluator {
             self.variables[name] = try self.evaluate(value)
         } catch {
             if error.isFinal { throw error }
-            (self.variables[name], self.unbound[name]) = (nil, error)
+            self.variables[name] = nil
+            self.unbound[name] = error
         }
         return try self.evaluate(body)
     }

@@ -31,7 +31,8 @@ final class CELTypeBindings {
     private func isAssignable(_ wanted: CELType, _ given: CELType) -> Bool {
         // A parameter that is bound already becomes `dyn`, too: `true ? 1 : dyn(2)` is not known to be an `int`.
         if case .parameter(let name) = wanted, given == .dyn { return self.bind(name, to: .dyn) }
-        let (wanted, given) = (self.resolved(wanted), self.resolved(given))
+        let wanted = self.resolved(wanted)
+        let given = self.resolved(given)
         if case .parameter(let name) = given { return self.bind(name, to: wanted) }
         if case .parameter(let name) = wanted { return self.bind(name, to: given) }
         switch (wanted, given) {

@@ -45,11 +45,18 @@ extension CELTypeChecker {
         let range = self.bindings.substitute(self.check(comprehension.range))
         let (key, element): (CELType, CELType)
         switch range {
-        case .list(let part): (key, element) = (.int, part)
-        case .map(let mapKey, let value): (key, element) = (mapKey, value)
-        case .dyn, .error, .parameter: (key, element) = (.dyn, .dyn)
+        case .list(let part):
+            key = .int
+            element = part
+        case .map(let mapKey, let value):
+            key = mapKey
+            element = value
+        case .dyn, .error, .parameter:
+            key = .dyn
+            element = .dyn
         default:
-            (key, element) = (.error, .error)
+            key = .error
+            element = .error
             let text = "expression of type '\(range.shown)' cannot be range of a comprehension"
             _ = self.fail("\(text) (must be list, map, or dynamic)", comprehension.range.offset)
         }

@@ -127,7 +127,8 @@ struct CELTypeChecker {
 
     /// Reports the first clause of a literal format that does not fit its value.
     private mutating func checkFormat(_ text: String, values: [(type: CELType, offset: Int)], at offset: Int) {
-        var (place, used) = (offset, 0)
+        var place = offset
+        var used = 0
         let bindings = self.bindings
         do throws(CELEvaluationError) {
             _ = try CELFormatText.expand(text, count: values.count) { verb, _, index throws(CELEvaluationError) in

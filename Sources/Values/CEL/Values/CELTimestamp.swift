@@ -28,9 +28,16 @@ package struct CELTimestamp: Hashable, Sendable, Comparable {
     /// Returns the timestamp `duration` later; nil if that is out of range.
     func advanced(by duration: CELDuration) -> CELTimestamp? {
         let (quotient, remainder) = duration.nanoseconds.quotientAndRemainder(dividingBy: 1_000_000_000)
-        var (seconds, nanoseconds) = (self.seconds + quotient, Int64(self.nanoseconds) + remainder)
-        if nanoseconds < 0 { (seconds, nanoseconds) = (seconds - 1, nanoseconds + 1_000_000_000) }
-        if nanoseconds >= 1_000_000_000 { (seconds, nanoseconds) = (seconds + 1, nanoseconds - 1_000_000_000) }
+        var seconds = self.seconds + quotient
+        var nanoseconds = Int64(self.nanoseconds) + remainder
+        if nanoseconds < 0 {
+            seconds = seconds - 1
+            nanoseconds = nanoseconds + 1_000_000_000
+        }
+        if nanoseconds >= 1_000_000_000 {
+            seconds = seconds + 1
+            nanoseconds = nanoseconds - 1_000_000_000
+        }
         return CELTimestamp(seconds: seconds, nanoseconds: Int32(nanoseconds))
     }
 

@@ -37,7 +37,8 @@ extension String {
     }
 
     @inline(never) private static func order(_ left: String, _ right: String) -> Int {
-        var (left, right) = (left, right)
+        var left = left
+        var right = right
         return left.withUTF8 { left in
             right.withUTF8 { right in
                 guard let one = left.baseAddress, let other = right.baseAddress else { return left.count - right.count }

@@ -85,7 +85,8 @@ package struct JSONParser {
             let key = try self.string()
             self.skipSpace()
             guard self.take(":") else { throw try self.orEnded("after object key") }
-            let (place, known) = (object.place(of: key), self.duplicatePaths.count)
+            let place = object.place(of: key)
+            let known = self.duplicatePaths.count
             if place != nil, known < Self.duplicatesMax { self.duplicatePaths.append([]) }
             object.set(try self.value(), key, at: place)
             for index in known..<self.duplicatePaths.count { self.duplicatePaths[index].append(.key(key)) }
@@ -104,7 +105,8 @@ package struct JSONParser {
         self.skipSpace()
         if self.take("]") { return .array(elements) }
         while true {
-            let (place, known) = (elements.count, self.duplicatePaths.count)
+            let place = elements.count
+            let known = self.duplicatePaths.count
             elements.append(try self.value())
             for index in known..<self.duplicatePaths.count { self.duplicatePaths[index].append(.index(place)) }
             self.skipSpace()
@@ -307,7 +309,10 @@ package struct JSONParser {
 
     /// The deepest nesting of arrays and objects in a well-formed JSON text.
     package static func depth(of json: [UInt8]) -> Int {
-        var (depth, deepest, index, isInString) = (0, 0, 0, false)
+        var depth = 0
+        var deepest = 0
+        var index = 0
+        var isInString = false
         while index < json.count {
             let byte = json[index]
             index += byte == UInt8(ascii: "\\") ? 2 : 1

@@ -13,7 +13,8 @@ extension [UInt8] {
     /// - Parameter utf8: a text without its quotes.
     package mutating func appendJSON(utf8: UnsafeBufferPointer<UInt8>) {
         self.append(UInt8(ascii: "\""))
-        var (clean, index) = (0, utf8.isPlain ? utf8.count : utf8.plainCount(from: 0))
+        var clean = 0
+        var index = utf8.isPlain ? utf8.count : utf8.plainCount(from: 0)
         while index < utf8.count {
             if let escape = Self.escape(at: index, of: utf8) {
                 self.append(contentsOf: UnsafeBufferPointer(rebasing: utf8[clean..<index]))

@@ -82,7 +82,8 @@ final class YAMLParser {
     private static func checkDirectives(in bytes: [UInt8]) throws(YAMLError) {
         // The last bytes of what a directive can follow: LF, CR, U+0085, U+2028, U+2029 and the byte order mark.
         let breaks: [UInt8] = [0x0A, 0x0D, 0x85, 0xA8, 0xA9, 0xBF]
-        var (rest, count) = (bytes[...], 0)
+        var rest = bytes[...]
+        var count = 0
         while let start = rest.firstIndex(of: UInt8(ascii: "%")) {
             rest = bytes[(start + 1)...]
             guard rest.starts(with: "TAG".utf8), start == 0 || breaks.contains(bytes[start - 1]) else { continue }

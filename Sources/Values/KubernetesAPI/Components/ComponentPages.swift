@@ -42,7 +42,8 @@ package struct ComponentPages: Sendable {
     /// Returns a page in the form that the request's `Accept` headers ask for; nil for any other path.
     package func page(at path: String, accept: [String]) -> Page? {
         guard Self.paths.contains(path) else { return nil }
-        let (title, isStatus) = (path.dropFirst(), path == "/statusz")
+        let title = path.dropFirst()
+        let isStatus = path == "/statusz"
         let kind = isStatus ? "Statusz" : "Flagz"
         for range in MediaRange.list(accept.allSatisfy(\.isEmpty) ? ["*/*"] : accept) {
             if range.parameters["g"] == Self.group, range.parameters["as"] == kind,

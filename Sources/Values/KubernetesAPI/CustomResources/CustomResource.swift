@@ -69,7 +69,10 @@ extension CustomResource {
     }
 
     public func encoded() throws(ObjectCodingError) -> Message {
-        var object = Unstructured.Object { ($0.apiVersion, $0.kind) = (Self.groupVersionKind.apiVersion, Self.kind) }
+        var object = Unstructured.Object {
+            $0.apiVersion = Self.groupVersionKind.apiVersion
+            $0.kind = Self.kind
+        }
         let fields = try self.fields()
         if let original = self.metadata.origin.object(readAs: Self.self) {
             object = original

@@ -73,7 +73,8 @@ extension DerivedSchema {
         let required = self.items?.schema?.required ?? []
         guard !keys.isEmpty, keys.allSatisfy({ required.contains($0) }) else { return self }
         var schema = self
-        (schema.xKubernetesListType, schema.xKubernetesListMapKeys) = ("map", keys)
+        schema.xKubernetesListType = "map"
+        schema.xKubernetesListMapKeys = keys
         return schema
     }
 

@@ -57,7 +57,8 @@ extension JSONValue {
 
         struct Gap: Hashable { var predecessor: Int, key: JSONValue? }
         func gaps(in list: [JSONValue], former: (Int) -> Int?) -> [Gap: [Int]] {
-            var (gaps, predecessor) = ([Gap: [Int]](), -1)
+            var gaps = [Gap: [Int]]()
+            var predecessor = -1
             for index in list.indices {
                 if let former = former(index) {
                     predecessor = former
@@ -72,7 +73,8 @@ extension JSONValue {
             guard let best = scores.max(), best > 0, scores.count(where: { $0 == best }) == 1 else { return nil }
             return scores.firstIndex(of: best).map { indices[$0] }
         }
-        let (paired, comparisonsMax) = (Set(result.values), 10_000)
+        let paired = Set(result.values)
+        let comparisonsMax = 10_000
         let formerGaps = gaps(in: known) { paired.contains($0) ? $0 : nil }
         for (gap, new) in gaps(in: changed, former: { result[$0] }) {
             let old = formerGaps[gap] ?? []

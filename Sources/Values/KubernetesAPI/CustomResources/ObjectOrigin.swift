@@ -8,7 +8,10 @@ struct ObjectOrigin: Hashable, Sendable {
         let object: Unstructured.Object
         let type: ObjectIdentifier
 
-        init(object: Unstructured.Object, type: ObjectIdentifier) { (self.object, self.type) = (object, type) }
+        init(object: Unstructured.Object, type: ObjectIdentifier) {
+            self.object = object
+            self.type = type
+        }
     }
 
     private var storage: Storage?

@@ -15,7 +15,9 @@ public struct PrinterColumn: Hashable, Sendable {
     ///   - path: The field's names in JSON, separated by dots: `status.readyReplicas`.
     ///   - isWide: Pass true to show the column only with `-o wide`.
     public init(_ name: String, path: String, isWide: Bool = false) {
-        (self.name, self.source, self.isWide) = (name, .field(path), isWide)
+        self.name = name
+        self.source = .field(path)
+        self.isWide = isWide
     }
 
     /// Creates a column that shows the status of one of `status.conditions`.
@@ -24,7 +26,9 @@ public struct PrinterColumn: Hashable, Sendable {
     ///   - condition: The condition's type: `Ready`.
     ///   - isWide: Pass true to show the column only with `-o wide`.
     public init(_ name: String, condition: String, isWide: Bool = false) {
-        (self.name, self.source, self.isWide) = (name, .condition(condition), isWide)
+        self.name = name
+        self.source = .condition(condition)
+        self.isWide = isWide
     }
 
     func definition(in schema: DerivedSchema) throws(SchemaError) -> APIExtensionsV1.CustomResourceColumnDefinition {
@@ -34,7 +38,8 @@ public struct PrinterColumn: Hashable, Sendable {
             case .condition(let type):
                 ("status.conditions.*.status", ".status.conditions[?(@.type==\"\(type)\")].status")
             }
-        var (schema, type) = (schema, "")
+        var schema = schema
+        var type = ""
         schema.properties["metadata"] = DerivedSchema(fieldsOf: MetaV1.ObjectMeta.schema, within: [])
         try schema.update(at: path) { type = $0.format == "date-time" ? "date" : $0.type }
         return .init(

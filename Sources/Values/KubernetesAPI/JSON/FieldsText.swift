@@ -16,14 +16,16 @@ package enum FieldsText {
         }
         guard depth < Self.depthMax, has("{", at: start) else { return nil }
         if has("}", at: start + 1) { return start + 2 }
-        var (position, last) = (start + 1, start..<start)
+        var position = start + 1
+        var last = start..<start
         while has("\"", at: position), let end = Self.endOfKey(at: position + 1, in: text) {
             let key = position + 1..<end
             guard text[last].lexicographicallyPrecedes(text[key], by: { Self.rank($0) < Self.rank($1) }),
                 has(":", at: end + 1), let next = Self.endOfObject(at: end + 2, in: text, depth: depth + 1)
             else { return nil }
             guard has(",", at: next) else { return has("}", at: next) ? next + 1 : nil }
-            (position, last) = (next + 1, key)
+            position = next + 1
+            last = key
         }
         return nil
     }

@@ -83,7 +83,8 @@ final class JSONLayout: Sendable {
         }
         while shapes.count < schemas.count {
             let schema = schemas[shapes.count]
-            let (firstField, firstNumber) = (fields.count, places.count)
+            let firstField = fields.count
+            let firstNumber = places.count
             places += Array(repeating: -1, count: (schema.fields.last?.number ?? 0) + 1)
             for field in schema.fieldsInJSONOrder where field.json != nil || field.isInline {
                 places[firstNumber + field.number] = Int16(fields.count - firstField)

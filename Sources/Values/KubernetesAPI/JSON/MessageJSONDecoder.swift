@@ -267,7 +267,8 @@ package struct MessageJSONDecoder {
         guard !text.isEmpty else { return }
         func unparsable(_ part: String, as element: String) -> JSONError {
             let layout = form == .time ? "2006-01-02T15:04:05Z07:00" : "2006-01-02T15:04:05.000000Z07:00"
-            let (whole, part) = (JSONValue.string(text).text, JSONValue.string(part).text)
+            let whole = JSONValue.string(text).text
+            let part = JSONValue.string(part).text
             return JSONError(
                 code: .type,
                 message: "parsing time \(whole) as \"\(layout)\": cannot parse \(part) as \"\(element)\""

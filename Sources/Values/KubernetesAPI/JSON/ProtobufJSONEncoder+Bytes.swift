@@ -97,7 +97,8 @@ extension ProtobufJSONEncoder {
     }
 
     private func isBefore(_ left: Entry, _ right: Entry) -> Bool {
-        let (left, right) = (left.key, right.key)
+        let left = left.key
+        let right = right.key
         return self.input[left.start..<left.end].lexicographicallyPrecedes(self.input[right.start..<right.end])
     }
 

@@ -128,7 +128,8 @@ package struct ProtobufJSONEncoder: ~Copyable {
     ) throws(Unreadable) {
         guard depth <= MessageLimits.depthMax else { throw Unreadable() }
         let shape = self.layout.shapes[place]
-        let (base, mark) = (self.firsts.count, self.spans.count)
+        let base = self.firsts.count
+        let mark = self.spans.count
         self.firsts.append(-1, count: shape.fields.count)
         self.lasts.append(-1, count: shape.fields.count)
         var link = chain
@@ -197,7 +198,8 @@ package struct ProtobufJSONEncoder: ~Copyable {
         let isValue = if case .singular = field.label { !field.isPointer } else { false }
         let isSet = found >= 0 && (!isValue || !self.isZero(field.kind, found))
         if !isSet, field.isLeftOut { return }
-        let (start, wasFirst) = (self.output.count, isFirst)
+        let start = self.output.count
+        let wasFirst = isFirst
         if !isFirst { self.raw(",") }
         isFirst = false
         let end = self.output.count + field.name.count

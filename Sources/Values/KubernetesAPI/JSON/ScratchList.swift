@@ -56,7 +56,8 @@ struct ScratchList<Element: BitwiseCopyable>: ~Copyable {
         let larger = UnsafeMutablePointer<Element>.allocate(capacity: capacity)
         larger.initialize(from: self.storage, count: self.count)
         self.storage.deallocate()
-        (self.storage, self.capacity) = (larger, capacity)
+        self.storage = larger
+        self.capacity = capacity
     }
 }
 

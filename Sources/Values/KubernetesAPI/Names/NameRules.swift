@@ -71,7 +71,8 @@
     }
 
     static func isDNSSubdomain(_ value: some StringProtocol) -> Bool {
-        let (dot, hyphen) = (UInt8(ascii: "."), UInt8(ascii: "-"))
+        let dot = UInt8(ascii: ".")
+        let hyphen = UInt8(ascii: "-")
         var last = dot
         for byte in value.utf8 {
             let isJoint = byte == dot ? Self.isLowerAlphanumeric(last) : byte == hyphen && last != dot

@@ -14,7 +14,10 @@ extension ResourceV1beta2.DeviceTaintRule {
     package var deviceTaint: ResourceV1.DeviceTaint {
         let taint = self.spec.taint
         return ResourceV1.DeviceTaint {
-            ($0.key, $0.value, $0.effect, $0.timeAdded) = (taint.key, taint.value, taint.effect, taint.timeAdded)
+            $0.key = taint.key
+            $0.value = taint.value
+            $0.effect = taint.effect
+            $0.timeAdded = taint.timeAdded
         }
     }
 

@@ -16,7 +16,8 @@ package struct VolumeMatch: Sendable {
         }
         if let reserved { return reserved }
         return volumes.filter(self.suffices).min { left, right in
-            let (small, large) = (Self.capacity(left), Self.capacity(right))
+            let small = Self.capacity(left)
+            let large = Self.capacity(right)
             return small != large ? small < large : left.metadata.name < right.metadata.name
         }
     }

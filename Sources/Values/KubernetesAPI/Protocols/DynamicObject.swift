@@ -4,7 +4,11 @@ public struct DynamicObject: APIObject, Hashable {
 
     /// Creates an object that has only a kind and metadata.
     public init(apiVersion: String, kind: String, metadata: MetaV1.ObjectMeta = MetaV1.ObjectMeta()) {
-        self.object = Unstructured.Object { ($0.apiVersion, $0.kind, $0.metadata) = (apiVersion, kind, metadata) }
+        self.object = Unstructured.Object {
+            $0.apiVersion = apiVersion
+            $0.kind = kind
+            $0.metadata = metadata
+        }
     }
 
     /// Creates an object from a manifest.

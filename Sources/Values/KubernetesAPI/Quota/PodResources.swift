@@ -51,7 +51,8 @@ package enum PodResources {
         if let desired = spec.resources, let actual = status.resources {
             var held = Self.held(desired, actual: actual, allocated: status.allocatedResources, of: pod)
             // The status also has the totals of resources that only the containers name.
-            let (requests, limits) = (desired.requests, desired.limits)
+            let requests = desired.requests
+            let limits = desired.limits
             held.requests = held.requests.filter { requests[$0.key] != nil }
             held.limits = held.limits.filter { limits[$0.key] != nil }
             spec.resources = held
@@ -70,7 +71,8 @@ package enum PodResources {
         return containers.indices.compactMap { index in
             var container = containers[index]
             guard let status = byName[container.name], let actual = status.resources else { return nil }
-            let (desired, allocated) = (container.resources, status.allocatedResources)
+            let desired = container.resources
+            let allocated = status.allocatedResources
             guard actual != desired || allocated != desired.requests else { return nil }
             container.resources = Self.held(desired, actual: actual, allocated: allocated, of: pod)
             return (index, container)

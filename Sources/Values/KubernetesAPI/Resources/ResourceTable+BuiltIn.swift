@@ -248,13 +248,16 @@ extension ResourceTable {
 
     private func addResource() {
         for (version, priority) in [("v1", Int32(21)), ("v1beta2", 15), ("v1beta1", 9)] {
-            let (group, isStable) = ("resource.k8s.io", version == "v1")
+            let group = "resource.k8s.io"
+            let isStable = version == "v1"
             func served(_ stored: MessageSchema) -> MessageSchema {
                 let kind = GroupVersionKind(group: group, version: version, kind: stored.shortName)
                 return ResourceRegistry.schema(of: kind) ?? stored
             }
-            let (classes, slices) = (ResourceV1.DeviceClass.schema, ResourceV1.ResourceSlice.schema)
-            let (claims, templates) = (ResourceV1.ResourceClaim.schema, ResourceV1.ResourceClaimTemplate.schema)
+            let classes = ResourceV1.DeviceClass.schema
+            let slices = ResourceV1.ResourceSlice.schema
+            let claims = ResourceV1.ResourceClaim.schema
+            let templates = ResourceV1.ResourceClaimTemplate.schema
             self.group(group, version: version, priority: 16200, versionPriority: priority, isPreferred: isStable)
             self.clusterScoped("deviceclasses", served(classes)).optional(!isStable)
                 .stored(hash: "Yk2PTc1Ybxk=", as: classes).generation(bumpedBy: "spec")

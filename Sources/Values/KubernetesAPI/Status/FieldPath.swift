@@ -50,7 +50,8 @@ package struct FieldPath: Hashable, Sendable, ExpressibleByStringLiteral {
 
     private func extended(to steps: Steps) -> FieldPath {
         var path = FieldPath()
-        (path.steps, path.stepCount) = (steps, self.stepCount + 1)
+        path.steps = steps
+        path.stepCount = self.stepCount + 1
         return path.stepCount < Self.stepsMax ? path : FieldPath(path.text)
     }
 

@@ -21,8 +21,10 @@ enum Redaction {
     }
 
     private static func line(_ bytes: [UInt8]) -> String {
-        var (output, rest) = ([UInt8](), bytes[...])
-        var (hidesNext, followsName) = (false, false)
+        var output = [UInt8]()
+        var rest = bytes[...]
+        var hidesNext = false
+        var followsName = false
         while let first = rest.first {
             let isQuoted = hidesNext && output.last == UInt8(ascii: "\"") && !" :,".utf8.contains(first)
             let word = rest.prefix { isQuoted ? $0 != UInt8(ascii: "\"") : !Self.endsWord($0) }

@@ -48,7 +48,8 @@ package struct SupportBundle: Sendable {
             let tar = try TarWriter(file)
             for entry in entries {
                 let bytes = Array((Redaction.text(entry.text) + "\n").utf8)
-                let (place, size) = ("\(name)/\(entry.name)", Int64(bytes.count))
+                let place = "\(name)/\(entry.name)"
+                let size = Int64(bytes.count)
                 try tar.begin(ArchiveEntry(path: place, kind: .file, mode: 0o600, size: size, modified: (Int(now), 0)))
                 try bytes.withUnsafeBytes(tar.write)
             }

@@ -30,7 +30,8 @@ package struct ClusterCheck: Sendable {
 
     /// Prints the results. Throws an `ExitCode` if a trial has failed, or after a signal, once its pods are deleted.
     package func run(output: DiagnosticOutput) async throws {
-        let (options, console) = (self.node.options, Console())
+        let options = self.node.options
+        let console = Console()
         let isRunning = Self.isRunning(options)
         if output == .text {
             console.line(isRunning ? "Checking the cluster" : "No cluster runs here: checking the machine for a start")

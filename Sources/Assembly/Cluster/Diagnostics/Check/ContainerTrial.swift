@@ -78,7 +78,8 @@ struct ContainerTrial: Sendable {
 
     private static func layer() throws -> [UInt8] {
         var layer: [UInt8] = []
-        let (tar, program) = (try TarWriter { layer += $0 }, Self.program)
+        let tar = try TarWriter { layer += $0 }
+        let program = Self.program
         try tar.begin(ArchiveEntry(path: "exit", kind: .file, mode: 0o755, size: Int64(program.count)))
         try program.withUnsafeBytes(tar.write)
         try tar.finish()
@@ -90,7 +91,9 @@ struct ContainerTrial: Sendable {
         func field(_ value: Int, bytes: Int) -> [UInt8] {
             (0..<bytes).map { UInt8(truncatingIfNeeded: value >> (8 * $0)) }
         }
-        let (headerBytes, segmentBytes, address) = (64, 56, 0x40_0000)
+        let headerBytes = 64
+        let segmentBytes = 56
+        let address = 0x40_0000
         let size = headerBytes + segmentBytes + Self.code.count
         let header: [[UInt8]] = [
             [0x7f], Array("ELF".utf8), [2, 1, 1], [UInt8](repeating: 0, count: 9),  // 64 bits, little-endian

@@ -32,20 +32,23 @@ struct NetworkProbe: Sendable {
     /// The time after which the question is asked again.
     private var attemptMilliseconds = 700
 
-    init(_ kind: Kind, _ address: IPAddress) { (self.kind, self.address) = (kind, address) }
+    init(_ kind: Kind, _ address: IPAddress) {
+        self.kind = kind
+        self.address = address
+    }
 
     /// The same probe for a peer that may be slow.
-    var patient: NetworkProbe {
+    var prolonged: NetworkProbe {
         var probe = self
         probe.attemptMilliseconds = 4000
         return probe
     }
 
-    /// Asks until there is an answer, or until `patience` is over. Returns the last failure, or nil for an answer.
+    /// Asks until there is an answer, or until `timeout` is over. Returns the last failure, or nil for an answer.
     /// - Parameter pod: the pod to ask from; nil for the host.
-    func failure(from pod: PodNamespace?, patience: Duration) async -> String? {
+    func failure(from pod: PodNamespace?, timeout: Duration) async -> String? {
         let clock = SystemWallClock()
-        let deadline = clock.steady() + patience
+        let deadline = clock.steady() + timeout
         while true {
             do {
                 try await Self.onThread(in: pod) { try self.ask() }

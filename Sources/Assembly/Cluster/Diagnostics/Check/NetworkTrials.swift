@@ -15,17 +15,17 @@ struct NetworkTrials: Sendable {
 
     /// The port at which a pod listens: the sample's, or the one that the check has made.
     static let port = SampleImage.port
-    private static let shortPatience = Duration.seconds(2)
+    private static let shortTimeout = Duration.seconds(2)
 
     let pod: PodNamespace
     let causes: NetworkCauses
     /// The time that routes, rules and records have to come into effect.
-    var patience = Duration.seconds(6)
+    var timeout = Duration.seconds(6)
 
     private var options: ClusterOptions { self.causes.options }
 
-    private func failure(_ kind: NetworkProbe.Kind, _ address: IPAddress, patience: Duration? = nil) async -> String? {
-        await NetworkProbe(kind, address).failure(from: self.pod, patience: patience ?? self.patience)
+    private func failure(_ kind: NetworkProbe.Kind, _ address: IPAddress, timeout: Duration? = nil) async -> String? {
+        await NetworkProbe(kind, address).failure(from: self.pod, timeout: timeout ?? self.timeout)
     }
 
     /// Connects to a pod of the same node that listens at `port`, and to a Service.
@@ -65,10 +65,10 @@ struct NetworkTrials: Sendable {
 
     private func finding(of remote: Remote, at address: IPAddress, failure: String) async -> Finding {
         let probe = remote.nodeAddress.map { NetworkProbe(.echo(), $0) }
-        var nodeAnswers = await probe?.failure(from: nil, patience: .zero) == nil
+        var nodeAnswers = await probe?.failure(from: nil, timeout: .zero) == nil
         if !nodeAnswers, let node = remote.nodeAddress {
             let kubelet = NetworkProbe(.knock(port: self.options.kubeletPort), node)
-            nodeAnswers = await kubelet.failure(from: nil, patience: .zero) == nil
+            nodeAnswers = await kubelet.failure(from: nil, timeout: .zero) == nil
         }
         let routes = (try? KernelRoutes.destinations(address.family, link: self.options.tunnelName)) ?? []
         let isTunnelled = routes.contains { $0.contains(address) }
@@ -87,7 +87,7 @@ struct NetworkTrials: Sendable {
         else { return Trial("DNS", skipped: "Martlet's DNS server is off") }
         let name = "kubernetes.default.svc.\(self.options.domain)"
         guard let failure = await self.failure(.lookup(name), service) else { return Trial("DNS", name, finding: nil) }
-        let direct = await self.failure(.knock(port: self.options.addOns.dns.port), server, patience: .zero)
+        let direct = await self.failure(.knock(port: self.options.addOns.dns.port), server, timeout: .zero)
         return Trial("DNS", finding: self.causes.dns(name, failure: failure, serverAnswers: direct == nil))
     }
 
@@ -100,7 +100,7 @@ struct NetworkTrials: Sendable {
             return Trial("egress", skipped: "no gateway or name server answers the node itself")
         }
         let findings = await probes.mapAtOnce { probe in
-            await probe.failure(from: self.pod, patience: Self.shortPatience).map {
+            await probe.failure(from: self.pod, timeout: Self.shortTimeout).map {
                 self.causes.egress(probe.address, failure: $0)
             }
         }
@@ -128,11 +128,11 @@ struct NetworkTrials: Sendable {
         to place: (name: String, address: IPAddress),
         causes: NetworkCauses
     ) async -> (isTried: Bool, finding: Finding?) {
-        @Sendable func passes(_ kind: NetworkProbe.Kind, patience: Duration = .zero) async -> Bool {
-            await NetworkProbe(kind, place.address).failure(from: pod, patience: patience) == nil
+        @Sendable func passes(_ kind: NetworkProbe.Kind, timeout: Duration = .zero) async -> Bool {
+            await NetworkProbe(kind, place.address).failure(from: pod, timeout: timeout) == nil
         }
         guard await passes(.echo()) else { return (false, nil) }
-        if await passes(.echo(sizeBytes: min(mtu, 65_000)), patience: Self.shortPatience) { return (true, nil) }
+        if await passes(.echo(sizeBytes: min(mtu, 65_000)), timeout: Self.shortTimeout) { return (true, nil) }
         let sizes = [8900, 1500, 1450, 1400, 1350, 1300, 1280, 1230, 1200].filter { $0 < mtu }
         let results = await sizes.mapAtOnce { await passes(.echo(sizeBytes: $0)) }
         return (true, causes.mtu(mtu, to: place.name, largest: zip(sizes, results).first { $1 }?.0))

@@ -6,7 +6,7 @@ internal import Linux
 /// The machines beyond this one that answer the host: its default gateways and its name servers. Pods are expected to
 /// reach these and nothing else, so that a machine without the internet passes, and no third party is contacted.
 struct Surroundings: Sendable {
-    private static let patience = Duration.milliseconds(1200)
+    private static let timeout = Duration.milliseconds(1200)
 
     /// The probes that the host got answers to.
     private(set) var answered: [NetworkProbe] = []
@@ -31,7 +31,7 @@ struct Surroundings: Sendable {
             [servers.map { NetworkProbe(.query("."), $0) }]
             + [gateways.flatMap { [NetworkProbe(.echo(), $0), NetworkProbe(.knock(port: 53), $0)] }]
         let failures = await groups.mapAtOnce { probes in
-            await probes.mapAtOnce { await $0.failure(from: nil, patience: Self.patience) }
+            await probes.mapAtOnce { await $0.failure(from: nil, timeout: Self.timeout) }
         }
         let answers = zip(groups, failures).map { zip($0, $1).filter { $1 == nil }.map(\.0) }
         let own = (try? HostLinks().addresses) ?? []
@@ -43,7 +43,7 @@ struct Surroundings: Sendable {
             self.nameServers = Trial("name server", skipped: "\(servers[0]) is silent, but no gateway answers either")
         } else {
             // A server that has to ask the root servers first may need longer.
-            let again = await groups[0].mapAtOnce { await $0.patient.failure(from: nil, patience: .zero) }
+            let again = await groups[0].mapAtOnce { await $0.prolonged.failure(from: nil, timeout: .zero) }
             let finding = causes.nameServers(servers, in: path, failure: failure ?? "")
             self.nameServers = Trial("name server", "slow", finding: again.contains { $0 == nil } ? nil : finding)
         }

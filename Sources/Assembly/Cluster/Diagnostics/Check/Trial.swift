@@ -10,7 +10,9 @@ struct Trial: Codable, Sendable {
     var findings: [Finding] = []
 
     init(_ name: String, _ detail: String = "", findings: [Finding]) {
-        (self.name, self.detail, self.findings) = (name, detail, findings)
+        self.name = name
+        self.detail = detail
+        self.findings = findings
         self.outcome = findings.isEmpty ? .passed : .failed
     }
 
@@ -18,7 +20,11 @@ struct Trial: Codable, Sendable {
         self.init(name, detail, findings: finding.map { [$0] } ?? [])
     }
 
-    init(_ name: String, skipped reason: String) { (self.name, self.outcome, self.detail) = (name, .skipped, reason) }
+    init(_ name: String, skipped reason: String) {
+        self.name = name
+        self.outcome = .skipped
+        self.detail = reason
+    }
 
     var lines: [String] {
         guard self.outcome != .failed else { return self.findings.flatMap(\.lines) }

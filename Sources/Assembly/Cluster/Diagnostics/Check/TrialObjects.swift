@@ -22,15 +22,22 @@ enum TrialObjects {
     /// Returns a pod that meets the restricted Pod Security Standard, and runs on a node whatever its taints.
     static func pod(_ name: String, in namespace: String, on node: String) -> CoreV1.Pod {
         var container = CoreV1.Container()
-        (container.name, container.image, container.imagePullPolicy) = ("none", "martlet.local/check:none", .never)
+        container.name = "none"
+        container.image = "martlet.local/check:none"
+        container.imagePullPolicy = .never
         container.securityContext = CoreV1.SecurityContext {
-            ($0.allowPrivilegeEscalation, $0.runAsNonRoot, $0.runAsUser) = (false, true, 65_534)
+            $0.allowPrivilegeEscalation = false
+            $0.runAsNonRoot = true
+            $0.runAsUser = 65_534
             $0.capabilities = CoreV1.Capabilities { $0.drop = ["ALL"] }
             $0.seccompProfile = CoreV1.SeccompProfile { $0.type = .runtimeDefault }
         }
         var pod = CoreV1.Pod()
-        (pod.metadata.namespace, pod.metadata.name, pod.metadata.labels) = (namespace, name, [Self.mark: name])
-        (pod.spec.nodeName, pod.spec.containers) = (node, [container])
+        pod.metadata.namespace = namespace
+        pod.metadata.name = name
+        pod.metadata.labels = [Self.mark: name]
+        pod.spec.nodeName = node
+        pod.spec.containers = [container]
         pod.spec.tolerations = [CoreV1.Toleration { $0.operator = .exists }]
         pod.spec.automountServiceAccountToken = false
         pod.spec.activeDeadlineSeconds = Self.lifeSeconds
@@ -41,7 +48,8 @@ enum TrialObjects {
     /// Returns a Service for the pod of this name, which never becomes ready.
     static func service(of pod: String, in namespace: String) -> CoreV1.Service {
         CoreV1.Service {
-            ($0.metadata.namespace, $0.metadata.name) = (namespace, pod)
+            $0.metadata.namespace = namespace
+            $0.metadata.name = pod
             $0.spec.selector = [Self.mark: pod]
             $0.spec.publishNotReadyAddresses = true
             $0.spec.ports = [CoreV1.ServicePort { $0.port = Int32(NetworkTrials.port) }]
@@ -53,7 +61,8 @@ enum TrialObjects {
         claim: CoreV1.PersistentVolumeClaim, pod: CoreV1.Pod
     ) {
         var claim = CoreV1.PersistentVolumeClaim()
-        (claim.metadata.namespace, claim.metadata.name) = (namespace, Self.volumeName)
+        claim.metadata.namespace = namespace
+        claim.metadata.name = Self.volumeName
         // The scheduler would set this, but it does not see a pod that names its node.
         claim.metadata.annotations = ["volume.kubernetes.io/selected-node": node]
         claim.spec.storageClassName = className
@@ -66,7 +75,12 @@ enum TrialObjects {
         }
         var pod = Self.pod(Self.volumeName, in: namespace, on: node)
         pod.spec.volumes = [volume]
-        pod.spec.containers[0].volumeMounts = [CoreV1.VolumeMount { ($0.name, $0.mountPath) = (volume.name, "/data") }]
+        pod.spec.containers[0].volumeMounts = [
+            CoreV1.VolumeMount {
+                $0.name = volume.name
+                $0.mountPath = "/data"
+            }
+        ]
         return (claim, pod)
     }
 }

@@ -24,7 +24,9 @@ struct TrialPods: Sendable {
     private var options: ClusterOptions { self.node.options }
 
     init(node: NodeQuestions, causes: NetworkCauses, leavingOut excluded: [String] = []) {
-        (self.node, self.causes, self.excluded) = (node, causes, excluded)
+        self.node = node
+        self.causes = causes
+        self.excluded = excluded
     }
 
     /// - Parameter surroundings: the host's answers, which are awaited only when they are needed.
@@ -100,7 +102,10 @@ struct TrialPods: Sendable {
         do {
             // Pods are refused until this exists.
             try await client.create(
-                CoreV1.ServiceAccount { ($0.metadata.namespace, $0.metadata.name) = (self.name, "default") }
+                CoreV1.ServiceAccount {
+                    $0.metadata.namespace = self.name
+                    $0.metadata.name = "default"
+                }
             )
         } catch let error as StatusError where error.isAlreadyExists {}
         let service = try await client.create(TrialObjects.service(of: "server", in: self.name))
@@ -194,7 +199,8 @@ struct TrialPods: Sendable {
             try await client.create(objects.pod)
             let uid = try await self.started(TrialObjects.volumeName, client).metadata.uid
             let mounts = "\(self.options.kubeletDirectory)/pods/\(uid)/volumes/kubernetes.io~csi"
-            let (path, bytes) = ("\(mounts)/\(try Files.names(in: mounts).first ?? "")/mount/check", Array(uid.utf8))
+            let path = "\(mounts)/\(try Files.names(in: mounts).first ?? "")/mount/check"
+            let bytes = Array(uid.utf8)
             try await NetworkProbe.onThread(in: nil) {
                 try Files.replace(path, with: bytes)
                 guard try Files.read(path) == bytes else { throw BootstrapError(.file, "\(path) has lost its content") }

@@ -139,7 +139,8 @@ extension HostFacts {
                 let usage = try? LinuxSystemCalls().usage(ofFileSystemAt: path)
             else { continue }
             var disk = Disk(path: path, freeBytes: usage.availableBytes, capacityBytes: usage.capacityBytes)
-            (disk.lacksInodes, disk.isReadOnly) = (usage.inodes > 0 && usage.inodesFree < 64, isReadOnly)
+            disk.lacksInodes = usage.inodes > 0 && usage.inodesFree < 64
+            disk.isReadOnly = isReadOnly
             self.disks.append(disk)
         }
         self.trackedConnections = Self.sysctl("net.netfilter.nf_conntrack_count") ?? 0
@@ -153,7 +154,8 @@ extension HostFacts {
         let proxies = options.proxySettings
         self.httpProxy = ["HTTPS_PROXY", "HTTP_PROXY"].compactMap { try? proxies.proxy(in: $0) }.first.map { "\($0)" }
         let firewall = try? HostFirewall.examine(options)
-        (self.firewalls, self.managesFirewalls) = (firewall?.names ?? [], firewall?.isManaged ?? true)
+        self.firewalls = firewall?.names ?? []
+        self.managesFirewalls = firewall?.isManaged ?? true
         guard isRunning else { return }
         self.firewallGaps = firewall?.gaps ?? []
         self.pathConflicts = options.hostPaths?.conflicts ?? []

@@ -5,9 +5,9 @@ internal import Linux
 /// Tells from /proc whether a process waits for a disk that does not answer. The process cannot say so itself.
 enum HungDisk {
     /// The time for which a single call may keep a thread waiting.
-    static let patience = Duration.seconds(3)
+    static let timeout = Duration.seconds(3)
 
-    /// True if setting the directory's access time has not returned within `patience`.
+    /// True if setting the directory's access time has not returned within `timeout`.
     ///
     /// Another process does that, since a process that waits for a disk cannot end. It stays until the disk is back.
     static func holdsUpWrite(to directory: String) async -> Bool {
@@ -19,7 +19,7 @@ enum HungDisk {
         return Self.statusIfWaiting("/proc/\(pid)") != nil
     }
 
-    /// True if a thread of the API server's process is in one uninterruptible wait for all of `patience`. The others
+    /// True if a thread of the API server's process is in one uninterruptible wait for all of `timeout`. The others
     /// may go on serving reads meanwhile.
     /// - Parameter pidFile: the node's lock. A process that waits cannot be killed, and so outlives its supervisor.
     static func holdsUpStore(holding pidFile: String) async -> Bool {
@@ -31,10 +31,10 @@ enum HungDisk {
         }
     }
 
-    /// True if a condition holds for all of `patience`.
+    /// True if a condition holds for all of `timeout`.
     private static func lasts(checkingEvery interval: Duration, _ condition: () -> Bool) async -> Bool {
         let clock = SystemWallClock()
-        let deadline = clock.steady() + Self.patience
+        let deadline = clock.steady() + Self.timeout
         while condition() {
             guard clock.steady() < deadline else { return true }
             guard (try? await clock.sleep(for: interval)) != nil else { break }

@@ -23,7 +23,7 @@ extension NodeStatus {
 
     private var diskFindings: [Finding] {
         guard let path = self.hungDirectory else { return [] }
-        let cause = "its disk has not answered for \(HungDisk.patience.components.seconds) s; `dmesg` may say why"
+        let cause = "its disk has not answered for \(HungDisk.timeout.components.seconds) s; `dmesg` may say why"
         let step = RemedyStep(action: .restoreDisk, path: path)
         return [Finding(.diskHung, "nothing can be written in \(path)", cause: cause, steps: [step])]
     }

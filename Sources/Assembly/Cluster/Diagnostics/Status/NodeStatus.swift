@@ -81,7 +81,8 @@ struct NodeStatus: Codable, Sendable {
         init(_ extent: JSONValue) {
             self.begin = extent["oldest"]?["time"]?.string.flatMap(TimeText.decode(_:))?.seconds ?? 0
             self.retentionSeconds = extent["retentionSeconds"]?.integer ?? 0
-            (self.bytes, self.maxBytes) = (extent["bytes"]?.integer ?? 0, extent["maxBytes"]?.integer ?? 0)
+            self.bytes = extent["bytes"]?.integer ?? 0
+            self.maxBytes = extent["maxBytes"]?.integer ?? 0
         }
     }
 

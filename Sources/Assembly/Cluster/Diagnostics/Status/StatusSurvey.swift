@@ -111,7 +111,8 @@ package struct StatusSurvey: Sendable {
         if status.stuckPods != nil { status.stuckPods = all.flatMap { $0.stuckPods ?? [] } }
         status.lastCrash = all.compactMap(\.lastCrash).max { $0.time < $1.time }
         let host = await HostFacts.settled(self.options, isRunning: !all.isEmpty)
-        (status.host.firewalls, status.host.httpProxy) = (host.firewalls, host.httpProxy)
+        status.host.firewalls = host.firewalls
+        status.host.httpProxy = host.httpProxy
         let record = PublicationRecord.read(self.node.layout)
         status.publishedPorts = record?.entries
         let start = [RemedyStep.martlet("up", in: self.options.dataDirectory)]
@@ -202,7 +203,9 @@ package struct StatusSurvey: Sendable {
 
     private func apiFailure() async -> String? {
         do {
-            let (configuration, options, logger) = (try self.node.clientConfiguration(), self.options, self.node.logger)
+            let configuration = try self.node.clientConfiguration()
+            let options = self.options
+            let logger = self.node.logger
             return try await withTimeLimit {
                 try await RunningCluster(options: options, process: 0, logger: logger).apiFailure(configuration)
             }
@@ -275,7 +278,8 @@ package struct StatusSurvey: Sendable {
             let states = containers[sandbox.id, default: []].map {
                 ($0.metadata.name, $0.state == .containerRunning ? "running" : "not running")
             }
-            let (namespace, name) = (sandbox.metadata.namespace, sandbox.metadata.name)
+            let namespace = sandbox.metadata.namespace
+            let name = sandbox.metadata.name
             return .init(namespace: namespace, name: name, containers: Dictionary(states) { $0 == "running" ? $0 : $1 })
         }.sorted { "\($0.namespace)/\($0.name)" < "\($1.namespace)/\($1.name)" }
     }

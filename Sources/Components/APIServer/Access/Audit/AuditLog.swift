@@ -83,7 +83,8 @@ final class AuditLog: Sendable {
                 count += 1
                 guard batch.count >= Self.batchBytesMax || index == lines.count - 1 else { continue }
                 self.write(batch, lines: count)
-                (batch, count) = ([], 0)
+                batch = []
+                count = 0
             }
         }
     }

@@ -13,7 +13,8 @@ package struct AuditLogName: Sendable {
         let name = path.split(separator: "/").last ?? path[...]
         let dot = name.dropFirst().lastIndex(of: ".") ?? path.endIndex
         self.directory = String(path[..<name.startIndex])
-        (self.prefix, self.suffix) = (path[..<dot] + "-", String(path[dot...]))
+        self.prefix = path[..<dot] + "-"
+        self.suffix = String(path[dot...])
     }
 
     /// Returns the path of the file that is rotated at a time.

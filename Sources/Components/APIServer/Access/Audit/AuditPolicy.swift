@@ -97,7 +97,8 @@ extension AuditPolicy.Rule {
     }
 
     fileprivate func matches(_ request: ServerRequest) -> Bool {
-        let (user, info) = (request.user, request.info)
+        let user = request.user
+        let info = request.info
         guard self.users.isEmpty || self.users.contains(user.name) else { return false }
         guard self.userGroups.isEmpty || self.userGroups.contains(where: user.groups.contains) else { return false }
         guard self.verbs.isEmpty || self.verbs.contains(info.verb) else { return false }

@@ -27,7 +27,10 @@ final class AuditRecord: Sendable {
     /// Records the user that the request impersonates.
     /// - Parameter constraint: the verb that allowed it, unless that is the unconstrained `impersonate`.
     func impersonates(_ user: User, constraint: String?) {
-        self.state.withLock { ($0.impersonated, $0.constraint) = (user, constraint) }
+        self.state.withLock {
+            $0.impersonated = user
+            $0.constraint = constraint
+        }
     }
 
     /// Records the request body if the audit level includes it.

@@ -80,7 +80,8 @@ package struct AuthenticationConfiguration: Sendable {
 
     private static func readRules(_ entry: ConfigurationField, _ issuer: inout OpenIDIssuer) throws {
         for rule in entry.list("claimValidationRules") {
-            let (claim, expression) = (rule.optional("claim"), rule.optional("expression"))
+            let claim = rule.optional("claim")
+            let expression = rule.optional("expression")
             switch (claim, expression) {
             case (let claim?, nil): issuer.requiredClaims[claim] = rule.optional("requiredValue") ?? ""
             case (nil, let expression?):
@@ -131,7 +132,8 @@ package struct AuthenticationConfiguration: Sendable {
     }
 
     private static func mapping(_ field: ConfigurationField, isPrefixed: Bool) throws -> Mapping {
-        let (claim, expression) = (field.optional("claim"), field.optional("expression"))
+        let claim = field.optional("claim")
+        let expression = field.optional("expression")
         let prefix = field.value["prefix"]?.string
         if claim != nil, expression != nil {
             throw field.error("Invalid value: claim and expression can't both be set")

@@ -9,7 +9,8 @@ struct BootstrapTokens: TokenVerifier {
 
     func verify(_ token: String, audiences: [String]) async throws -> Authentication? {
         guard let token = BootstrapToken(token) else { return nil }
-        let (namespace, name) = (BootstrapToken.namespace, BootstrapToken.secretName(id: token.id))
+        let namespace = BootstrapToken.namespace
+        let name = BootstrapToken.secretName(id: token.id)
         guard let secret = try await self.stored.find(CoreV1.Secret.self, namespace: namespace, name: name),
             secret.type == .bootstrapToken, secret.metadata.deletionTimestamp == nil,
             let record = BootstrapToken.Record(secretName: name, data: secret.data),

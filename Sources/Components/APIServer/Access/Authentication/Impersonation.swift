@@ -90,7 +90,8 @@ extension Impersonation {
         private let durations: Metric<Histogram>
 
         init(_ name: String, about subject: String, in metrics: MetricRegistry) {
-            let (name, labels) = ("apiserver_impersonation_\(name)", ["decision", "mode"])
+            let name = "apiserver_impersonation_\(name)"
+            let labels = ["decision", "mode"]
             self.counts = metrics.counter("\(name)_total", help: "Number of \(subject).", labels: labels)
             self.durations = metrics.histogram(
                 "\(name)_duration_seconds",

@@ -39,8 +39,11 @@ enum ImpersonationMode: String, Sendable {
         func ask(_ resource: String, name: String, in namespace: String = "", key: String = "", fault: String? = nil) {
             var question = AuthorizationRequest(user: action.user, verb: self.verb)
             question.group = self != .legacy || ["uids", "userextras"].contains(resource) ? Self.group : ""
-            (question.version, question.resource, question.subresource) = ("v1", resource, key)
-            (question.namespace, question.name) = (namespace, name)
+            question.version = "v1"
+            question.resource = resource
+            question.subresource = key
+            question.namespace = namespace
+            question.name = name
             questions.append(fault.map { .failure(question.forbidden("impersonating \($0)")) } ?? .success(question))
         }
         if self != .legacy {

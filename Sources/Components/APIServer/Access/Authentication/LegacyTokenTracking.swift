@@ -18,7 +18,8 @@ enum LegacyTokenTracking {
 
     /// Labels a Secret with the date of its last use, at most once a day. A failed write does not fail the request.
     static func noteUse(of secret: CoreV1.Secret, in stored: StoredObjects) async {
-        let (metadata, now) = (secret.metadata, stored.clock.now())
+        let metadata = secret.metadata
+        let now = stored.clock.now()
         // Another server's clock may be past midnight already.
         let recent = [Self.date(now), Self.date(now + .seconds(86_400))]
         guard !recent.contains(metadata.labels[Self.lastUsedLabel] ?? "") else { return }

@@ -24,9 +24,11 @@ struct OpenIDProviders: TokenVerifier {
     /// Adds when each provider's keys were last fetched, and their digest.
     /// - Parameter server: the digest of this server's identity.
     func writeMetrics(server: String, to writer: inout MetricsWriter) {
-        var (times, sets): ([(labels: String, Int)], [(labels: String, Int)]) = ([], [])
+        var times: [(labels: String, Int)] = []
+        var sets: [(labels: String, Int)] = []
         for provider in self.providers.value {
-            let (fetches, issuer) = (provider.fetches, HashText.sha256(provider.issuer.url))
+            let fetches = provider.fetches
+            let issuer = HashText.sha256(provider.issuer.url)
             let labels = MetricsWriter.labels(["apiserver_id_hash": server, "jwt_issuer_hash": issuer]) + ","
             for (result, time) in fetches.times {
                 times.append((labels + MetricsWriter.label("result", result), Int(time.secondsSinceEpoch)))

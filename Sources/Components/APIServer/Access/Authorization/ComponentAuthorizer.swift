@@ -20,7 +20,8 @@ struct ComponentAuthorizer: Authorizer {
 
     /// True if the request reads objects that have DNS names or the Corefile's ConfigMap, or writes the DNS's events.
     private static func isNeededByDNS(_ request: AuthorizationRequest) -> Bool {
-        let (isReading, isInSystem) = (Self.reading.contains(request.verb), request.namespace == "kube-system")
+        let isReading = Self.reading.contains(request.verb)
+        let isInSystem = request.namespace == "kube-system"
         switch (request.group, request.fullResource) {
         case ("", "configmaps"): return isReading && isInSystem && request.name == "coredns"
         case ("", "events"): return isInSystem && ["create", "patch", "update"].contains(request.verb)

@@ -53,7 +53,9 @@ struct ClaimPermissions: AdmissionStep {
     ) async throws -> [FieldError] {
         guard new.allocation != old.allocation || new.reservedFor != old.reservedFor else { return [] }
         var question = request
-        (question.subresource, question.namespace, question.name) = ("binding", "", "")
+        question.subresource = "binding"
+        question.namespace = ""
+        question.name = ""
         guard let refusal = try await self.refusal(of: question, verbs: [request.verb]) else { return [] }
         let needed = "resource=\"resourceclaims/binding\", verb=\"\(request.verb)\" permission: \(refusal)"
         return [.forbidden("status.allocation", "changing status.allocation or status.reservedFor requires \(needed)")]
@@ -74,7 +76,8 @@ struct ClaimPermissions: AdmissionStep {
             .sorted()
         {
             var question = request
-            (question.subresource, question.name) = ("driver", driver)
+            question.subresource = "driver"
+            question.name = driver
             guard let refusal = try await self.refusal(of: question, verbs: verbs) else { continue }
             let needed = "resource=\"resourceclaims/driver\", verb=\"[\(verbs.joined(separator: " "))]\" permission"
             errors.append(.forbidden("status.devices", "changing status.devices requires \(needed): \(refusal)"))
@@ -84,7 +87,8 @@ struct ClaimPermissions: AdmissionStep {
 
     /// The message for the first verb; nil if any of the verbs is allowed.
     private func refusal(of request: AuthorizationRequest, verbs: [String]) async throws -> String? {
-        var (question, message) = (request, String?.none)
+        var question = request
+        var message = String?.none
         for verb in verbs {
             question.verb = verb
             let decision = try await self.authorizer.decide(question)
@@ -99,7 +103,11 @@ struct ClaimPermissions: AdmissionStep {
         guard user.name.utf8.starts(with: "system:serviceaccount:".utf8),
             let nodes = user.extra["authentication.kubernetes.io/node-name"], nodes.count == 1
         else { return false }
-        let field = CoreV1.NodeSelectorRequirement { ($0.key, $0.operator, $0.values) = ("metadata.name", .in, nodes) }
+        let field = CoreV1.NodeSelectorRequirement {
+            $0.key = "metadata.name"
+            $0.operator = .in
+            $0.values = nodes
+        }
         return allocation.nodeSelector?.nodeSelectorTerms == [CoreV1.NodeSelectorTerm { $0.matchFields = [field] }]
     }
 }

@@ -11,8 +11,10 @@ struct NodeAudiences {
         let audience = audiences.first ?? ""
         if try await self.isNeeded(audience, by: pod) { return }
         var question = AuthorizationRequest(user: attributes.user, verb: "request-serviceaccounts-token-audience")
-        (question.version, question.resource) = ("v1", audience)
-        (question.namespace, question.name) = (attributes.namespace, attributes.name)
+        question.version = "v1"
+        question.resource = audience
+        question.namespace = attributes.namespace
+        question.name = attributes.name
         guard try await self.authorizer.decide(question).isAllowed else {
             throw attributes.forbidden(
                 "audience \(GoSyntax.quoted(audience)) not found in pod spec volume, \(attributes.user.name) is not "

@@ -88,7 +88,8 @@ struct NodeRestriction: AdmissionStep {
     /// Admits a node's request to a subresource with its own kind: the node may only evict its own pods.
     private func admitPart(_ quoted: String, node: String, attributes: AdmissionAttributes) async throws {
         guard attributes.subresource == "eviction" else { throw Self.unexpected(attributes) }
-        let (namespace, name) = (attributes.namespace, attributes.name)
+        let namespace = attributes.namespace
+        let name = attributes.name
         guard let pod = try await self.stored.find(CoreV1.Pod.self, namespace: namespace, name: name) else {
             throw StatusError.notFound(attributes.call.groupResource, name)
         }

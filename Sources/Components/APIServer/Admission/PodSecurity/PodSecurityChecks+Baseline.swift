@@ -153,7 +153,8 @@ extension PodSecurityChecks {
         var allowed: TextSet = ["", "container_t", "container_init_t", "container_kvm_t"]
         if level.isAtLeast(31) { allowed.insert("container_engine_t") }
         var types: TextSet = []
-        var (setsUser, setsRole) = (false, false)
+        var setsUser = false
+        var setsRole = false
         func isBad(_ options: CoreV1.SELinuxOptions?) -> Bool {
             guard let options else { return false }
             let isTypeBad = !allowed.contains(options.type)

@@ -52,7 +52,8 @@ struct PodSecurityPolicy: Hashable, Sendable {
     /// Reads the level and version labels of one mode. Returns true if they name a valid level.
     @discardableResult
     private mutating func read(_ labels: [String: String], _ mode: Mode, onError: PodSecurityLevel.Name) -> Bool {
-        let (name, version) = (Self.prefix + mode.name, Self.prefix + mode.name + "-version")
+        let name = Self.prefix + mode.name
+        let version = Self.prefix + mode.name + "-version"
         let known = labels[name].flatMap(PodSecurityLevel.Name.init(rawValue:))
         if let text = labels[name] {
             self[keyPath: mode.level].name = known ?? onError

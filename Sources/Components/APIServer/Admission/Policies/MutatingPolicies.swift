@@ -41,7 +41,8 @@ struct MutatingPolicies: AdmissionStep {
             authorizer: self.authorizer,
             stored: self.policies.stored
         )
-        var (misconfigured, failed): ([Policies.Failure], [Policies.Failure]) = ([], [])
+        var misconfigured: [Policies.Failure] = []
+        var failed: [Policies.Failure] = []
         var hasApplied = false
         attributes.reinvocation.policies.begin(with: attributes.object)
         for result in invocations {
@@ -51,7 +52,8 @@ struct MutatingPolicies: AdmissionStep {
                 let faults = try await self.invoke(invocation, on: &attributes, inputs: &inputs)
                 if faults.contains(where: { $0 == nil }) { hasApplied = true }
                 guard !invocation.policy.ignoresFailures else { continue }
-                let (policy, binding) = (invocation.policy.name, invocation.binding.metadata.name)
+                let policy = invocation.policy.name
+                let binding = invocation.binding.metadata.name
                 for case let text? in faults {
                     failed.append(Policies.Failure(policy: policy, binding: binding, text: text))
                 }
@@ -75,7 +77,8 @@ struct MutatingPolicies: AdmissionStep {
         on attributes: inout AdmissionAttributes,
         inputs: inout ExpressionInputCache
     ) async throws -> [String?] {
-        let (policy, definition) = (invocation.policy, invocation.definition)
+        let policy = invocation.policy
+        let definition = invocation.definition
         let names = [policy.name, invocation.binding.metadata.name]
         let key = names + [invocation.params?.objectMeta.name ?? ""]
         let first = try await inputs.of(attributes, as: definition).input

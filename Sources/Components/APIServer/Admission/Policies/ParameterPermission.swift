@@ -29,7 +29,8 @@ struct ParameterPermission: AdmissionStep {
         else { return }
         let policy = try await self.stored.find(type, name: spec.policyName)
         var question = self.question(user, about: policy?.spec.paramKind)
-        (question.namespace, question.name) = (reference.namespace, reference.name)
+        question.namespace = reference.namespace
+        question.name = reference.name
         if reference.name.isEmpty { question.verb = "list" }
         guard try await !self.authorizer.decide(question).isAllowed else { return }
         let lack = "user \(Self.text(user)) does not have \"\(question.verb)\" permission"
@@ -48,7 +49,8 @@ struct ParameterPermission: AdmissionStep {
         question.group = name?.group ?? "*"
         question.version = name?.version ?? "*"
         question.resource = name.flatMap { self.stored.resources.resource(of: $0)?.plural } ?? "*"
-        (question.namespace, question.name) = ("*", "*")
+        question.namespace = "*"
+        question.name = "*"
         return question
     }
 

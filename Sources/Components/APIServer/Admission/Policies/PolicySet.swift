@@ -85,7 +85,8 @@ final class PolicySet<Policy: AdmissionPolicy>: Sendable {
             let text = "failed to configure \(binding == nil ? "policy" : "binding"): \(fault.text)"
             return policy.ignoresFailures ? [] : [.failure(Failure(policy: policy.name, binding: binding, text: text))]
         }
-        let (matcher, parameters) = (AdmissionMatcher(stored: self.stored), PolicyParameters(stored: self.stored))
+        let matcher = AdmissionMatcher(stored: self.stored)
+        let parameters = PolicyParameters(stored: self.stored)
         guard let definition = try await matcher.match(policy.criteria, attributes) else { return [] }
         let kind = policy.policy.spec.paramKind
         let codec: StorageCodec?

@@ -83,7 +83,8 @@ struct ResourceQuotaAdmission: AdmissionStep {
     /// The extended resources that a new ResourceClaim uses; none for other kinds.
     private func extendedUsage(_ attributes: AdmissionAttributes) async throws -> [String: Quantity] {
         guard let claim = attributes.object(as: ResourceV1.ResourceClaim.self) else { return [:] }
-        var (pod, claims) = (CoreV1.Pod?.none, [ResourceV1.ResourceClaim]())
+        var pod = CoreV1.Pod?.none
+        var claims = [ResourceV1.ResourceClaim]()
         if let owner = DeviceQuota.owner(of: claim) {
             pod = try await self.stored.find(CoreV1.Pod.self, namespace: attributes.namespace, name: owner.name)
             claims = try await self.stored.list(ResourceV1.ResourceClaim.self, namespace: attributes.namespace)

@@ -31,7 +31,8 @@ extension ClusterIPAllocator {
 
     /// Every write is conditional, so that one which a request has overtaken does nothing.
     private func repair(from services: ResourceStorage) async throws -> IPAddressRepair {
-        let (store, now) = (self.stored.store, self.stored.clock.now())
+        let store = self.stored.store
+        let now = self.stored.clock.now()
         var repair = IPAddressRepair(
             ranges: try await self.stored.list(NetworkingV1.ServiceCIDR.self).flatMap(\.ranges)
         )

@@ -63,7 +63,8 @@ struct ClusterIPAllocator: Sendable {
 
     /// Releases an address, unless another Service has it too.
     func release(_ address: IPAddress, of service: MetaV1.ObjectMeta) async throws {
-        let (key, bit) = (self.key(of: address.description), self.bit(of: address))
+        let key = self.key(of: address.description)
+        let bit = self.bit(of: address)
         if let value = try await self.stored.store.get(key).value {
             let record = NetworkingV1.IPAddress(underlying: try self.records.codec.decode(value))
             if record.spec != NetworkingV1.IPAddress(clusterIP: address, of: service).spec {
@@ -79,7 +80,8 @@ struct ClusterIPAllocator: Sendable {
         var record = record
         record.metadata.uid = self.makeUID()
         record.metadata.creationTimestamp = MetaV1.Time(self.stored.clock.now())
-        let (key, bytes) = (self.key(of: record.metadata.name), try self.records.codec.encode(record.underlying))
+        let key = self.key(of: record.metadata.name)
+        let bytes = try self.records.codec.encode(record.underlying)
         guard case .stored = try await self.stored.store.put(key, bytes, expectedModRevision: revision) else {
             return false
         }

@@ -58,7 +58,8 @@ extension ServiceAllocation {
                 spec.ipFamilies.append(family)
                 continue
             }
-            let (place, shown) = (FieldPath("spec.clusterIPs").index(index), BadValue.list(spec.clusterIPs))
+            let place = FieldPath("spec.clusterIPs").index(index)
+            let shown = BadValue.list(spec.clusterIPs)
             errors.append(.invalid(place, shown, "\(family) is not configured on this cluster"))
         }
         return errors

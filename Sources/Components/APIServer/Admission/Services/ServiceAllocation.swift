@@ -97,7 +97,8 @@ struct ServiceAllocation: AdmissionStep {
             try await self.addresses.allocate(address, to: service.metadata, isDryRun: isDryRun)
             return address
         } catch let failure as ClusterIPAllocator.Failure {
-            let (name, cause) = (GoSyntax.quoted(service.metadata.name), failure.rawValue)
+            let name = GoSyntax.quoted(service.metadata.name)
+            let cause = failure.rawValue
             guard failure != .exhausted else {
                 throw StatusError.internalError("failed to allocate a serviceIP for Service \(name): \(cause)")
             }

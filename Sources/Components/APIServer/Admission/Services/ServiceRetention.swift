@@ -46,7 +46,8 @@ enum ServiceRetention {
         if spec.type == .externalName {
             spec.internalTrafficPolicy = nil
             if spec.clusterIP == old.clusterIP, spec.clusterIPs.isEmpty || spec.clusterIPs == old.clusterIPs {
-                (spec.clusterIP, spec.clusterIPs) = ("", [])
+                spec.clusterIP = ""
+                spec.clusterIPs = []
             }
             if spec.ipFamilies == old.ipFamilies { spec.ipFamilies = [] }
             if spec.ipFamilyPolicy == old.ipFamilyPolicy { spec.ipFamilyPolicy = nil }

@@ -23,7 +23,8 @@ struct AggregatedEndpoint: Sendable {
         guard await self.isAvailable(service),
             let peer = try? await self.servers.peer(of: service, path: request.target)
         else { return Self.unavailable("service unavailable") }
-        let (user, auditID) = (request.user, request.notes.auditID)
+        let user = request.user
+        let auditID = request.notes.auditID
         return ServerResponse(
             body: .forwarded { request, response in
                 try await self.forward(request, response, to: peer, of: user, auditID: auditID)

@@ -36,7 +36,8 @@ struct AvailabilityCheck: Sendable {
 
     /// Any problem with the backing Service and its endpoints, as recorded in the API.
     private func fault(_ reference: APIRegistrationV1.ServiceReference) async -> Outcome? {
-        let (name, namespace) = (reference.name, reference.namespace)
+        let name = reference.name
+        let namespace = reference.namespace
         let shown = "service/\(name) in \(GoSyntax.quoted(namespace))"
         let found: CoreV1.Service?
         do {

@@ -62,7 +62,8 @@ struct AvailabilityLoop: Sendable {
         let cursor = try await watchCache.currentRevision()
         // A change of any slice of the namespace causes a check, so only Services without Endpoints are followed so.
         for reference in references {
-            let (namespace, name) = (reference.namespace, reference.name)
+            let namespace = reference.namespace
+            let name = reference.name
             guard try await stored.find(CoreV1.Endpoints.self, namespace: namespace, name: name) == nil else {
                 continue
             }

@@ -88,7 +88,8 @@ struct ClusterBootstrap: Sendable {
     }
 
     private var steps: [Step] {
-        let (stored, caches) = (self.service.stored, self.service.watchCaches)
+        let stored = self.service.stored
+        let caches = self.service.watchCaches
         let common = [
             stored.of(CoreV1.Namespace.self), stored.of(CoreV1.ConfigMap.self),
             stored.of(SchedulingV1.PriorityClass.self),

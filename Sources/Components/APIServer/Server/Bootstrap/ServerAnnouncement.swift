@@ -5,7 +5,8 @@ internal import Logs
 
 /// The service `kubernetes`, by which pods find the API, with the servers behind it.
 struct ServerAnnouncement: Sendable {
-    private static let (name, namespace) = ("kubernetes", "default")
+    private static let name = "kubernetes"
+    private static let namespace = "default"
 
     let service: ResourceService
     let clusterIP: String
@@ -50,7 +51,7 @@ struct ServerAnnouncement: Sendable {
                 }
             } catch {
                 if Task.isCancelled { return }
-                logger.failed(to: "follow the other API servers", cause: error, patience: .zero)
+                logger.failed(to: "follow the other API servers", cause: error, logAfter: .zero)
             }
         } while (try? await self.service.clock.sleep(for: .seconds(1))) != nil
     }

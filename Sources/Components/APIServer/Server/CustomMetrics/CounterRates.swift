@@ -40,14 +40,18 @@ struct CounterRates: Sendable {
             self.tracks = self.tracks.filter { now - $0.value.last.time <= Self.ageMax }
             self.pruned = now
         }
-        let (key, point) = (counter.hashValue, Point(time: now, value: value))
+        let key = counter.hashValue
+        let point = Point(time: now, value: value)
         guard var track = self.tracks[key], now - track.last.time <= Self.ageMax, value >= track.last.value else {
             if self.tracks[key] != nil || self.tracks.count < Self.tracksMax {
                 self.tracks[key] = Track(base: point, next: point, last: point)
             }
             return nil
         }
-        if now - track.next.time >= Self.step { (track.base, track.next) = (track.next, point) }
+        if now - track.next.time >= Self.step {
+            track.base = track.next
+            track.next = point
+        }
         track.last = point
         self.tracks[key] = track
         let window = now - track.base.time

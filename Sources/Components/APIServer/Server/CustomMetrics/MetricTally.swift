@@ -32,8 +32,10 @@ struct MetricTally: Sendable {
     init(name: String, selector: LabelSelector) {
         let isRate = name.hasSuffix(Self.rateSuffix)
         let stem = String(name.dropLast(isRate ? Self.rateSuffix.count : 0))
-        (self.name, self.counterName) = (name, isRate ? stem + "_total" : nil)
-        (self.selector, self.stem) = (selector, Array(stem.utf8))
+        self.name = name
+        self.counterName = isRate ? stem + "_total" : nil
+        self.selector = selector
+        self.stem = Array(stem.utf8)
     }
 
     mutating func read(_ piece: [UInt8]) throws(TooLarge) {

@@ -18,7 +18,8 @@ struct ScrapeTarget: Hashable, Sendable {
         func annotation(_ name: String) -> String? { pod.metadata.annotations["prometheus.io/\(name)"] }
         let declared = pod.spec.containers.flatMap(\.ports).first { ![.udp, .sctp].contains($0.protocol) }?
             .containerPort
-        let (path, scheme) = (annotation("path") ?? "/metrics", annotation("scheme") ?? "http")
+        let path = annotation("path") ?? "/metrics"
+        let scheme = annotation("scheme") ?? "http"
         // The address of a pod that has ended may be another's by now.
         guard annotation("scrape") == "true", pod.status.phase == .running, pod.metadata.deletionTimestamp == nil,
             !pod.spec.hostNetwork, let address = try? ProxyableAddress.check(pod.status.podIP),
@@ -26,6 +27,9 @@ struct ScrapeTarget: Hashable, Sendable {
             scheme == "http" || scheme == "https", path.hasPrefix("/"), path.utf8.count <= Self.pathBytesMax,
             path.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
         else { return nil }
-        (self.address, self.port, self.path, self.isSecure) = (address, Int(port), path, scheme == "https")
+        self.address = address
+        self.port = Int(port)
+        self.path = path
+        self.isSecure = scheme == "https"
     }
 }

@@ -27,7 +27,8 @@ struct DiscoveredGroups: Sendable {
         func priority(_ version: Version) -> Int32 {
             version.definition.versionPriority > 0 ? version.definition.versionPriority : 100
         }
-        let (first, second) = (priority(left), priority(right))
+        let first = priority(left)
+        let second = priority(right)
         if first != second { return first > second }
         return VersionName(left.definition.version) < VersionName(right.definition.version)
     }

@@ -27,7 +27,9 @@ final class DiscoveryEndpoint: Sendable {
 
     /// - Parameter services: the APIServices; nil if they are not served.
     init(catalog: ResourceCatalog, services: APIServices?, version: ServerVersion) {
-        (self.catalog, self.services, self.version) = (catalog, services, version)
+        self.catalog = catalog
+        self.services = services
+        self.version = version
     }
 
     private var documents: DiscoveryDocuments {
@@ -81,7 +83,8 @@ final class DiscoveryEndpoint: Sendable {
 
     private func aggregate(_ form: Form) -> Aggregate {
         // The version is read before the resources, so that a change between the two is not missed.
-        let (version, remote) = (self.catalog.version, self.services?.remote ?? [])
+        let version = self.catalog.version
+        let remote = self.services?.remote ?? []
         if let known = self.aggregates.withLock({ $0[form] }), known.catalogVersion == version, known.remote == remote {
             return known
         }

@@ -32,7 +32,10 @@ struct ChangeReader {
     init(_ call: ResourceCall, history: StoreHistory, timeline: HistoryTimeline, store: any KeyValueStore, since: Int64)
         throws
     {
-        (self.call, self.history, self.parts, self.store) = (call, history, timeline.parts, store)
+        self.call = call
+        self.history = history
+        self.parts = timeline.parts
+        self.store = store
         self.selector = try ObjectSelector(call)
         self.since = max(since, try call.query.integer("sinceRevision") ?? 0)
         self.until = min(timeline.newest.revision, try call.query.integer("untilRevision") ?? .max)
@@ -43,7 +46,8 @@ struct ChangeReader {
 
     /// Returns the response's body, in which the oldest change comes first.
     mutating func read() async throws -> JSONValue {
-        let (keys, namespace) = (self.call.codec.keys, self.call.namespace)
+        let keys = self.call.codec.keys
+        let namespace = self.call.namespace
         let only =
             self.call.name.isEmpty
             ? self.selector.onlyKey(in: keys) : keys.key(namespace: namespace, name: self.call.name)
@@ -76,7 +80,8 @@ struct ChangeReader {
             return value.modRevision > self.since ? value.modRevision : nil
         }
         let recorded = try await self.entry(upTo: revision) { $0 == key }?.point.revision
-        var (present, absent) = (recorded ?? self.since, revision)
+        var present = recorded ?? self.since
+        var absent = revision
         guard try await store.get(key, revision: present).value != nil else { return recorded }
         // The journal lacks the deletion, which therefore lies between the two.
         while absent - present > 1 {
@@ -117,7 +122,8 @@ struct ChangeReader {
             change["user"] = .string(entry.user.isEmpty ? "system:apiserver" : entry.user)
         }
         change["type"] = .string(object == nil ? "DELETED" : previous == nil ? "ADDED" : "MODIFIED")
-        (change["object"], change["previous"]) = (try self.json(object), try self.json(previous))
+        change["object"] = try self.json(object)
+        change["previous"] = try self.json(previous)
         self.found.append(.object(change))
     }
 

@@ -16,7 +16,8 @@ struct HistoryEndpoint: Sendable {
 
     /// Answers an authorized request; returns nil if it is not about the past.
     func respond(_ request: ServerRequest) async throws -> ServerResponse? {
-        let (info, query) = (request.info, request.query)
+        let info = request.info
+        let query = request.query
         guard info.isResourceRequest else {
             guard info.path == ComponentAuthorizer.historyPath else { return nil }
             guard info.verb == "get" else { throw StatusError.methodNotAllowed }
@@ -48,7 +49,8 @@ struct HistoryEndpoint: Sendable {
         guard self.history.isOn else { throw Self.off }
         let refusal = try await HistoryRight.refusal(of: request.user, in: request.info.namespace, by: self.authorizer)
         if let refusal { throw refusal }
-        let (timeline, service) = (try await self.history.timeline(), self.resources.service)
+        let timeline = try await self.history.timeline()
+        let service = self.resources.service
         let earliest = try await self.earliestRevision(for: request)
         guard let revision = try request.query.integer("atRevision") else {
             let call = try service.resolve(request)

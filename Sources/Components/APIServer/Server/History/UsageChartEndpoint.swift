@@ -21,12 +21,14 @@ struct UsageChartEndpoint: Sendable {
         let objects =
             try await info.name.isEmpty
             ? storage.list(namespace: info.namespace) : [storage.get(namespace: info.namespace, name: info.name)]
-        var (items, slice) = ([JSONValue](), TimeSlice())
+        var items = [JSONValue]()
+        var slice = TimeSlice()
         for object in objects {
             try await slice.yieldIfUsedUp()
             var subject = definition.emptyObject
             subject.objectMeta = object.objectMeta
-            let (name, namespace) = (object.objectMeta.name, object.objectMeta.namespace)
+            let name = object.objectMeta.name
+            let namespace = object.objectMeta.namespace
             let pod = object.as(CoreV1.Pod.self)
             let charts = known[pod?.spec.nodeName ?? name]
             guard selector.matches(subject),

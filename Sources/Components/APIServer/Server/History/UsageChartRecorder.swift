@@ -21,7 +21,9 @@ final class UsageChartRecorder: Sendable {
     private let charts = Mutex<[String: NodeCharts]>([:])
 
     init(stored: StoredObjects, collector: UsageCollector, logger: Logger) {
-        (self.stored, self.collector, self.logger) = (stored, collector, logger)
+        self.stored = stored
+        self.collector = collector
+        self.logger = logger
     }
 
     /// The charts by the names of their nodes.
@@ -40,7 +42,8 @@ final class UsageChartRecorder: Sendable {
     }
 
     private func record() async throws {
-        let (nodes, time) = (try await self.stored.list(CoreV1.Node.self), self.stored.clock.now())
+        let nodes = try await self.stored.list(CoreV1.Node.self)
+        let time = self.stored.clock.now()
         let names = Set(nodes.map(\.metadata.name))
         self.charts.withLock { $0 = $0.filter { names.contains($0.key) } }
         let ready = nodes.filter { $0.status.conditions.contains { $0.type == .ready && $0.status == .true } }

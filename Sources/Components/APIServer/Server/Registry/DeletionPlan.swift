@@ -56,7 +56,8 @@ enum DeletionPlan {
     static func mark(_ meta: inout MetaV1.ObjectMeta, grace: Int64, now: Instant) {
         if let end = meta.deletionTimestamp?.instant {
             guard let pending = meta.deletionGracePeriodSeconds, pending > 0 else {
-                (meta.deletionTimestamp, meta.deletionGracePeriodSeconds) = (MetaV1.Time(min(end, now)), 0)
+                meta.deletionTimestamp = MetaV1.Time(min(end, now))
+                meta.deletionGracePeriodSeconds = 0
                 return
             }
             // A shorter grace period counts from the start of the longer one, but does not end in the past. If it is

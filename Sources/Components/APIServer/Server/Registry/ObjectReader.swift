@@ -96,8 +96,12 @@ struct ObjectReader: Sendable {
     mutating func show(_ body: (_ value: Span<UInt8>, _ modRevision: Int64) -> Void) async throws -> Bool {
         guard self.selector.isEverything, self.index == nil, !self.isLimited else { return false }
         try await self.slice.yieldIfUsedUp()
-        let (store, start, end, revision) = (self.store, self.start, self.end, self.revision)
-        var (bytes, next) = (0, [UInt8]())
+        let store = self.store
+        let start = self.start
+        let end = self.end
+        let revision = self.revision
+        var bytes = 0
+        var next = [UInt8]()
         let shown = try await self.reading {
             try await store.show(start: start, end: end, revision: revision, skipping: Self.skipsNothing) {
                 key,
@@ -177,12 +181,16 @@ struct ObjectReader: Sendable {
     /// in history, its values have only the `modRevision`.
     private func readCandidates(_ limit: Int) async throws -> ListPage? {
         var values: [StoredValue] = []
-        var (bytes, skipped, isFull, hasLaterKeys) = (0, 0, false, false)
+        var bytes = 0
+        var skipped = 0
+        var isFull = false
+        var hasLaterKeys = false
         // A long selector makes shorter pages, between which other requests get their turn.
         let terms = self.selector.labels.requirements.reduce(self.selector.fields.requirements.count) {
             $0 + max(1, $1.values.count)
         }
-        let (filter, skippedMax) = (self.filter, Self.countMax / max(1, terms))
+        let filter = self.filter
+        let skippedMax = Self.countMax / max(1, terms)
         let revision = try await self.store.show(start: self.start, end: self.end, revision: self.revision) {
             key,
             modRevision in

@@ -17,7 +17,8 @@ extension ResourceService {
         // Each event must be one line, so it is never pretty-printed.
         var encoder = encoder
         encoder.representation.isPretty = false
-        let (selector, keys) = (try ObjectSelector(call), call.codec.keys)
+        let selector = try ObjectSelector(call)
+        let keys = call.codec.keys
         let isInNamespace = keys.isNamespaced && !selector.namespace.isEmpty
         let session = WatchSession(
             watchCache: self.watchCaches.watchCache(for: self.objects(of: call)),

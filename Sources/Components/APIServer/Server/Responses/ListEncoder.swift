@@ -25,7 +25,8 @@ struct ListEncoder: Sendable {
             representation: encoder.representation,
             now: encoder.clock.now()
         )
-        let (definition, content) = (encoder.call.definition, ListCache.Content.item(encoder.representation))
+        let definition = encoder.call.definition
+        let content = ListCache.Content.item(encoder.representation)
         if case .table(let include) = encoder.representation.form {
             self.source = .rows(cache.section(content, of: definition), definition.table(include, now: self.writer.now))
         } else if encoder.wantsStoredVersion, definition.custom == nil, !definition.isStoredAsJSON {

@@ -27,7 +27,9 @@ struct ListPieces: ResponsePieces {
         self.values = values
         // If the length or the continue token is needed up front, everything is read twice. Reading costs far less than
         // sending.
-        var (itemBytes, ahead, areShown) = (0, reader, false)
+        var itemBytes = 0
+        var ahead = reader
+        var areShown = false
         if encoder.writer.startsWithLength {
             for item in try await encoder.items(values) { itemBytes += item.count }
             if encoder.encoder.passesThrough, let bytes = try await Self.shownBytes(reader) {
@@ -52,7 +54,9 @@ struct ListPieces: ResponsePieces {
 
     /// The response size in bytes of all unread items; nil if they cannot be sent as stored.
     private static func shownBytes(_ reader: ObjectReader) async throws -> Int? {
-        var (reader, bytes, areEnveloped) = (reader, 0, true)
+        var reader = reader
+        var bytes = 0
+        var areEnveloped = true
         while !reader.isAtEnd, areEnveloped {
             let isShown = try await reader.show { value, revision in
                 guard let count = ListItem.count(of: value, revision: revision) else {
@@ -73,7 +77,8 @@ struct ListPieces: ResponsePieces {
         guard !self.encoder.writer.startsWithLength else {
             return try await self.reader.show { ListItem.write($0, revision: $1, to: &buffer) } ? buffer : nil
         }
-        var (reader, areReadable) = (self.reader, true)
+        var reader = self.reader
+        var areReadable = true
         var json = ProtobufJSONEncoder(self.encoder.encoder.call.definition.schema)
         let isShown = try await reader.show { value, revision in
             guard areReadable, let raw = StoredEnvelope.places(in: value)?.raw else {

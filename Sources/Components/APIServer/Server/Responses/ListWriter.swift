@@ -103,7 +103,8 @@ struct ListWriter: Sendable {
     /// Makes one item of each element. YAML and tables cost many times as much as JSON, so this yields to other tasks
     /// between items, and throws `CancellationError` once the client is gone.
     func items<Element>(_ elements: [Element], _ item: (Element) throws -> ListItem) async throws -> [ListItem] {
-        var (items, slice) = ([ListItem](), TimeSlice())
+        var items = [ListItem]()
+        var slice = TimeSlice()
         items.reserveCapacity(elements.count)
         for element in elements {
             items.append(try item(element))

@@ -125,7 +125,8 @@ struct HTTPAPIHandler: HTTPHandler {
         switch answer.body {
         case .forwarded: throw TransportError(.misuse, "a proxied exchange cannot be sent as a response")
         case .whole(let bytes):
-            var (bytes, headers) = (bytes, answer.headers)
+            var bytes = bytes
+            var headers = answer.headers
             if ContentCoding.compresses(request, bytes: bytes.readableBytes) {
                 bytes = ContentCoding.compress(bytes)
                 ContentCoding.tell(&headers)
@@ -152,7 +153,8 @@ struct HTTPAPIHandler: HTTPHandler {
         for request: ServerRequest,
         to response: HTTPResponseWriter
     ) async throws {
-        var (pieces, headers) = (pieces, answer.headers)
+        var pieces = pieces
+        var headers = answer.headers
         let isCompressed = ContentCoding.compresses(request)
         if isCompressed { ContentCoding.tell(&headers) }
         try await response.sendHead(status: answer.status, headers: headers)

@@ -28,7 +28,8 @@ struct PodAddressEndpoint: Sendable {
         guard var representation = Negotiation.choose(request, forms: []) else { throw Negotiation.refusal(request) }
         representation.isPodAddress = true
         var forPods = request
-        (forPods.info.group, forPods.info.resource) = ("", "pods")
+        forPods.info.group = ""
+        forPods.info.resource = "pods"
         let call = try self.service.resolve(forPods)
         let encoder = self.service.encoder(call, representation)
         guard request.info.verb == "watch" else { return try await self.service.list(call, encoder) }
@@ -37,20 +38,31 @@ struct PodAddressEndpoint: Sendable {
 
     /// A pod's name, labels, node, addresses, named ports, phase and readiness, and nothing else.
     static func reduced(_ pod: CoreV1.Pod) -> CoreV1.Pod {
-        let (metadata, spec, status) = (pod.metadata, pod.spec, pod.status)
+        let metadata = pod.metadata
+        let spec = pod.spec
+        let status = pod.status
         return CoreV1.Pod {
             $0.metadata = MetaV1.ObjectMeta {
-                ($0.namespace, $0.name, $0.uid) = (metadata.namespace, metadata.name, metadata.uid)
-                ($0.resourceVersion, $0.deletionTimestamp) = (metadata.resourceVersion, metadata.deletionTimestamp)
+                $0.namespace = metadata.namespace
+                $0.name = metadata.name
+                $0.uid = metadata.uid
+                $0.resourceVersion = metadata.resourceVersion
+                $0.deletionTimestamp = metadata.deletionTimestamp
                 $0.labels = metadata.labels
                 $0.annotations = metadata.annotations.filter { Self.annotations.contains($0.key) }
             }
-            ($0.spec.nodeName, $0.spec.hostNetwork) = (spec.nodeName, spec.hostNetwork)
+            $0.spec.nodeName = spec.nodeName
+            $0.spec.hostNetwork = spec.hostNetwork
             $0.spec.containers = spec.containers.compactMap(Self.namedPorts)
             $0.spec.initContainers = spec.initContainers.compactMap(Self.namedPorts)
-            ($0.status.phase, $0.status.podIP, $0.status.podIPs) = (status.phase, status.podIP, status.podIPs)
+            $0.status.phase = status.phase
+            $0.status.podIP = status.podIP
+            $0.status.podIPs = status.podIPs
             $0.status.conditions = status.conditions.filter { $0.type == .ready }.map { ready in
-                CoreV1.PodCondition { ($0.type, $0.status) = (ready.type, ready.status) }
+                CoreV1.PodCondition {
+                    $0.type = ready.type
+                    $0.status = ready.status
+                }
             }
         }
     }
@@ -59,11 +71,17 @@ struct PodAddressEndpoint: Sendable {
     private static func namedPorts(of container: CoreV1.Container) -> CoreV1.Container? {
         let ports = container.ports.filter { !$0.name.isEmpty }.map { port in
             CoreV1.ContainerPort {
-                ($0.name, $0.protocol, $0.containerPort) = (port.name, port.protocol, port.containerPort)
+                $0.name = port.name
+                $0.protocol = port.protocol
+                $0.containerPort = port.containerPort
             }
         }
         return ports.isEmpty
-            ? nil : CoreV1.Container { ($0.ports, $0.restartPolicy) = (ports, container.restartPolicy) }
+            ? nil
+            : CoreV1.Container {
+                $0.ports = ports
+                $0.restartPolicy = container.restartPolicy
+            }
     }
 }
 

@@ -176,9 +176,18 @@ extension ProxyEndpoint {
         init?(_ text: String) {
             let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
             switch parts.count {
-            case 1: (self.scheme, self.name, self.port) = ("", parts[0], "")
-            case 2: (self.scheme, self.name, self.port) = ("", parts[0], parts[1])
-            case 3: (self.scheme, self.name, self.port) = (parts[0], parts[1], parts[2])
+            case 1:
+                self.scheme = ""
+                self.name = parts[0]
+                self.port = ""
+            case 2:
+                self.scheme = ""
+                self.name = parts[0]
+                self.port = parts[1]
+            case 3:
+                self.scheme = parts[0]
+                self.name = parts[1]
+                self.port = parts[2]
             default: return nil
             }
             guard !self.name.isEmpty, ["", "http", "https"].contains(self.scheme) else { return nil }

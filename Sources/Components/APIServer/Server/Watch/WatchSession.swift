@@ -78,7 +78,9 @@ struct WatchSession: Sendable {
 
     /// Sends the initial objects as `ADDED` events.
     private mutating func tell(_ start: Start, _ stream: any ResponseStream) async throws {
-        var (reader, values, slice) = (start.initial, start.values, TimeSlice())
+        var reader = start.initial
+        var values = start.values
+        var slice = TimeSlice()
         while !values.isEmpty {
             for value in values {
                 try await self.write(.added, object: try self.encoder.encode(value), to: stream)
@@ -141,7 +143,8 @@ struct WatchSession: Sendable {
     }
 
     private mutating func tell(_ events: [WatchCacheEvent], _ stream: any ResponseStream) async throws {
-        var (frames, bytes) = ([ByteBuffer](), 0)
+        var frames = [ByteBuffer]()
+        var bytes = 0
         for event in events {
             guard let frame = try self.frame(of: event) else { continue }
             self.omitColumns()
@@ -149,7 +152,8 @@ struct WatchSession: Sendable {
             bytes += frame.readableBytes
             guard bytes >= Self.gatheredBytesMax else { continue }
             try await stream.write(contentsOf: frames)
-            (frames, bytes) = ([], 0)
+            frames = []
+            bytes = 0
         }
         if !frames.isEmpty { try await stream.write(contentsOf: frames) }
     }

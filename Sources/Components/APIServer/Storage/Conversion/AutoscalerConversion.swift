@@ -4,7 +4,8 @@ internal import KubernetesAPI
 /// that `v1` lacks are kept in annotations, so that a client that reads and writes `v1` loses nothing.
 enum AutoscalerConversion {
     static func toV2(_ object: AutoscalingV1.HorizontalPodAutoscaler) -> AutoscalingV2.HorizontalPodAutoscaler {
-        let (spec, status) = (object.spec, object.status)
+        let spec = object.spec
+        let status = object.status
         let result = AutoscalingV2.HorizontalPodAutoscaler {
             $0.metadata = object.metadata
             $0.spec.scaleTargetRef = AutoscalingV2.CrossVersionObjectReference {
@@ -29,7 +30,8 @@ enum AutoscalerConversion {
     }
 
     static func toV1(_ object: AutoscalingV2.HorizontalPodAutoscaler) -> AutoscalingV1.HorizontalPodAutoscaler {
-        let (spec, status) = (object.spec, object.status)
+        let spec = object.spec
+        let status = object.status
         return AutoscalingV1.HorizontalPodAutoscaler {
             $0.metadata = AutoscalerAnnotations.drop(from: object.metadata)
             $0.metadata.annotations.merge(AutoscalerAnnotations.make(of: object)) { _, new in new }

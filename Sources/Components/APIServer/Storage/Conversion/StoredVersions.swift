@@ -82,7 +82,8 @@ enum StoredVersions {
             result.appendField(1, message)
             return result
         }
-        var (scanner, start) = (FieldScanner(message.indices), 0)
+        var scanner = FieldScanner(message.indices)
+        var start = 0
         while let field = scanner.next(in: message.span) {
             if field.number == number {
                 result.appendField(number, Self.nesting(Array(message[field.content]), at: path.dropFirst()))

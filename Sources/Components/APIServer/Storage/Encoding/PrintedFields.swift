@@ -40,7 +40,9 @@ struct PrintedFields: Sendable {
 
     /// Returns the message in a range of `bytes` without its other fields; nil if it is malformed.
     func cut(_ bytes: [UInt8], in range: Range<Int>) -> [UInt8]? {
-        var (scanner, start, result) = (FieldScanner(range), range.lowerBound, [UInt8]())
+        var scanner = FieldScanner(range)
+        var start = range.lowerBound
+        var result = [UInt8]()
         result.reserveCapacity(min(range.count, 512))
         while let field = scanner.next(in: bytes.span) {
             switch self.treatments.indices.contains(field.number) ? self.treatments[field.number] : .keep {

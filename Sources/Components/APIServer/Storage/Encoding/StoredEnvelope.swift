@@ -79,8 +79,10 @@ struct StoredEnvelope: Hashable {
     static func resourceVersionSuffix(_ revision: Int64) -> [UInt8] {
         // A revision has 19 digits at most: both lengths are one byte.
         var suffix = [UInt8](repeating: 0, count: Self.resourceVersionSuffixCount(revision))
-        (suffix[0], suffix[1]) = (1 << 3 | 2, UInt8(suffix.count - 2))
-        (suffix[2], suffix[3]) = (6 << 3 | 2, UInt8(suffix.count - 4))
+        suffix[1] = UInt8(suffix.count - 2)
+        suffix[0] = 1 << 3 | 2
+        suffix[3] = UInt8(suffix.count - 4)
+        suffix[2] = 6 << 3 | 2
         var rest = revision.magnitude
         for index in (4..<suffix.count).reversed() {
             suffix[index] = UInt8(ascii: "0") + UInt8(rest % 10)

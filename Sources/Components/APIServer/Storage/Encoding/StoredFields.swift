@@ -29,7 +29,8 @@ enum StoredFields {
     }
 
     private static func metadataBytes(of value: [UInt8], in raw: Range<Int>) -> [UInt8]? {
-        var (object, bytes) = (FieldScanner(raw), [UInt8]())
+        var object = FieldScanner(raw)
+        var bytes = [UInt8]()
         while let field = object.next(in: value.span) {
             if field.number == Self.metadata { bytes += value[field.content] }
         }
@@ -66,7 +67,8 @@ enum StoredFields {
     }
 
     private static func entry(_ value: [UInt8], _ range: Range<Int>) -> (String, String)? {
-        var (key, text) = ("", "")
+        var key = ""
+        var text = ""
         var entry = FieldScanner(range)
         while let part = entry.next(in: value.span) {
             guard let content = String(validating: value[part.content], as: UTF8.self) else { return nil }

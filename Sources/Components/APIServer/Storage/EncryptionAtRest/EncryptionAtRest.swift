@@ -141,7 +141,7 @@ final class EncryptionAtRest: Sendable {
                 try await history.beginAnew(under: keys, evenIfSame: count > 0)
                 self.logger.succeeded(to: "re-encrypt stored values")
             } catch {
-                self.logger.failed(to: "re-encrypt stored values", cause: error, level: .error, patience: .zero)
+                self.logger.failed(to: "re-encrypt stored values", cause: error, level: .error, logAfter: .zero)
                 try? await self.clock.sleep(for: Self.pause)
                 self.changed.yield()
             }

@@ -58,7 +58,8 @@ struct EncryptionConfiguration: Sendable {
         guard let members = provider.object?.members, members.count == 1, let member = members.first else {
             throw EncryptionError(field: field, "Invalid value: exactly one provider is needed in each entry")
         }
-        let (name, settings) = (member.key, member.value)
+        let name = member.key
+        let settings = member.value
         if name == "kms" { return [.plugin(try KMSPlugin.Settings(settings, field: "\(field).kms", &names))] }
         switch ValueCipher.Algorithm(rawValue: name) {
         case .identity: return [.cipher(.identity)]

@@ -50,7 +50,8 @@ struct EncryptionRules: Sendable {
     private static func prefixes(_ pattern: String, _ resources: ResourceRegistry) -> [String] {
         if pattern == "*.*" { return ["/registry/"] }
         let parts = pattern.split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
-        let (resource, group) = (parts[0], parts.count > 1 ? parts[1] : "")
+        let resource = parts[0]
+        let group = parts.count > 1 ? parts[1] : ""
         let known = resources.resources.filter {
             $0.group == group && (resource == "*" || $0.plural == resource)
         }

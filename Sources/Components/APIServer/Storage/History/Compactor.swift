@@ -60,7 +60,7 @@ struct Compactor: Sendable {
             try await step()
             self.logger.succeeded(to: "compact the store")
         } catch {
-            self.logger.failed(to: "compact the store", cause: error, patience: .zero)
+            self.logger.failed(to: "compact the store", cause: error, logAfter: .zero)
         }
     }
 }

@@ -129,7 +129,7 @@ final class StoreHistory: Sendable {
                 self.logger.succeeded(to: "write the history's journal")
             }
         } catch {
-            self.logger.failed(to: "write the history's journal", cause: error, patience: .seconds(30))
+            self.logger.failed(to: "write the history's journal", cause: error, logAfter: .seconds(30))
         }
     }
 
@@ -146,7 +146,9 @@ final class StoreHistory: Sendable {
         let beginning = try await self.store.get(Self.beginningKey, revision: current).value?.modRevision ?? 0
         var timeline = HistoryTimeline(parts, from: beginning, present: present, retention: self.retention)
         // A restore, etcdctl or a kube-apiserver may have compacted further. The present can always be read.
-        var (low, high, probe) = (0, timeline.parts.count - 1, 0)
+        var low = 0
+        var high = timeline.parts.count - 1
+        var probe = 0
         while low < high {
             let isReadable = try await self.isReadable(timeline.parts[probe].summary.last.revision)
             if isReadable { high = probe } else { low = probe + 1 }

@@ -146,20 +146,25 @@ struct ResourceStorage: Sendable {
                 let lease = try await self.lease()
                 switch try await self.store.put(key, bytes, expectedModRevision: known.modRevision, lease: lease) {
                 case .stored(let revision): return .written(Self.stamp(object, revision))
-                case .conflict(let newer?, _): (known, isNewest) = (newer, true)
+                case .conflict(let newer?, _):
+                    known = newer
+                    isNewest = true
                 case .conflict(nil, _): throw self.notFound(name)
                 }
             case .delete(let object):
                 switch try await self.store.delete(key, expectedModRevision: known.modRevision) {
                 case .deleted(_, let revision): return .deleted(Self.stamp(object, revision))
-                case .conflict(let newer, _): (known, isNewest) = (newer, true)
+                case .conflict(let newer, _):
+                    known = newer
+                    isNewest = true
                 case .absent: throw self.notFound(name)
                 }
             case .nothing(let outcome):
                 // Without a write, nothing would detect a stale read, so the latest value is checked.
                 let newest = isNewest ? known : try await self.value(namespace: namespace, name: name)
                 guard newest.modRevision != known.modRevision else { return try outcome.get() }
-                (known, isNewest) = (newest, true)
+                known = newest
+                isNewest = true
             }
         }
         throw StatusError.conflict(self.codec.definition.groupResource, name, StatusError.modified)

@@ -42,7 +42,8 @@ final class StorageCodec: Sendable {
     func decodeMetadata(_ stored: StoredValue, revision: Int64? = nil) throws -> Message {
         guard !StoredVersions.differ(for: self.definition.schema), let found = StoredFields.metadata(of: stored.value)
         else { return try self.decode(stored, revision: revision) }
-        var (object, metadata) = (Message(self.definition.schema), MetaV1.ObjectMeta(underlying: found))
+        var object = Message(self.definition.schema)
+        var metadata = MetaV1.ObjectMeta(underlying: found)
         metadata.resourceVersion = String(revision ?? stored.modRevision)
         object.objectMeta = metadata
         return object
@@ -51,7 +52,8 @@ final class StorageCodec: Sendable {
     /// The JSON text in which a custom resource is served; nil for other kinds, and if it is invalid.
     func customText(of stored: StoredValue, revision: Int64? = nil) -> [UInt8]? {
         guard let custom = self.definition.custom else { return nil }
-        let (apiVersion, version) = (self.definition.apiVersion, revision ?? stored.modRevision)
+        let apiVersion = self.definition.apiVersion
+        let version = revision ?? stored.modRevision
         if let text = custom.unchangedText(ofStored: stored.value, apiVersion: apiVersion, resourceVersion: version) {
             return text
         }

@@ -93,7 +93,8 @@ package struct StoreSurvey: Sendable {
     }
 
     private mutating func open(_ stored: StoredValue, rules: EncryptionRules?) async -> StoredValue? {
-        var (opened, reason) = (stored, "no provider is configured for it")
+        var opened = stored
+        var reason = "no provider is configured for it"
         do {
             opened.value =
                 try await rules?.transformer(for: stored.key)?.open(stored.value, key: stored.key) ?? stored.value

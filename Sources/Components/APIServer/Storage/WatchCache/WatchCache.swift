@@ -44,7 +44,7 @@ final class WatchCache: Sendable {
                 try await self.follow(clock: clock) { logger.succeeded(to: "watch the store", self.name) }
             } catch {
                 if Task.isCancelled || self.isOver { break }
-                logger.failed(to: "watch the store", self.name, cause: error, patience: .zero)
+                logger.failed(to: "watch the store", self.name, cause: error, logAfter: .zero)
             }
             if self.isOver { return }
             self.reset()

@@ -26,8 +26,11 @@ extension GatewayDocument {
     /// The object as events refer to it.
     var reference: CoreV1.ObjectReference {
         CoreV1.ObjectReference {
-            ($0.apiVersion, $0.kind) = (self.apiVersion ?? "", self.kind.rawValue)
-            ($0.namespace, $0.name, $0.uid) = (self.key.namespace, self.key.name, self.metadata.uid)
+            $0.apiVersion = self.apiVersion ?? ""
+            $0.kind = self.kind.rawValue
+            $0.namespace = self.key.namespace
+            $0.name = self.key.name
+            $0.uid = self.metadata.uid
         }
     }
 

@@ -18,7 +18,8 @@ package struct ImageManifest: ImageDocument {
     }
 
     package func checkLimits() throws {
-        let (manifests, layers) = (self.manifests ?? [], self.layers ?? [])
+        let manifests = self.manifests ?? []
+        let layers = self.layers ?? []
         // Other programs could take the same digest for another image.
         guard manifests.isEmpty || self.config == nil && layers.isEmpty else {
             throw RuntimeError(.corrupt, "the fields of both an index and a manifest")

@@ -18,7 +18,8 @@ package struct ImagePlatform: Codable, Hashable, Sendable, CustomStringConvertib
 
     /// Architecture and variant in their usual spelling, without the variant that every such processor has.
     private var processor: String {
-        let (given, spelled) = (self.architecture.lowercased(), self.variant?.lowercased() ?? "")
+        let given = self.architecture.lowercased()
+        let spelled = self.variant?.lowercased() ?? ""
         let aliases = ["x86_64": "amd64", "x86-64": "amd64", "aarch64": "arm64", "i386": "386"]
         let architecture = aliases[given] ?? given
         let variant = spelled.isEmpty || spelled.hasPrefix("v") ? spelled : "v" + spelled

@@ -18,7 +18,8 @@ package struct ImageServer: Sendable {
     /// Answers a request below `/images` from the node that has the given name.
     package func answer(_ request: HTTPServerRequest, from node: String, to response: HTTPResponseWriter) async throws {
         response.limitStalls()
-        let (method, path) = (request.head.method, request.head.path)
+        let method = request.head.method
+        let path = request.head.path
         do {
             if method == "POST", path == ImageSearch.path {
                 let body = try await request.collectBody(upTo: ImageSearch.bytesMax)

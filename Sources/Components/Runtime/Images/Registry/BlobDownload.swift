@@ -107,7 +107,8 @@ final class BlobDownload: Sendable {
                 }
                 guard batchBytes >= Self.batchBytes else { continue }
                 let full = batch
-                (batch, batchBytes) = ([], 0)
+                batch = []
+                batchBytes = 0
                 try await self.write(full, to: file)
             }
         } catch let error as TransportError {

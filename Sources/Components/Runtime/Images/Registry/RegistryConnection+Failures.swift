@@ -58,7 +58,9 @@ extension RegistryConnection {
     ///   - subject: what was asked for, such as `tag v1` or `blob sha256:…`.
     ///   - url: the address that answered, after any redirects.
     func refusal(_ response: HTTPClientResponse, of subject: String, at url: HTTPURL) async -> RuntimeError {
-        let (name, status, words) = ("\(self.reference)", response.status, response.statusLine)
+        let name = "\(self.reference)"
+        let status = response.status
+        let words = response.statusLine
         if status == 401 || status == 403, url.origin == self.host.root.origin { return await self.denial(response) }
         let refusal = await Refusal(response)
         switch status {

@@ -36,7 +36,8 @@ final class RegistryConnection: BlobSource {
     /// A manifest or index, by tag or digest; the bytes have been checked against the digest if it is one.
     func manifest(_ name: String) async throws -> [UInt8] {
         let subject = ImageDigest(name) == nil ? "tag \(name)" : "manifest \(name)"
-        let (path, types) = ("manifests/\(name)", Self.manifestTypes)
+        let path = "manifests/\(name)"
+        let types = Self.manifestTypes
         let response = try await self.get(path, for: subject, accept: types, timeout: Self.requestTimeout)
         let bytes: [UInt8]
         do {

@@ -43,7 +43,8 @@ final class ImageWorker: Sendable {
         static func start(_ program: String) throws -> (process: Process, input: Input) {
             // A worker that refuses an archive does not read the rest.
             Signal.ignoreBrokenPipes()
-            let (input, output) = (try Descriptor.pipe(), try Descriptor.pipe())
+            let input = try Descriptor.pipe()
+            let output = try Descriptor.pipe()
             martlet_jail_enlarge_pipe(input.writing.number)
             try input.writing.setNonblocking(true)
             // The node's environment may hold a proxy's password. Standard error is a descriptor that leads to no file,

@@ -10,7 +10,8 @@ package enum WorkerProgram {
     package static func runIfAsked(by commandLine: [String]) {
         guard Array(commandLine.dropFirst()) == [Self.argument] else { return }
         CurrentProcess.setName("martlet-image")
-        let (input, output) = (Descriptor(takingOwnership: 0), Descriptor(takingOwnership: 1))
+        let input = Descriptor(takingOwnership: 0)
+        let output = Descriptor(takingOwnership: 1)
         do {
             try Self.run(input: input, output: output)
         } catch {

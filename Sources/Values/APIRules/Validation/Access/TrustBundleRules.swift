@@ -5,7 +5,8 @@ internal import Wire
 enum TrustBundleRules {
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CertificatesV1beta1.ClusterTrustBundle.self) { bundle in
-            let (name, signer) = (bundle.metadata.name, bundle.spec.signerName)
+            let name = bundle.metadata.name
+            let signer = bundle.spec.signerName
             let errors = Check.name(unlessEmpty: name, "metadata.name") { Self.faults(ofName: $0, signer: signer) }
             return errors + (signer.isEmpty ? [] : SigningRequestRules.signerErrors(signer, "spec.signerName"))
         }

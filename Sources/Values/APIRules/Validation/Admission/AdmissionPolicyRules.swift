@@ -129,7 +129,8 @@ enum AdmissionPolicyRules {
                 errors.append(.invalid(place, validation.expression, error.text))
             }
         }
-        let (text, textPath) = (validation.messageExpression, path.child("messageExpression"))
+        let text = validation.messageExpression
+        let textPath = path.child("messageExpression")
         if !text.isEmpty, text.trimmed.isEmpty {
             errors.append(.invalid(textPath, text, "must be non-empty if specified"))
         } else if !text.isEmpty {

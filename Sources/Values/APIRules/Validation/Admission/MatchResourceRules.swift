@@ -95,7 +95,8 @@ enum MatchResourceRules {
         for (index, text) in resources.enumerated() {
             if text.isEmpty { errors.append(.required(path.index(index))) }
             let parts = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
-            let (resource, subresource) = (parts.first ?? "", parts.count > 1 ? parts[1] : "")
+            let resource = parts.first ?? ""
+            let subresource = parts.count > 1 ? parts[1] : ""
             if withAllSubresources.contains(resource), !subresource.isEmpty, subresource != "*" {
                 let detail = "if '\(resource)/*' is present, must not specify \(text)"
                 errors.append(.invalid(path.index(index), text, detail))

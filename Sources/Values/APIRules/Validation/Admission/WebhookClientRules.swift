@@ -16,8 +16,10 @@ enum WebhookClientRules {
 
     private static func errors(ofURL url: String, _ path: FieldPath) -> [FieldError] {
         let parts = URLParts(url)
-        let (scheme, host) = (parts.scheme ?? "", parts.hostAndPort ?? "")
-        let (fragment, query) = (parts.fragment ?? "", parts.query ?? "")
+        let scheme = parts.scheme ?? ""
+        let host = parts.hostAndPort ?? ""
+        let fragment = parts.fragment ?? ""
+        let query = parts.query ?? ""
         let form = "; desired format: https://host[/path]"
         var errors: [FieldError] = []
         if scheme != "https" { errors.append(.invalid(path, scheme, "'https' is the only allowed URL scheme" + form)) }

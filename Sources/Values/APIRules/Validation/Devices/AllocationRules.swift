@@ -13,11 +13,17 @@ enum AllocationRules {
         var id: String?
 
         init(_ result: ResourceV1.DeviceRequestAllocationResult) {
-            (self.driver, self.pool, self.device, self.id) = (result.driver, result.pool, result.device, result.shareID)
+            self.driver = result.driver
+            self.pool = result.pool
+            self.device = result.device
+            self.id = result.shareID
         }
 
         init(_ status: ResourceV1.AllocatedDeviceStatus) {
-            (self.driver, self.pool, self.device, self.id) = (status.driver, status.pool, status.device, status.shareID)
+            self.driver = status.driver
+            self.pool = status.pool
+            self.device = status.device
+            self.id = status.shareID
         }
 
         static func all(of claim: ResourceV1.ResourceClaim) -> Set<Share> {
@@ -71,10 +77,12 @@ enum AllocationRules {
     private static func errors(_ allocation: ResourceV1.AllocationResult, for claim: ResourceV1.DeviceClaim)
         -> [FieldError]
     {
-        let (devices, path) = (allocation.devices, FieldPath("status.allocation.devices"))
+        let devices = allocation.devices
+        let path = FieldPath("status.allocation.devices")
         let names = ResourceClaimRules.RequestNames(claim)
         var errors = DeviceCheck.each(devices.results, at: path.child("results")) { result, place in
-            let (awaited, failures) = (result.bindingConditions, result.bindingFailureConditions)
+            let awaited = result.bindingConditions
+            let failures = result.bindingFailureConditions
             return names.errors(of: result.request, place.child("request")) + Share(result).errors(place)
                 + DeviceCheck.binding(awaited: awaited, failures: failures, at: place)
         }

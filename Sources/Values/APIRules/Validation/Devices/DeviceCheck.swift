@@ -97,7 +97,8 @@ enum DeviceCheck {
     /// The types of the conditions that the scheduler awaits before it binds a pod, and of those that end the wait.
     static func binding(awaited: [String], failures: [String], at path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        let (first, second) = ("bindingConditions", "bindingFailureConditions")
+        let first = "bindingConditions"
+        let second = "bindingFailureConditions"
         for (field, types, other) in [(first, awaited, second), (second, failures, first)] {
             errors += Self.each(types, max: 4, key: \.self, at: path.child(field)) { type, place in
                 let errors = Check.name(type, at: place, rule: NameRules.qualifiedName)

@@ -7,7 +7,8 @@ enum DeviceTaintRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(ResourceV1beta2.DeviceTaintRule.self) { rule in
-            let (selector, path) = (rule.spec.deviceSelector, FieldPath("spec.deviceSelector"))
+            let selector = rule.spec.deviceSelector
+            let path = FieldPath("spec.deviceSelector")
             return DeviceCheck.identity(
                 driver: selector?.driver,
                 pool: selector?.pool,

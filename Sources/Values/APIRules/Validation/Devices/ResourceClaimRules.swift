@@ -72,7 +72,8 @@ enum ResourceClaimRules {
         case (_?, false): return errors + [.invalid(path, .null, "\(choice), but multiple fields are set")]
         case (let exact?, true): return errors + Self.exactErrors(exact, path.child("exactly"))
         case (nil, false):
-            let (list, place) = (request.firstAvailable, path.child("firstAvailable"))
+            let list = request.firstAvailable
+            let place = path.child("firstAvailable")
             return errors
                 + DeviceCheck.each(list, max: Self.subrequestsMax, key: \.name, at: place, Self.subrequestErrors)
         }
@@ -91,7 +92,8 @@ enum ResourceClaimRules {
             NameRules.dnsSubdomain
         )
         errors += DeviceCheck.each(request.selectors, at: path.child("selectors"), Self.selectorErrors)
-        let (count, value) = (path.child("count"), BadValue.integer(request.count))
+        let count = path.child("count")
+        let value = BadValue.integer(request.count)
         switch request.allocationMode {
         case .all where request.count != 0:
             errors.append(.invalid(count, value, "must not be specified when allocationMode is 'All'"))

@@ -61,7 +61,8 @@ enum ResourceSliceRules {
             errors += DeviceCheck.qualifiedName(name, place) + Self.attributeErrors(attribute, place.key(name))
         }
         for (name, capacity) in device.capacity.sorted(by: { $0.key < $1.key }) {
-            let (place, isShared) = (path.child("capacity"), device.allowMultipleAllocations == true)
+            let place = path.child("capacity")
+            let isShared = device.allowMultipleAllocations == true
             errors += DeviceCheck.qualifiedName(name, place)
             errors += CapacityPolicyRules.errors(capacity, isShared: isShared, place.key(name))
         }
@@ -72,7 +73,8 @@ enum ResourceSliceRules {
                 + Self.counterErrors(use.counters, place)
         }
         errors += NodeChoice.errors(device, isPerDevice: spec.perDeviceNodeSelection == true, path)
-        let (awaited, failures) = (device.bindingConditions, device.bindingFailureConditions)
+        let awaited = device.bindingConditions
+        let failures = device.bindingFailureConditions
         return errors + DeviceCheck.binding(awaited: awaited, failures: failures, at: path)
     }
 

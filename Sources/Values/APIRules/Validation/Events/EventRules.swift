@@ -36,7 +36,8 @@ enum EventRules {
 
     private static func changeErrors(_ event: CoreV1.Event, from old: CoreV1.Event) -> [FieldError] {
         // Compare as JSON, because protobuf may carry more precise times than a patch sends back.
-        let (new, old) = (event.underlying.jsonValue, old.underlying.jsonValue)
+        let new = event.underlying.jsonValue
+        let old = old.underlying.jsonValue
         return CoreV1.Event.schema.fieldsInJSONOrder.compactMap(\.json)
             .filter { $0 != "metadata" && $0 != "series" && new[$0] != old[$0] }
             .map { name in
@@ -47,7 +48,8 @@ enum EventRules {
 
     /// Validates the namespace of a legacy event. Events about cluster-scoped objects, such as nodes, go in `default`.
     private static func oldErrors(_ event: CoreV1.Event) -> [FieldError] {
-        let (namespace, place) = (event.involvedObject.namespace, event.metadata.namespace)
+        let namespace = event.involvedObject.namespace
+        let place = event.metadata.namespace
         let isInPlace = namespace.isEmpty ? place.isEmpty || place == "default" : place == namespace
         return isInPlace ? [] : [Self.misplaced(namespace)]
     }

@@ -160,7 +160,8 @@ extension FlowSchemaRules {
         }
 
         private static func errors(_ account: FlowControlV1.ServiceAccountSubject, _ path: FieldPath) -> [FieldError] {
-            let (name, namespace) = (path.child("serviceAccount.name"), path.child("serviceAccount.namespace"))
+            let name = path.child("serviceAccount.name")
+            let namespace = path.child("serviceAccount.namespace")
             var errors: [FieldError] = []
             if account.name.isEmpty {
                 errors.append(.required(name))

@@ -85,7 +85,8 @@ enum PriorityLevelRules {
         func refuse(_ field: String, value: Int32, detail: String) {
             errors.append(.invalid(path.child(field), .integer(value), detail))
         }
-        let (queues, hand) = (queuing.queues, queuing.handSize)
+        let queues = queuing.queues
+        let hand = queuing.handSize
         if queuing.queueLengthLimit <= 0 {
             refuse("queueLengthLimit", value: queuing.queueLengthLimit, detail: "must be positive")
         }

@@ -36,7 +36,8 @@ enum AutoscalerRules {
         _ path: FieldPath
     ) -> [FieldError] {
         var errors: [FieldError] = []
-        let (min, max) = (spec.minReplicas, spec.maxReplicas)
+        let min = spec.minReplicas
+        let max = spec.maxReplicas
         let place = path.child("maxReplicas")
         if max == 0 { errors.append(.required(place, "must be set and greater than 0")) }
         if max < 0 { errors.append(.invalid(place, .integer(max), "must be greater than or equal to 1")) }
@@ -54,7 +55,8 @@ enum AutoscalerRules {
     ) -> [FieldError] {
         var errors = Check.name(required: reference.kind, path.child("kind"), NameRules.pathSegment)
         errors += Check.name(required: reference.name, path.child("name"), NameRules.pathSegment)
-        let (version, place) = (reference.apiVersion, path.child("apiVersion"))
+        let version = reference.apiVersion
+        let place = path.child("apiVersion")
         let parts = version.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
         if parts.count > 2 {
             errors.append(.invalid(place, version, "unexpected GroupVersion string: \(version)"))

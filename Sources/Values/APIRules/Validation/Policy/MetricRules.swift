@@ -79,7 +79,8 @@ enum MetricRules {
         _ source: AutoscalingV2.ContainerResourceMetricSource,
         _ path: FieldPath
     ) -> [FieldError] {
-        let (name, container) = (path.child("name"), path.child("container"))
+        let name = path.child("name")
+        let container = path.child("container")
         var errors =
             source.name.isEmpty
             ? [.required(name, "must specify a resource name")] : QuotaNames.containerErrors(source.name.rawValue, name)

@@ -58,7 +58,8 @@ enum LimitRangeRules {
         at path: FieldPath
     ) -> [FieldError] {
         let isPod = limit.type == .pod
-        let (min, max) = (limit.min[name]?.amount, limit.max[name]?.amount)
+        let min = limit.min[name]?.amount
+        let max = limit.max[name]?.amount
         let standard = isPod ? nil : limit.default[name]?.amount
         let request = isPod ? nil : limit.defaultRequest[name]?.amount
         var errors: [FieldError] = []

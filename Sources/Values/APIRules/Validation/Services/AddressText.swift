@@ -71,7 +71,8 @@ struct AddressText {
 
     /// Drops the leading zeros of every number in the text.
     private static func withoutZeros(_ text: String) -> String {
-        var (bytes, start) = ([UInt8](), 0)
+        var bytes = [UInt8]()
+        var start = 0
         for byte in text.utf8 {
             let isSeparator = ".:/".utf8.contains(byte)
             if !isSeparator, bytes.count == start + 1, bytes.last == UInt8(ascii: "0") { bytes.removeLast() }

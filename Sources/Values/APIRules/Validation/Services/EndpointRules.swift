@@ -46,7 +46,8 @@ enum EndpointRules {
         var errors = Check.name(ifSet: endpoint.nodeName, path.child("nodeName"), NameRules.dnsSubdomain)
         errors += Check.name(ifSet: endpoint.hostname, path.child("hostname"), NameRules.dnsLabel)
         guard let hints = endpoint.hints else { return errors }
-        let (zones, nodes) = (hints.forZones.map(\.name), hints.forNodes.map(\.name))
+        let zones = hints.forZones.map(\.name)
+        let nodes = hints.forNodes.map(\.name)
         errors += Self.hintErrors(zones, at: path.child("hints.forZones"), rule: NameRules.labelValue)
         return errors + Self.hintErrors(nodes, at: path.child("hints.forNodes"), rule: NameRules.dnsSubdomain)
     }

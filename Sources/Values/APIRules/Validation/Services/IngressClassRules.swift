@@ -7,7 +7,8 @@ enum IngressClassRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(NetworkingV1.IngressClass.self) { ingressClass in
-            let (spec, path) = (ingressClass.spec, FieldPath("spec"))
+            let spec = ingressClass.spec
+            let path = FieldPath("spec")
             let place = path.child("controller")
             var errors: [FieldError] = []
             if spec.controller.utf8.count > Self.controllerBytesMax {

@@ -46,7 +46,10 @@ enum ServicePortRules {
         var seen: TextSet = []
         var errors: [FieldError] = []
         for (index, port) in ports.enumerated() where !seen.insert("\(port.protocol)/\(port.port)").inserted {
-            let key = CoreV1.ServicePort { ($0.protocol, $0.port) = (port.protocol, port.port) }
+            let key = CoreV1.ServicePort {
+                $0.protocol = port.protocol
+                $0.port = port.port
+            }
             errors.append(.duplicate(path.index(index), .structure(key)))
         }
         return errors

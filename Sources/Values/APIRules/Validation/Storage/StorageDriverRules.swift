@@ -99,7 +99,8 @@ enum StorageDriverRules {
         return drivers.compactMap { driver -> FieldError? in
             guard var before = held[driver.name] else { return nil }
             var driver = driver
-            (driver.allocatable, before.allocatable) = (nil, nil)
+            driver.allocatable = nil
+            before.allocatable = nil
             return driver == before ? nil : .invalid("spec.drivers", .structure(driver), Check.immutable)
         }
     }

@@ -20,7 +20,8 @@ enum StorageMigrationRules {
     }
 
     private static func versionErrors(_ migration: Migration, from old: Migration) -> [FieldError] {
-        let (version, former) = (migration.status.resourceVersion, old.status.resourceVersion)
+        let version = migration.status.resourceVersion
+        let former = old.status.resourceVersion
         var details: [String] = []
         if version.hasPrefix("0") || !version.utf8.allSatisfy(NameRules.isDigit) {
             details.append("resource version is not well formed: \(version)")
@@ -38,7 +39,8 @@ enum StorageMigrationRules {
         where old.isTrue(stage) && !migration.isTrue(stage) {
             details.append("\(name) condition cannot be set to false once it is true")
         }
-        let (conditions, path) = (migration.status.conditions, FieldPath("status.conditions"))
+        let conditions = migration.status.conditions
+        let path = FieldPath("status.conditions")
         return Check.conditions(conditions, path) + details.map { .invalid(path, .structures(conditions), $0) }
     }
 }

@@ -5,7 +5,8 @@ internal import Wire
 enum VolumeAttachmentRules {
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(StorageV1.VolumeAttachment.self) { attachment in
-            let (spec, path) = (attachment.spec, FieldPath("spec"))
+            let spec = attachment.spec
+            let path = FieldPath("spec")
             let errors =
                 StorageDriverRules.nameErrors(spec.attacher, path.child("attacher"))
                 + Self.errors(spec.source, path.child("source"))

@@ -119,7 +119,8 @@ package struct CronSchedule: Hashable, Sendable {
     ) throws(TextProblem) {
         let steps = item.split(separator: "/", omittingEmptySubsequences: false)
         let ends = steps[0].split(separator: "-", omittingEmptySubsequences: false)
-        var (first, last) = (range.lowerBound, range.upperBound)
+        var first = range.lowerBound
+        var last = range.upperBound
         let isAny = ends[0] == "*" || ends[0] == "?"
         if !isAny {
             first = try Self.number(ends[0], range: range, names: names)

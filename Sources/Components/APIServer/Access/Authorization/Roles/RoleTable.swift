@@ -117,9 +117,18 @@ struct RoleTable {
     private static func subject(_ subject: Subject) -> RBACV1.Subject {
         RBACV1.Subject {
             switch subject {
-            case .user(let name): ($0.kind, $0.apiGroup, $0.name) = ("User", Group.rbac.rawValue, name)
-            case .group(let name): ($0.kind, $0.apiGroup, $0.name) = ("Group", Group.rbac.rawValue, name)
-            case .serviceAccount(let name): ($0.kind, $0.namespace, $0.name) = ("ServiceAccount", "kube-system", name)
+            case .user(let name):
+                $0.kind = "User"
+                $0.apiGroup = Group.rbac.rawValue
+                $0.name = name
+            case .group(let name):
+                $0.kind = "Group"
+                $0.apiGroup = Group.rbac.rawValue
+                $0.name = name
+            case .serviceAccount(let name):
+                $0.kind = "ServiceAccount"
+                $0.namespace = "kube-system"
+                $0.name = name
             }
         }
     }

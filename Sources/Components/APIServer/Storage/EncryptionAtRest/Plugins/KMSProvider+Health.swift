@@ -25,7 +25,7 @@ extension KMSProvider {
         guard let failure = await self.check() else {
             return self.logger.succeeded(to: "probe KMS plugin", self.settings.name)
         }
-        self.logger.failed(to: "probe KMS plugin", self.settings.name, cause: failure, patience: .zero)
+        self.logger.failed(to: "probe KMS plugin", self.settings.name, cause: failure, logAfter: .zero)
     }
 
     /// The plugin's health check failure; nil if it is healthy. The result is cached briefly.
@@ -88,7 +88,8 @@ extension KMSProvider {
         }
         guard old?.source.keyID != keyID else { return nil }
         let uid = self.makeUID()
-        var (madeUnder, failure) = ("", "<nil>")
+        var madeUnder = ""
+        var failure = "<nil>"
         do {
             let seed = EnvelopeKey.makeSeed()
             let response: KMSV2.EncryptResponse
