@@ -89,9 +89,7 @@ struct AddressElection {
     /// Breaks ties by a rendezvous hash (FNV-1a, mixed once more), on which all nodes agree.
     private static func prefers(_ one: String, to other: String, for address: IPAddress) -> Bool {
         func rank(_ node: String) -> UInt64 {
-            let hash = (address.bytes + node.utf8).reduce(14_695_981_039_346_656_037 as UInt64) {
-                ($0 ^ UInt64($1)) &* 1_099_511_628_211
-            }
+            let hash = FNV1a.hash64(address.bytes + node.utf8)
             return (hash ^ hash >> 32) &* 0x9E37_79B9_7F4A_7C15
         }
         return (rank(one), one) > (rank(other), other)

@@ -16,14 +16,10 @@ struct SocketAddress: Equatable {
     init(directory: String?, instance: String, namespace: String, group: String) {
         // Two independent 64-bit FNV-1a hashes. They need not be secret, only unlikely to collide.
         let name = Array("\(instance)\u{0}\(namespace)\u{0}\(group)".utf8)
-        let sums = [Self.sum(name, 0xcbf2_9ce4_8422_2325), Self.sum(name.reversed(), 0x9ae1_6a3b_2f90_404f)]
+        let sums = [FNV1a.hash64(name), FNV1a.hash64(name.reversed(), basis: 0x9ae1_6a3b_2f90_404f)]
         self.path = (directory ?? Self.usualDirectory) + "/" + sums.map(Hexadecimal.encode(word:)).joined()
     }
 
     /// The address as `start` prints it.
     var url: String { "unix://" + self.path }
-
-    private static func sum(_ bytes: [UInt8], _ seed: UInt64) -> UInt64 {
-        bytes.reduce(seed) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
-    }
 }

@@ -43,8 +43,6 @@ package final class LogLevelFile: Sendable {
         return (1...Self.levels.count).contains(position) ? Self.levels[position - 1] : nil
     }
 
-    /// FNV-1a, which is the same in every process, unlike Swift's own hashes.
-    static func hash(_ component: String) -> UInt32 {
-        component.utf8.reduce(UInt32(2_166_136_261)) { ($0 ^ UInt32($1)) &* 16_777_619 } | 1
-    }
+    /// Returns the hash of a component's name, which is never zero.
+    static func hash(_ component: String) -> UInt32 { FNV1a.hash32(component.utf8) | 1 }
 }

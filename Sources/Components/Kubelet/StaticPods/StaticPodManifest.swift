@@ -77,11 +77,11 @@ enum StaticPodManifest {
 
     /// Returns a static pod's UID: a 128-bit hexadecimal hash, made of two 64-bit FNV-1a hashes with different seeds.
     private static func hash(_ bytes: [UInt8]) -> String {
-        var low: UInt64 = 0xcbf2_9ce4_8422_2325
+        var low = FNV1a.hash64([])
         var high: UInt64 = 0x6c62_272e_07bb_0142
         for byte in bytes {
-            low = (low ^ UInt64(byte)) &* 0x100_0000_01b3
-            high = (high ^ UInt64(byte) ^ low) &* 0x100_0000_01b3
+            low = FNV1a.hash64(CollectionOfOne(byte), basis: low)
+            high = FNV1a.hash64(CollectionOfOne(byte), basis: high ^ low)
         }
         return Hexadecimal.encode(word: high) + Hexadecimal.encode(word: low)
     }

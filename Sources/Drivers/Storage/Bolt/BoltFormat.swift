@@ -29,9 +29,7 @@ enum BoltFormat {
 
     /// FNV-1a of 64 bits, the checksum of a meta page.
     static func checksum(_ bytes: Span<UInt8>) -> UInt64 {
-        var hash: UInt64 = 0xCBF2_9CE4_8422_2325
-        for index in bytes.indices { hash = (hash ^ UInt64(bytes[index])) &* 0x0000_0100_0000_01B3 }
-        return hash
+        bytes.withUnsafeBufferPointer { FNV1a.hash64($0) }
     }
 }
 

@@ -18,10 +18,7 @@ enum ShuffleSharding {
 
     /// Returns a flow's hash, which, unlike Swift's, is the same in every process.
     static func hash(schema: String, distinguisher: String) -> UInt64 {
-        var hash: UInt64 = 0xCBF2_9CE4_8422_2325
-        for byte in Array(schema.utf8) + [0] + Array(distinguisher.utf8) {
-            hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3
-        }
+        var hash = FNV1a.hash64(Array(schema.utf8) + [0] + Array(distinguisher.utf8))
         // Mixes the bits, so that names that differ only at the end differ in all digits.
         hash = (hash ^ (hash >> 30)) &* 0xBF58_476D_1CE4_E5B9
         hash = (hash ^ (hash >> 27)) &* 0x94D0_49BB_1331_11EB
