@@ -101,7 +101,7 @@ package final class Kubelet: Sendable {
 
     /// Asks the runtime for its version until it answers; returns nil if the task is cancelled.
     private func waitForRuntime(_ cri: CRIClient) async -> CRI.VersionResponse? {
-        var delay = Duration.milliseconds(50)
+        var backoff = Backoff(first: .milliseconds(50), max: .seconds(5))
         while !Task.isCancelled {
             do throws(CRIError) {
                 let version = try await cri.version()
@@ -109,8 +109,7 @@ package final class Kubelet: Sendable {
                 return version
             } catch {
                 self.logger.failed(to: "reach the container runtime", cause: error)
-                try? await self.clock.sleep(for: delay)
-                delay = min(delay * 2, .seconds(5))
+                try? await self.clock.sleep(for: backoff.next())
             }
         }
         return nil

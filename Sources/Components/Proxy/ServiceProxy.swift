@@ -17,8 +17,6 @@ package final class ServiceProxy: Sendable {
     private static let checkInterval = Duration.seconds(5)
     /// The longest pause after a sync. The pause lasts as long as the sync took, so that a burst of changes is batched.
     private static let pauseMax = Duration.milliseconds(100)
-    /// The initial and maximum backoff after a failed transaction.
-    private static let retryDelay = (first: Duration.milliseconds(250), last: Duration.seconds(30))
 
     private struct State {
         var changed: Set<ObjectKey> = []
@@ -209,7 +207,7 @@ package final class ServiceProxy: Sendable {
 
     private func keep(_ sources: Sources, nft: NftClient, servers: HealthCheckServers) async throws {
         var kept = Kept(nft: nft, kernel: KernelTable(nft))
-        var retryDelay = Self.retryDelay.first
+        var backoff = Backoff(first: .milliseconds(250), max: .seconds(30))
         while true {
             try Task.checkCancellation()
             do {
@@ -221,7 +219,7 @@ package final class ServiceProxy: Sendable {
                 if didSync { try await self.clock.sleep(for: min(self.clock.steady() - start, Self.pauseMax)) }
                 try self.check(&kept)
                 self.logger.succeeded(to: "sync nftables rules")
-                retryDelay = Self.retryDelay.first
+                backoff.reset()
                 if kept.kernel.isKnown, kept.maps != nil {
                     let interval = kept.waker == nil ? Self.checkInterval : ServiceWaker.interval
                     await self.wakeup.wait(orTickEvery: interval, on: self.clock)
@@ -231,8 +229,7 @@ package final class ServiceProxy: Sendable {
                 self.logger.failed(to: "sync nftables rules", cause: error, level: .error, logAfter: .zero)
                 self.queue { $0.status.failures += 1 }
                 if kept.waker != nil { self.reporter.set(nil) }
-                try await self.clock.sleep(for: retryDelay)
-                retryDelay = min(retryDelay * 2, Self.retryDelay.last)
+                try await self.clock.sleep(for: backoff.next())
             }
         }
     }

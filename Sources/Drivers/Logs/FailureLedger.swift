@@ -30,14 +30,13 @@ struct FailureLedger: Sendable {
         var objects = 0
         var failures = 0
         var reportedAt: Instant?
-        var interval = Duration.seconds(60)
+        var intervals = Backoff(first: .seconds(60), max: .seconds(15 * 60))
         /// The causes that have had a line, without their digits, hexadecimal or not.
         var wordings: [[UInt8]] = []
     }
 
     static let objectsMax = 1000
     static let linesPerMinuteMax = 5
-    private static let intervalMax = Duration.seconds(15 * 60)
     /// An object that has not failed for this long is forgotten. No component waits so long before it tries again.
     private static let memory = Duration.seconds(20 * 60)
     private static let causeLengthMax = 512
@@ -69,13 +68,13 @@ struct FailureLedger: Sendable {
         entry.incident = key
         let wording = cause.utf8.prefix(Self.causeLengthMax).filter { $0 > UInt8(ascii: "f") }
         let isNew = incident.wordings.count < Self.wordingsMax && !incident.wordings.contains(wording)
-        let isDue = incident.reportedAt.map { now - $0 >= incident.interval } ?? true
+        let isDue = incident.reportedAt.map { now - $0 >= incident.intervals.upcoming } ?? true
         guard isNew || isDue,
             let suppressed = self.allowance.take(now: now)
         else { return nil }
         let isFirst = incident.reportedAt == nil
         if isNew { incident.wordings.append(wording) }
-        if isDue, !isFirst { incident.interval = min(incident.interval * 2, Self.intervalMax) }
+        if isDue, !isFirst { _ = incident.intervals.next() }
         incident.reportedAt = now
         return Report(
             isFirst: isFirst,

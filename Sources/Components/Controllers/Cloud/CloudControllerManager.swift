@@ -66,7 +66,7 @@ package struct CloudControllerManager: Sendable {
 
     private func awaitInfo(of provider: ProviderClient) async throws -> CloudV1.GetProviderInfoResponse {
         let call = ProviderCall(CloudV1.IdentityService.getProviderInfo, CloudV1.GetProviderInfoRequest())
-        var pause = Duration.milliseconds(100)
+        var backoff = Backoff(first: .milliseconds(100), max: .seconds(10))
         while true {
             switch await provider.answer(to: call) {
             case .success(let answer):
@@ -84,8 +84,7 @@ package struct CloudControllerManager: Sendable {
                     metadata: [LogKey.path: "\(self.options.socket)", LogKey.error: "\(failure)"]
                 )
             }
-            try await self.configuration.clock.sleep(for: pause)
-            pause = min(pause * 2, .seconds(10))
+            try await self.configuration.clock.sleep(for: backoff.next())
         }
     }
 

@@ -3,8 +3,7 @@ internal import KubernetesAPI
 
 /// The last call to the cloud provider about a Service's load balancer. Forgetting it costs one more call.
 struct LoadBalancerRecord: Sendable {
-    private static let retryDelayMin = Duration.seconds(5)
-    private static let retryDelayMax = Duration.seconds(300)
+    private static let backoff = Backoff(first: .seconds(5), max: .seconds(300))
     /// The time after which the call is repeated, for a provider that has lost the load balancer.
     private static let resyncPeriod = Duration.seconds(300)
 
@@ -34,7 +33,7 @@ struct LoadBalancerRecord: Sendable {
     /// The moment of the next call, unless the request changes before.
     var dueAt: Instant {
         guard self.failures > 0 else { return self.calledAt + Self.resyncPeriod }
-        return self.calledAt + min(Self.retryDelayMin * (1 << min(self.failures - 1, 10)), Self.retryDelayMax)
+        return self.calledAt + Self.backoff.delay(afterFailures: self.failures)
     }
 
     /// True if the provider need not be called with this request now; false also after the clock was set back.

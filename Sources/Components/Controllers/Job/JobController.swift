@@ -10,8 +10,7 @@ package struct JobController: Controller {
     private static let manager = "kubernetes.io/job-controller"
     /// The maximum number of pods created or deleted in one pass.
     private static let burstMax = 500
-    private static let backoffMin = Duration.seconds(10)
-    private static let backoffMax = Duration.seconds(600)
+    private static let backoff = Backoff(first: .seconds(10), max: .seconds(600))
 
     /// Makes the controller.
     package init() {}
@@ -68,7 +67,7 @@ package struct JobController: Controller {
         guard missing > 0 else { return }
         // With `backoffLimitPerIndex`, each index has its own back-off.
         if pass.failedIndexes == nil {
-            let pause = Self.pause(after: pass.pods.failuresInARow)
+            let pause = Self.backoff.delay(afterFailures: pass.pods.failuresInARow)
             if let last = pass.pods.lastFailure?.happened(by: now), now < last + pause {
                 return pass.result.requeue(at: last + pause)
             }
@@ -80,7 +79,7 @@ package struct JobController: Controller {
         for index in pass.openIndexes(atMost: missing) {
             if let predecessor = pass.predecessors[index] {
                 let last = JobPods.end(predecessor).happened(by: now)
-                let moment = last + Self.pause(after: predecessor.indexFailures.total + 1)
+                let moment = last + Self.backoff.delay(afterFailures: predecessor.indexFailures.total + 1)
                 guard now >= moment else {
                     pass.result.requeue(at: moment)
                     continue
@@ -88,10 +87,5 @@ package struct JobController: Controller {
             }
             pass.create(index: index)
         }
-    }
-
-    /// Returns the back-off delay, which doubles with each consecutive failure up to a maximum.
-    private static func pause(after failures: Int) -> Duration {
-        failures == 0 ? .zero : min(self.backoffMin * (1 << min(failures - 1, 10)), self.backoffMax)
     }
 }

@@ -28,8 +28,6 @@ final class CertificateManager: Sendable {
     /// The certificate in use, and whether it has been in the store.
     private let state: Mutex<(pair: KeyPair?, wasStored: Bool)>
 
-    /// The backoff after a failure.
-    private static let pause = (first: Duration.seconds(2), max: Duration.seconds(128))
     /// The longest sleep between checks, because the clock may jump and the machine may be suspended.
     private static let lookInterval = Duration.seconds(60)
 
@@ -67,7 +65,7 @@ final class CertificateManager: Sendable {
             help: "Failed attempts to renew the certificate."
         )
         var deadline = self.deadline()
-        var pause = Self.pause.first
+        var backoff = Backoff(first: .seconds(2), max: .seconds(128))
         while !Task.isCancelled {
             let now = self.clock.now()
             let rest = (deadline ?? now) - now
@@ -83,14 +81,13 @@ final class CertificateManager: Sendable {
                 guard self.isKnown(at: self.clock.now()) else {
                     throw OperationError("the certificate is not valid now: clock skew between node and control plane")
                 }
-                pause = Self.pause.first
+                backoff.reset()
                 self.logger.succeeded(to: "request certificate", self.plan.signer.rawValue)
             } catch {
                 guard !Task.isCancelled else { return }
                 failures.add()
                 self.logger.failed(to: "request certificate", self.plan.signer.rawValue, cause: error, logAfter: .zero)
-                try? await self.clock.sleep(for: pause)
-                pause = min(pause * 2, Self.pause.max)
+                try? await self.clock.sleep(for: backoff.next())
             }
         }
     }

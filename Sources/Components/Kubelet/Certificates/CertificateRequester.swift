@@ -36,13 +36,13 @@ struct CertificateRequester: Sendable {
         let pem = try CertificateRequest.make(profile, privateKeyPEM: privateKeyPEM)
         let request = try await self.create(pem, signer: signer, name: name)
         let end = self.clock.now() + Self.approvalTimeout
-        var pause = Duration.milliseconds(100)
+        var backoff = Backoff(first: .milliseconds(100), max: .seconds(5))
         while self.clock.now() < end {
             let current: CertificatesV1.CertificateSigningRequest
             do {
                 current = try await self.client.get(name: request.metadata.name)
             } catch is TransportError {
-                try await self.clock.sleep(for: pause)
+                try await self.clock.sleep(for: backoff.upcoming)
                 continue
             }
             guard current.metadata.uid == request.metadata.uid else {
@@ -56,8 +56,7 @@ struct CertificateRequester: Sendable {
             if !current.status.certificate.isEmpty {
                 return String(decoding: current.status.certificate, as: UTF8.self)
             }
-            try await self.clock.sleep(for: pause)
-            pause = min(pause * 2, .seconds(5))
+            try await self.clock.sleep(for: backoff.next())
         }
         throw OperationError("certificate signing request \"\(request.metadata.name)\" was not signed in time")
     }

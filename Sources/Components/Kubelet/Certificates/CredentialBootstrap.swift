@@ -57,7 +57,7 @@ struct CredentialBootstrap: Sendable {
 
     private func certificate(for key: String) async throws -> String {
         let name = "node-csr-\(try CertificateRequest.digest(self.profile, privateKeyPEM: key))"
-        var pause = Duration.seconds(1)
+        var backoff = Backoff(first: .seconds(1), max: .seconds(30))
         while true {
             do {
                 return try await self.requester.certificate(
@@ -69,8 +69,7 @@ struct CredentialBootstrap: Sendable {
             } catch  where !(error is CertificateRequester.Refusal) {
                 try Task.checkCancellation()
                 self.logger.warning("TLS bootstrap failed", metadata: [LogKey.error: "\(error)"])
-                try await self.requester.clock.sleep(for: pause)
-                pause = min(pause * 2, .seconds(30))
+                try await self.requester.clock.sleep(for: backoff.next())
             }
         }
     }

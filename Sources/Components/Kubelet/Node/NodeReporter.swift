@@ -29,7 +29,7 @@ struct NodeReporter: Sendable {
     /// Creates the Node or adopts the existing one; if registration is off, waits for the Node to appear. Retries until
     /// it succeeds or the task is cancelled.
     func register() async {
-        var delay = Duration.milliseconds(100)
+        var backoff = Backoff(first: .milliseconds(100), max: .seconds(7))
         while !Task.isCancelled {
             do {
                 try await self.report(self.builder(), isForced: true, isRegistration: true)
@@ -37,8 +37,7 @@ struct NodeReporter: Sendable {
                 return
             } catch {
                 self.context.logger.failed(to: "register node", self.context.node.name, cause: error)
-                try? await self.context.clock.sleep(for: delay)
-                delay = min(delay * 2, .seconds(7))
+                try? await self.context.clock.sleep(for: backoff.next())
             }
         }
     }

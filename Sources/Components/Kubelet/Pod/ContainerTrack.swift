@@ -20,7 +20,7 @@ struct ContainerTrack: Hashable, Sendable {
     /// The container's field path in the pod, for events.
     let fieldPath: String
     var image: ImagePull
-    var crashBackOff = BackOff.kubernetes
+    var crashBackOff = ExpiringBackoff.kubernetes
     /// The exited container whose back-off was announced, so that it is announced once.
     var announcedCrash: String?
     /// The id of the container that the kubelet stopped in order to restart it, whatever its exit code.

@@ -35,7 +35,7 @@ struct ImagePull: Hashable, Sendable {
     /// The container's place in the pod, for events.
     private let fieldPath: String
     private var state = State.unknown
-    private var backOff = BackOff.kubernetes
+    private var backOff = ExpiringBackoff.kubernetes
 
     init(fieldPath: String) {
         self.fieldPath = fieldPath

@@ -41,7 +41,7 @@ struct PodContainers: Sendable {
     /// The exit times on the steady clock, by container ID.
     private var exitTimes: [String: Instant] = [:]
     /// The backoff of a container that has not crashed yet.
-    private let crashBackOff: BackOff
+    private let crashBackOff: ExpiringBackoff
 
     init(_ desired: DesiredPod, crashBackOffMax: Duration) {
         self.crashBackOff = .crashLoop(max: crashBackOffMax)

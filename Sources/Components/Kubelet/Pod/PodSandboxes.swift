@@ -9,7 +9,7 @@ struct PodSandboxes: Sendable {
 
     private enum Stop { case running, done }
 
-    private static let backOff = BackOff(initial: .seconds(1), max: .seconds(60))
+    private static let backOff = ExpiringBackoff(first: .seconds(1), max: .seconds(60))
 
     private var start = Start.none
     private var backOff = Self.backOff

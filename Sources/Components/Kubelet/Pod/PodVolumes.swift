@@ -43,7 +43,7 @@ struct PodVolumes: Sendable {
         }
     }
 
-    private static let backOff = BackOff(initial: .milliseconds(500), max: .seconds(122))
+    private static let backOff = ExpiringBackoff(first: .milliseconds(500), max: .seconds(122))
     /// The time that other pods' volumes get to detach from a full node.
     private static let limitTimeout = Duration.seconds(120)
     /// The most volumes of one pod that are worked on at a time.

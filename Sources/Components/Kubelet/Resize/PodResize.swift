@@ -53,7 +53,7 @@ struct PodResize: Sendable {
 
     /// A deferred resize is retried whenever a pod frees resources, and at this interval in case the node has grown.
     private static let admissionInterval = Duration.seconds(30)
-    private static let backOff = BackOff(initial: .seconds(1), max: .seconds(10))
+    private static let backOff = ExpiringBackoff(first: .seconds(1), max: .seconds(10))
 
     private(set) var pending: Condition?
     private(set) var inProgress: Condition?

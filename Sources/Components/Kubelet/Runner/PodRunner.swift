@@ -215,7 +215,7 @@ final class PodRunner: Sendable {
             return
         }
         let pod = self.pod
-        var delay = Duration.milliseconds(100)
+        var backoff = Backoff(first: .milliseconds(100), max: .seconds(10))
         while !Task.isCancelled {
             do {
                 if !self.isGone.withLock({ $0 }) { try await self.tools.cluster.delete(pod) }
@@ -224,8 +224,7 @@ final class PodRunner: Sendable {
                 return self.send(.objectDeleted)
             } catch {
                 self.context.logger.failed(to: "delete terminated pod", self.name, cause: error)
-                try? await self.context.clock.sleep(for: delay)
-                delay = min(delay * 2, .seconds(10))
+                try? await self.context.clock.sleep(for: backoff.next())
             }
         }
     }

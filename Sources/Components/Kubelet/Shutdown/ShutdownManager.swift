@@ -18,13 +18,13 @@ struct ShutdownManager: Sendable {
     static let reportTimeout = Duration.seconds(3)
     private static let lookInterval = Duration.milliseconds(50)
     /// The retry backoff: a missing logind may appear later.
-    private static let pause = (first: Duration.seconds(1), max: Duration.seconds(300))
+    private static let backoff = Backoff(first: .seconds(1), max: .seconds(300))
 
     private var clock: any WallClock { self.context.clock }
 
     /// Watches until cancelled.
     func run() async {
-        var pause = Self.pause.first
+        var backoff = Self.backoff
         while !Task.isCancelled {
             let start = self.clock.steady()
             do {
@@ -37,9 +37,8 @@ struct ShutdownManager: Sendable {
                     self.context.logger.failed(to: "hold shutdown inhibitor lock", cause: error)
                 }
             }
-            if self.clock.steady() - start > pause { pause = Self.pause.first }
-            try? await self.clock.sleep(for: pause)
-            pause = min(pause * 2, Self.pause.max)
+            if self.clock.steady() - start > backoff.upcoming { backoff.reset() }
+            try? await self.clock.sleep(for: backoff.next())
         }
     }
 

@@ -19,9 +19,6 @@ final class StatusWriter: Sendable {
         case vanished
     }
 
-    private static let delayMin = Duration.milliseconds(100)
-    private static let delayMax = Duration.seconds(10)
-
     private let manager = Mutex(StatusManager())
     private let wakeup = WakeupSignal()
 
@@ -40,7 +37,7 @@ final class StatusWriter: Sendable {
     /// Writes until the pod's object is to be deleted, or the task is cancelled.
     /// - Returns: whether it is to be deleted.
     func run(_ cluster: any PodCluster, clock: any WallClock, logger: Logger) async -> Bool {
-        var delay = Self.delayMin
+        var backoff = Backoff(first: .milliseconds(100), max: .seconds(10))
         while !Task.isCancelled {
             switch self.manager.withLock({ $0.next }) {
             case .wait: await self.wakeup.wait()
@@ -50,11 +47,10 @@ final class StatusWriter: Sendable {
                 do {
                     try await self.write(object, cluster)
                     logger.succeeded(to: "update pod status", name)
-                    delay = Self.delayMin
+                    backoff.reset()
                 } catch {
                     logger.failed(to: "update pod status", name, cause: error)
-                    try? await clock.sleep(for: delay)
-                    delay = min(delay * 2, Self.delayMax)
+                    try? await clock.sleep(for: backoff.next())
                 }
             }
         }

@@ -25,8 +25,6 @@ package final class PolicyEnforcer: Sendable {
     private static let gatheringTime = Duration.milliseconds(20)
     /// The interval at which the kernel's rules are checked for drift.
     private static let checkInterval = Duration.seconds(5)
-    /// The initial and maximum backoff after a failed transaction.
-    private static let retryDelay = (first: Duration.milliseconds(250), last: Duration.seconds(10))
 
     private let compiler: PolicyCompiler
     private let attachments: AttachedPods
@@ -218,7 +216,7 @@ package final class PolicyEnforcer: Sendable {
 
     /// Repeats `step` until it succeeds; the kernel keeps the last good rules meanwhile.
     private func retrying(_ step: () async throws -> Void) async throws {
-        var delay = Self.retryDelay.first
+        var backoff = Backoff(first: .milliseconds(250), max: .seconds(10))
         while true {
             try Task.checkCancellation()
             do {
@@ -228,8 +226,7 @@ package final class PolicyEnforcer: Sendable {
                 try Task.checkCancellation()
                 self.logger.failed(to: "sync network policies", cause: error, level: .error, logAfter: .zero)
                 self.attachments.didFail(error)
-                try await self.clock.sleep(for: delay)
-                delay = min(delay * 2, Self.retryDelay.last)
+                try await self.clock.sleep(for: backoff.next())
             }
         }
     }

@@ -15,7 +15,7 @@ package struct SchedulerSettings: Sendable {
     private(set) var profiles = [SchedulingProfile.defaultName: SchedulingProfile()]
     private(set) var extenders: [ExtenderSettings] = []
     /// The first and the longest back-off of a pod.
-    private(set) var backoff = Duration.seconds(1)...Duration.seconds(10)
+    private(set) var backoff = Backoff(first: .seconds(1), max: .seconds(10))
 
     /// kube-scheduler's defaults.
     package init() {}
@@ -47,7 +47,7 @@ package struct SchedulerSettings: Sendable {
         guard first <= longest else {
             throw root["podInitialBackoffSeconds"].invalid("must not be greater than podMaxBackoffSeconds")
         }
-        self.backoff = .seconds(first) ... .seconds(longest)
+        self.backoff = Backoff(first: .seconds(first), max: .seconds(longest))
         for field in try root["extenders"].elements() {
             self.extenders.append(try ExtenderSettings(field, readFile: readFile))
         }

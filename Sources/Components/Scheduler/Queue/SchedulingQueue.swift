@@ -61,7 +61,7 @@ struct SchedulingQueue {
         }
     }
 
-    private let backoff: ClosedRange<Duration>
+    private let backoff: Backoff
     private var entries: [ObjectKey: Entry] = [:]
     private var active = Heap<Ticket>()
     /// Pods that become active at a time.
@@ -75,8 +75,7 @@ struct SchedulingQueue {
     /// The number of attempts for all pods so far.
     private(set) var attemptCount = 0
 
-    /// - Parameter backoff: the initial and the maximum back-off.
-    init(backoff: ClosedRange<Duration> = SchedulerSettings().backoff) { self.backoff = backoff }
+    init(backoff: Backoff = SchedulerSettings().backoff) { self.backoff = backoff }
 
     /// The pod of a key that waits here.
     func pod(_ key: ObjectKey) -> ScheduledPod? { self.entries[key]?.pod }
@@ -213,8 +212,7 @@ struct SchedulingQueue {
             return self.active.insert(ticket)
         case .backoff:
             let failures = entry.errors > 0 ? entry.errors : entry.rejections
-            let doubled = self.backoff.lowerBound * (1 << min(max(0, failures - 1), 30))
-            ticket.time = entry.added + min(doubled, self.backoff.upperBound)
+            ticket.time = entry.added + self.backoff.delay(afterFailures: max(1, failures))
             if entry.maySkipBackoff, case .unschedulable(let plugins) = old.place, !plugins.isEmpty {
                 var early = ticket
                 early.rank = -Int64(entry.pod.priority)

@@ -30,9 +30,6 @@ package struct PageServer: Sendable {
     /// Returns the page for a request and its path without the query; nil resets the exchange.
     package typealias Answer = @Sendable (_ path: String, HTTPServerRequest) async -> Page?
 
-    /// The initial and maximum backoff when the port is in use.
-    private static let retryDelay = (first: Duration.seconds(1), last: Duration.seconds(60))
-
     /// The TLS configuration; nil for plaintext.
     package var tls: TLSServerConfiguration?
     /// Called with the first error that keeps the server from listening.
@@ -49,7 +46,7 @@ package struct PageServer: Sendable {
     package func run(clock: any WallClock, logger: Logger) async {
         let place = self.addresses.map(\.description).joined(separator: ", ")
         defer { logger.ceased(to: "listen", place) }
-        var delay = Self.retryDelay.first
+        var backoff = Backoff(first: .seconds(1), max: .seconds(60))
         while !Task.isCancelled {
             do {
                 let handler = Handler(answer: self.answer)
@@ -60,9 +57,8 @@ package struct PageServer: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 logger.failed(to: "listen", place, cause: error, logAfter: .zero)
-                if delay == Self.retryDelay.first { self.didFail(error) }
-                try? await clock.sleep(for: delay)
-                delay = min(delay * 2, Self.retryDelay.last)
+                if backoff.failures == 0 { self.didFail(error) }
+                try? await clock.sleep(for: backoff.next())
             }
         }
     }

@@ -124,7 +124,7 @@ package struct Reflector: Sendable {
     }
 
     private mutating func pause(after attempts: Int, atMost limit: Duration, now: Instant) {
-        let delay = min(Self.baseDelay * (1 << min(attempts, 16)), limit)
+        let delay = Backoff(first: Self.baseDelay, max: limit).delay(afterFailures: attempts + 1)
         let jitter = Double.random(in: 0.5...1, using: &self.random)
         self.pausedUntil = now + .nanoseconds(Int64(Double(delay.nanoseconds) * jitter))
     }

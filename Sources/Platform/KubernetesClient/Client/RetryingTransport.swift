@@ -5,8 +5,6 @@ internal import Transport
 /// The transport of the library's users. It repeats the requests for which that is safe, logs the server's warnings,
 /// and turns the errors of the layers below into `ClientError`s. State: `Mutex`.
 final class RetryingTransport: APITransport {
-    private static let firstPause = Duration.milliseconds(250)
-    private static let pauseMax = Duration.seconds(30)
     /// The number of warnings that are remembered, so that each is logged once.
     private static let warningsMax = 256
 
@@ -34,9 +32,9 @@ final class RetryingTransport: APITransport {
     func send(_ request: APIRequest) async throws -> APIResponse {
         // Watches have a backoff of their own.
         var retriesLeft = request.verb == .watch ? 0 : self.retriesMax
-        var backoff = Self.firstPause
+        var backoff = Backoff(first: .milliseconds(250), max: .seconds(30))
         while true {
-            var pause = backoff * Double.random(in: 0.75...1)
+            var pause = backoff.next() * Double.random(in: 0.75...1)
             let cause: String
             do {
                 let response = try await self.base.send(request)
@@ -57,9 +55,8 @@ final class RetryingTransport: APITransport {
                 cause = error.description
             }
             self.logger.failed(to: "reach the API server", self.server, cause: cause, logAfter: .zero)
-            try await self.clock.sleep(for: min(pause, Self.pauseMax))
+            try await self.clock.sleep(for: min(pause, backoff.max))
             retriesLeft = retriesLeft - 1
-            backoff = min(backoff * 2, Self.pauseMax)
         }
     }
 

@@ -7,10 +7,7 @@
 /// Due times use the wall clock, as much of the work does. If that clock is set back, all delayed keys become ready at
 /// once and compute their due times again, because the old ones may be years away.
 public struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
-    /// The wait after the first failure.
-    package static var baseDelay: Duration { .milliseconds(5) }
-    /// The longest wait.
-    package static var maxDelay: Duration { .seconds(1000) }
+    private static var backoff: Backoff { Backoff(first: .milliseconds(5), max: .seconds(1000)) }
 
     /// The result of polling the queue.
     public enum Next: Hashable, Sendable {
@@ -69,10 +66,10 @@ public struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
 
     /// Requeues a key after a failure, with exponential backoff.
     public mutating func addRateLimited(_ key: Key, now: Instant = .now) {
-        let count = self.failures[key, default: 0]
-        self.failures[key] = count + 1
+        let count = self.failures[key, default: 0] + 1
+        self.failures[key] = count
         self.totals.retries += 1
-        self.delayed.insert(key, at: now + Self.delay(afterFailures: count))
+        self.delayed.insert(key, at: now + Self.backoff.delay(afterFailures: count))
     }
 
     /// The failures of a key in a row so far.
@@ -107,9 +104,5 @@ public struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     public mutating func finish(_ key: Key, now: Instant = .now) {
         if let began = self.processing.removeValue(forKey: key) { self.totals.work.record(now - began) }
         if self.dirty[key] != nil { self.ready.append(key) }
-    }
-
-    private static func delay(afterFailures count: Int) -> Duration {
-        count < 18 ? min(Self.baseDelay * (1 << count), Self.maxDelay) : Self.maxDelay
     }
 }

@@ -11,8 +11,6 @@ package import Transport
 package final class EtcdStore: Sendable {
     /// The request timeout.
     private static let requestTimeout = Duration.seconds(10)
-    /// The pause after every server failed: it doubles up to the longest.
-    private static let pauses = (first: Duration.milliseconds(25), longest: Duration.milliseconds(400))
 
     let endpoints: EtcdEndpoints
     private let repeatFor: Duration
@@ -55,7 +53,7 @@ package final class EtcdStore: Sendable {
         let clock = SystemWallClock()
         let start = clock.steady()
         var failures = 0
-        var pause = Self.pauses.first
+        var backoff = Backoff(first: .milliseconds(25), max: .milliseconds(400))
         while true {
             let (client, number) = self.endpoints.pick()
             do {
@@ -67,9 +65,9 @@ package final class EtcdStore: Sendable {
                 failures += 1
                 guard isRepeatable(error) else { throw error }
                 guard failures.isMultiple(of: self.endpoints.count) else { continue }
+                let pause = backoff.next()
                 guard (clock.steady() - start) + pause < self.repeatFor else { throw error }
                 try await clock.sleep(for: pause)
-                pause = min(pause * 2, Self.pauses.longest)
             }
         }
     }

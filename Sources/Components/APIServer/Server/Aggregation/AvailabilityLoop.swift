@@ -8,8 +8,6 @@ struct AvailabilityLoop: Sendable {
 
     /// Interval between availability checks while all servers are healthy.
     private static let interval = Duration.seconds(30)
-    /// Initial and maximum backoff after a failed check.
-    private static let pause = (first: Duration.milliseconds(100), last: Duration.seconds(30))
 
     let service: ResourceService
     let services: APIServices
@@ -20,7 +18,7 @@ struct AvailabilityLoop: Sendable {
 
     /// Checks the APIServices repeatedly until the task is cancelled.
     func run() async {
-        var pause = Self.pause.first
+        var backoff = Backoff(first: .milliseconds(100), max: .seconds(30))
         while !Task.isCancelled {
             do {
                 let watchCache = self.service.watchCaches.watchCache(for: self.services.objects)
@@ -33,9 +31,9 @@ struct AvailabilityLoop: Sendable {
                 let references = all.compactMap(\.spec.service)
                 let watched = try await [own] + self.changes(of: references)
                 let isWell = await self.look(all)
-                let wait = isWell ? (references.isEmpty ? nil : Self.interval) : pause
+                let wait = isWell ? (references.isEmpty ? nil : Self.interval) : backoff.next()
                 let isChanged = await self.change(of: watched, upTo: wait)
-                pause = isWell || isChanged ? Self.pause.first : min(pause * 2, Self.pause.last)
+                if isWell || isChanged { backoff.reset() }
             } catch {
                 if Task.isCancelled { return }
                 self.warn("APIService availability controller failed", error)

@@ -8,8 +8,6 @@ internal import KubernetesAPI
 struct UsageRounds: Sendable {
     /// The time between rounds, once they are regular.
     static let interval = Duration.seconds(15)
-    /// The time between the first two rounds.
-    private static let firstPause = Duration.seconds(1)
     /// The idle timeout: scraping continues this long after the last request.
     private static let interest = Duration.seconds(300)
     /// Maximum time the first request waits for unresponsive kubelets.
@@ -19,7 +17,7 @@ struct UsageRounds: Sendable {
 
     private var asked: Instant?
     private var began: Instant?
-    private var pause = Self.firstPause
+    private var pauses = Backoff(first: .seconds(1), max: Self.interval)
     private var nodes: Set<String> = []
     private var histories: [String: UsageHistory] = [:]
     private var failed: Set<String> = []
@@ -49,8 +47,7 @@ struct UsageRounds: Sendable {
         self.began = self.began ?? now
         let more = min(self.queue.count, Self.workersMax - self.workers)
         self.workers += more
-        defer { self.pause = min(self.pause * 2, Self.interval) }
-        return (more, self.pause)
+        return (more, self.pauses.next())
     }
 
     /// The next node for a worker, whose work is over when there is none.
