@@ -77,13 +77,12 @@ final class BenchCluster {
         let clock = ContinuousClock()
         let start = clock.now
         self.process = try self.launch("up", flags)
-        let deadline = start + .seconds(60)
-        while clock.now < deadline {
+        let late = BenchError(message: "the cluster was not ready within a minute")
+        try await SystemWallClock().wait(every: .milliseconds(5), timeout: .seconds(60), throwing: late) {
             try self.process?.check()
-            if try await self.isReady() { return clock.now - start }
-            try await Task.sleep(for: .milliseconds(5))
+            return try await self.isReady()
         }
-        throw BenchError(message: "the cluster was not ready within a minute")
+        return clock.now - start
     }
 
     private func isReady() async throws -> Bool {

@@ -49,12 +49,11 @@ final class ServerProcess {
         until deadline: ContinuousClock.Instant = .now + ServerProcess.startTime,
         _ answers: () async -> Bool
     ) async throws {
-        while ContinuousClock.now < deadline {
+        let late = BenchError(message: "\(self.name) did not answer within \(Self.startTime)")
+        try await SystemWallClock().wait(every: .milliseconds(2), timeout: deadline - .now, throwing: late) {
             try self.check()
-            if await answers() { return }
-            try await Task.sleep(for: .milliseconds(2))
+            return await answers()
         }
-        throw BenchError(message: "\(self.name) did not answer within \(Self.startTime)")
     }
 
     /// Kills the process with SIGKILL, and returns the time at which the signal was sent.

@@ -139,17 +139,14 @@ struct BalancerHost: Sendable {
         let (stopped, stop) = AsyncStream.makeStream(of: Void.self)
         let relay = TCPRelay(logger: self.logger) { [table] client in table.targets(of: frontend, for: client) }
         group.addTask {
-            await withTaskGroup(of: Void.self) { race in
-                race.addTask { for await _ in stopped {} }
-                race.addTask {
-                    do {
-                        try await relay.run(host: frontend.address, port: frontend.port) { _ in tell.yield(nil) }
-                    } catch {
-                        tell.yield("\(error)")
-                    }
+            await race {
+                for await _ in stopped {}
+            } against: {
+                do {
+                    try await relay.run(host: frontend.address, port: frontend.port) { _ in tell.yield(nil) }
+                } catch {
+                    tell.yield("\(error)")
                 }
-                await race.next()
-                race.cancelAll()
             }
             tell.finish()
         }

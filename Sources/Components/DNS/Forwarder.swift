@@ -51,9 +51,10 @@ final class Forwarder: Sendable {
     func ask(_ question: UpstreamQuestion, by route: Corefile.Route) async -> Response? {
         for server in self.servers(of: route).prefix(Self.attemptsMax) where !Task.isCancelled {
             let start = self.clock.steady()
-            let bytes = await self.firstWithin(Self.timeout) {
+            let answer = try? await self.clock.withTimeout(Self.timeout) {
                 try await Self.ask(question, of: server, overTCP: route.forcesTCP)
             }
+            let bytes = answer ?? nil
             guard let bytes, let message = try? DNSMessage(bytes: bytes), message.questions.count == 1 else {
                 self.failures.withLock { $0[server] = start }
                 let cause =
@@ -113,22 +114,6 @@ final class Forwarder: Sendable {
             return question.read() == .wellFormed ? UpstreamQuestion(name: question.name, type: question.type) : nil
         }
         return questions[0] != nil && questions[0] == questions[1]
-    }
-
-    private func firstWithin(
-        _ timeout: Duration,
-        _ body: @escaping @Sendable () async throws -> [UInt8]?
-    ) async -> [UInt8]? {
-        await withTaskGroup(of: [UInt8]?.self) { group in
-            group.addTask { try? await body() }
-            group.addTask {
-                try? await self.clock.sleep(for: timeout)
-                return nil
-            }
-            let first = await group.next() ?? nil
-            group.cancelAll()
-            return first
-        }
     }
 
     private static func askOverUDP(_ query: [UInt8], _ upstream: UpstreamServer) async throws -> [UInt8]? {

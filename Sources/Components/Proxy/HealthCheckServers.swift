@@ -63,15 +63,12 @@ final class HealthCheckServers: Sendable {
     }
 
     private func serve(_ port: UInt16, until end: AsyncStream<Void>) async {
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { for await _ in end {} }
-            group.addTask {
-                await self.serve(port) { _, _ in
-                    self.state.withLock { $0.checks[port] }?.answer(isProxyHealthy: self.isProxyHealthy())
-                }
+        await race {
+            for await _ in end {}
+        } against: {
+            await self.serve(port) { _, _ in
+                self.state.withLock { $0.checks[port] }?.answer(isProxyHealthy: self.isProxyHealthy())
             }
-            await group.next()
-            group.cancelAll()
         }
         self.state.withLock { $0.ends[port] = nil }
         // The port may be needed again by now.

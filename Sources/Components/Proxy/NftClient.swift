@@ -23,14 +23,9 @@ package struct NftClient: Sendable {
 
     /// Runs a script: all of it takes effect, or nothing.
     package func apply(_ script: String) async throws {
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await self.program.run(["-f", "-"], input: script) }
-            group.addTask {
-                try await SystemWallClock().sleep(for: self.timeout)
-                throw ProxyError(.programFailed, "nft: no answer within \(self.timeout)")
-            }
-            defer { group.cancelAll() }
-            try await group.next()
+        let late = ProxyError(.programFailed, "nft: no answer within \(self.timeout)")
+        try await SystemWallClock().withTimeout(self.timeout, throwing: late) {
+            _ = try await self.program.run(["-f", "-"], input: script)
         }
     }
 

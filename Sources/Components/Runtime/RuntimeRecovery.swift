@@ -59,12 +59,7 @@ struct RuntimeRecovery: Sendable {
             }
             door.finish()
         }
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { for await _ in answers {} }
-            group.addTask { try? await self.context.clock.sleep(for: Self.recoveryTimeout) }
-            await group.next()
-            group.cancelAll()
-        }
+        _ = try? await self.context.clock.withTimeout(Self.recoveryTimeout) { for await _ in answers {} }
     }
 
     /// Moves a shim that an earlier version has left in the service's cgroup.

@@ -62,16 +62,13 @@ private struct ClosureEffect: Effect {
     let work: @Sendable (KubernetesClient) async throws -> Reconciliation
 
     func perform(client: KubernetesClient, clock: any WallClock) async throws -> Reconciliation {
-        try await withThrowingTaskGroup(of: Reconciliation.self) { group in
-            group.addTask { try await self.work(client) }
-            group.addTask {
-                try await clock.sleep(for: self.timeout)
-                // The failure is only reported once the work has ended, which it may never do.
-                client.logger.warning("cancelling a controller's I/O", metadata: ["timeout": "\(self.timeout)"])
-                return Reconciliation(failure: "the work did not finish within its timeout of \(self.timeout)")
-            }
-            defer { group.cancelAll() }
-            return try await group.next() ?? Reconciliation()
+        try await race {
+            try await self.work(client)
+        } against: {
+            try await clock.sleep(for: self.timeout)
+            // The failure is only reported once the work has ended, which it may never do.
+            client.logger.warning("cancelling a controller's I/O", metadata: ["timeout": "\(self.timeout)"])
+            return Reconciliation(failure: "the work did not finish within its timeout of \(self.timeout)")
         }
     }
 

@@ -176,13 +176,8 @@ public struct Operator: Service {
             while informers.unserved(among: required) != nil, !Task.isCancelled {
                 try? await self.clock.sleep(for: .seconds(1))
             }
-            await withTaskGroup(of: Void.self) { group in
-                group.addTask { await runner.run() }
-                group.addTask { await recorder.run() }
-                // Neither task ends by itself; if one does, the controller stops.
-                await group.next()
-                group.cancelAll()
-            }
+            // Neither task ends by itself; if one does, the controller stops.
+            await race({ await runner.run() }, against: { await recorder.run() })
         }
         return (C.name, run, { runner.statistics })
     }

@@ -181,14 +181,13 @@ public struct TestAPIServer: Sendable {
         _ first: @escaping @Sendable () async throws -> Void,
         against second: @escaping @Sendable () async throws -> Void
     ) async throws {
-        let result = await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await first() }
-            group.addTask { try await second() }
-            defer { group.cancelAll() }
-            return await group.nextResult()
+        do {
+            try await Core.race(first, against: second)
+        } catch {
+            await client.shutdown()
+            throw error
         }
         await client.shutdown()
-        try result?.get()
     }
 
     /// Repeats `attempt` until it does not throw.

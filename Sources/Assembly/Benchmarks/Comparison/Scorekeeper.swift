@@ -20,7 +20,8 @@ final class Scorekeeper {
         _ body: @escaping @Sendable () async throws -> [Reading]
     ) async throws {
         do {
-            let readings = try await withTimeLimit(.seconds(300), complaint: "it took more than five minutes", body)
+            let late = BenchError(message: "it took more than five minutes")
+            let readings = try await SystemWallClock().withTimeout(.seconds(300), throwing: late, body)
             let texts = readings.map { $0.measure + ($0.isNumber ? " " + Scoreboard.text($0.value) : "") }
             self.console.line("\(self.console.elapsed) \(row): \(contender): \(texts.joined(separator: ", "))")
             self.board.add(readings, row: row, of: contender)

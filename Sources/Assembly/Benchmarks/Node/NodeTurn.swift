@@ -85,7 +85,8 @@ struct NodeTurn {
             resources: ResizeLatency.resources,
             graceSeconds: 1
         )
-        try await withTimeLimit(.seconds(120), complaint: "the first pod did not run within two minutes") {
+        let late = BenchError(message: "the first pod did not run within two minutes")
+        try await SystemWallClock().withTimeout(.seconds(120), throwing: late) {
             while (try? await client.get(CoreV1.ServiceAccount.self, namespace: "default", name: "default")) == nil {
                 try await Task.sleep(for: .milliseconds(100))
             }

@@ -31,12 +31,10 @@ struct ResizeLatency {
                 bytes: Array(#"{"spec":{"containers":[{"name":"c","resources":\#(resources)}]}}"#.utf8),
                 subresource: "resize"
             )
+            let late = BenchError(message: "the limit of \(milliCPU)m has not reached \(file)")
             let start = ContinuousClock.now
-            while Files.line(file)?.split(separator: " ").first.flatMap({ Int($0) }) != milliCPU * 100 {
-                guard ContinuousClock.now - start < .seconds(30) else {
-                    throw BenchError(message: "the limit of \(milliCPU)m has not reached \(file)")
-                }
-                try await Task.sleep(for: .microseconds(500))
+            try await SystemWallClock().wait(every: .microseconds(500), timeout: .seconds(30), throwing: late) {
+                Files.line(file)?.split(separator: " ").first.flatMap { Int($0) } == milliCPU * 100
             }
             samples.append(ContinuousClock.now - start)
             // The next resize is not to wait for the status and the events of this one.

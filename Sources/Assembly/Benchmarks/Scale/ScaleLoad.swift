@@ -70,11 +70,8 @@ struct ScaleLoad: Sendable {
         checkingEvery period: Duration = .milliseconds(20),
         _ isDone: () async throws -> Bool
     ) async throws {
-        let deadline = ContinuousClock.now + limit
-        while try await !isDone() {
-            guard ContinuousClock.now < deadline else { throw BenchError(message: "waited \(limit) for \(what)") }
-            try await Task.sleep(for: period)
-        }
+        let late = BenchError(message: "waited \(limit) for \(what)")
+        try await SystemWallClock().wait(every: period, timeout: limit, throwing: late, until: isDone)
     }
 
     private func runNodes() async throws {

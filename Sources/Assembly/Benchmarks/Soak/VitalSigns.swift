@@ -38,12 +38,10 @@ final class VitalSigns: Sendable {
         pod.spec.containers[0].livenessProbe = SampleImage.probe
         pod.spec.containers[0].readinessProbe = SampleImage.probe
         try await self.client.create(pod)
-        let deadline = ContinuousClock.now + .seconds(60)
-        while true {
+        let late = BenchError(message: "the probed pod is not ready")
+        try await SystemWallClock().wait(every: .milliseconds(100), timeout: .seconds(60), throwing: late) {
             let pod: CoreV1.Pod = try await self.client.get(namespace: Self.podNamespace, name: Self.podName)
-            if pod.status.conditions.contains(where: { $0.type == .ready && $0.status == .true }) { break }
-            guard ContinuousClock.now < deadline else { throw BenchError(message: "the probed pod is not ready") }
-            try await Task.sleep(for: .milliseconds(100))
+            return pod.status.conditions.contains { $0.type == .ready && $0.status == .true }
         }
         let early = try await self.probes()
         self.state.withLock { $0.earlyProbes = early }

@@ -39,17 +39,16 @@ struct FailoverTrial {
     private static func area(_ round: Int) -> String { "failover-\(round)" }
 
     private func leader() async throws -> Int {
-        let deadline = ContinuousClock.now + Self.timeout
-        while ContinuousClock.now < deadline {
+        let late = BenchError(message: "the cluster has no leader")
+        return try await SystemWallClock().poll(every: Self.probeInterval, timeout: Self.timeout, throwing: late) {
             for place in self.cluster.processes.indices {
                 let client = self.cluster.target.client(place, spread: true)
                 let request = Etcd.StatusRequest()
                 let status = try await client.call(Etcd.MaintenanceService.status, request, timeout: Self.timeout)
                 if status.leader != 0, status.leader == status.header.memberId { return place }
             }
-            try await Task.sleep(for: Self.probeInterval)
+            return nil
         }
-        throw BenchError(message: "the cluster has no leader")
     }
 
     /// Kills the leader, and returns the duration of the outage and the number of acknowledged writes.

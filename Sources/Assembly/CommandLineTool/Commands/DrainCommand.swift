@@ -62,21 +62,15 @@ struct DrainCommand: SessionCommand {
         for node in try await self.nodes.mark(unschedulable: true, for: "drain", in: session) {
             let pods = try await self.pods(on: node, in: session)
             let dryRun = self.nodes.dryRun
-            try await withThrowingTaskGroup(of: Void.self) { group in
-                for pod in pods {
-                    session.terminal.write("evicting pod \(ObjectKey(pod.metadata))\(dryRun.remark)\n")
-                    group.addTask { [gracePeriod] in
-                        try await Self.evict(pod, seconds: gracePeriod, dryRun: dryRun, in: session)
+            let late = CommandError("unable to drain node \"\(node)\": global timeout reached: \(self.timeout)")
+            try await SystemWallClock().withTimeout(timeout > .zero ? timeout : nil, throwing: late) { [gracePeriod] in
+                try await withThrowingTaskGroup(of: Void.self) { group in
+                    for pod in pods {
+                        session.terminal.write("evicting pod \(ObjectKey(pod.metadata))\(dryRun.remark)\n")
+                        group.addTask { try await Self.evict(pod, seconds: gracePeriod, dryRun: dryRun, in: session) }
                     }
+                    for _ in pods { try await group.next() }
                 }
-                if timeout > .zero {
-                    group.addTask { [text = self.timeout] in
-                        try await SystemWallClock().sleep(for: timeout)
-                        throw CommandError("unable to drain node \"\(node)\": global timeout reached: \(text)")
-                    }
-                }
-                for _ in pods { try await group.next() }
-                group.cancelAll()
             }
             session.terminal.write("node/\(node) drained\(dryRun.remark)\n")
         }

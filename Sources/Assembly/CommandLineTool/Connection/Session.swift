@@ -100,26 +100,16 @@ extension Session {
         limit: Duration?,
         _ body: @escaping @Sendable () async throws -> Result
     ) async throws -> Result? {
-        try await withThrowingTaskGroup(of: Result?.self) { group in
-            group.addTask { try await body() }
-            if let limit {
-                group.addTask {
-                    try await SystemWallClock().sleep(for: limit)
-                    return nil
+        try await SystemWallClock().withTimeout(limit) { () -> Result in
+            guard TerminalStyle.errors.isLive else { return try await body() }
+            return try await race(body) {
+                defer { self.terminal.writeError(TerminalStyle.eraseLine) }
+                for seconds in 1... {
+                    try await SystemWallClock().sleep(for: .seconds(1))
+                    self.terminal.writeError(TerminalStyle.eraseLine + "Waiting for \(what) (\(seconds)s)")
                 }
+                throw CancellationError()
             }
-            if TerminalStyle.errors.isLive {
-                group.addTask {
-                    defer { self.terminal.writeError(TerminalStyle.eraseLine) }
-                    for seconds in 1... {
-                        try await SystemWallClock().sleep(for: .seconds(1))
-                        self.terminal.writeError(TerminalStyle.eraseLine + "Waiting for \(what) (\(seconds)s)")
-                    }
-                    return nil
-                }
-            }
-            defer { group.cancelAll() }
-            return try await group.next() ?? nil
         }
     }
 }

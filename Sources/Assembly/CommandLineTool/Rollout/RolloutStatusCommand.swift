@@ -24,17 +24,10 @@ struct RolloutStatusCommand: SessionCommand {
         try await self.targets.forEach(session) { workload in
             let revision = self.revision
             let watches = self.watch
-            guard nanoseconds > 0, watches else {
-                return try await Self.follow(workload, revision: revision, watches: watches, session)
-            }
-            try await withThrowingTaskGroup(of: Void.self) { group in
-                group.addTask { try await Self.follow(workload, revision: revision, watches: true, session) }
-                group.addTask {
-                    try await SystemWallClock().sleep(for: .nanoseconds(nanoseconds))
-                    throw CommandError("timed out waiting for the condition")
-                }
-                defer { group.cancelAll() }
-                _ = try await group.next()
+            let limit = nanoseconds > 0 && watches ? Duration.nanoseconds(nanoseconds) : nil
+            let late = CommandError("timed out waiting for the condition")
+            try await SystemWallClock().withTimeout(limit, throwing: late) {
+                try await Self.follow(workload, revision: revision, watches: watches, session)
             }
         }
     }

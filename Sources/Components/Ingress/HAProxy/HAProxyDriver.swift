@@ -193,17 +193,16 @@ struct HAProxyDriver {
 
     /// Asks for HAProxy's status until it is the awaited one.
     private func wait(for isAwaited: (Status) -> Bool) async throws -> Status {
-        let deadline = self.clock.steady() + Self.reloadTime
-        while self.clock.steady() < deadline, self.process.isRunning {
+        let late = IngressError("haproxy has not taken its configuration within \(Self.reloadTime)")
+        return try await self.clock.poll(every: Self.pollInterval, timeout: Self.reloadTime, throwing: late) {
+            guard self.process.isRunning else { throw IngressError("haproxy has ended") }
             do {
-                if let status = Status(try await self.process.status()), isAwaited(status) { return status }
+                return Status(try await self.process.status()).flatMap { isAwaited($0) ? $0 : nil }
             } catch is SyscallError {
                 // A master that reloads refuses connections.
+                return nil
             }
-            try await self.clock.sleep(for: Self.pollInterval)
         }
-        guard self.clock.steady() >= deadline else { throw IngressError("haproxy has ended") }
-        throw IngressError("haproxy has not taken its configuration within \(Self.reloadTime)")
     }
 
     /// Updates the servers through the run-time API; returns false if a reload is needed instead.

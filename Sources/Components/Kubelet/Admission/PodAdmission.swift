@@ -60,15 +60,8 @@ struct PodAdmission: Sendable {
     private func node(for pod: CoreV1.Pod) async throws -> CoreV1.Node? {
         let name = self.context.node.name
         guard StaticPod.isStatic(pod) else { return try await self.cluster.node(name) }
-        return try await withThrowingTaskGroup(of: CoreV1.Node?.self) { group in
-            group.addTask { try await self.cluster.node(name) }
-            group.addTask {
-                try await self.context.clock.sleep(for: Self.staticPodTimeout)
-                return nil
-            }
-            defer { group.cancelAll() }
-            return try await group.next() ?? nil
-        }
+        let node = try await self.context.clock.withTimeout(Self.staticPodTimeout) { try await self.cluster.node(name) }
+        return node ?? nil
     }
 
     /// Judges the resizes in a queue.

@@ -67,22 +67,9 @@ final class ReferenceWatcher: Sendable {
         }
         let cache = try informers.informer(T.self, namespace: reference.namespace, fieldSelector: reference.selector)
         let key = ObjectKey(namespace: reference.namespace, name: reference.name)
-        return await withTaskGroup(of: T?.self) { group in
-            group.addTask {
-                do {
-                    return try await ask()
-                } catch {
-                    // The watch logs that the API server is away.
-                    return cache.get(key)
-                }
-            }
-            group.addTask {
-                try? await self.clock.sleep(for: Self.timeout)
-                return cache.get(key)
-            }
-            defer { group.cancelAll() }
-            return await group.next() ?? nil
-        }
+        // An error is not logged here, because the watch logs that the API server is away.
+        let answer: T?? = try? await self.clock.withTimeout(Self.timeout, ask)
+        return answer ?? cache.get(key)
     }
 
     /// Watches until cancelled. Calls `didChange` with the UIDs of the pods that refer to a changed object.
@@ -133,15 +120,12 @@ final class ReferenceWatcher: Sendable {
             didChange(self.users(of: reference))
         }
         self.state.withLock { $0.caches[reference] = informers }
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { try? await informers.run() }
-            group.addTask {
-                while !Task.isCancelled, !self.users(of: reference).isEmpty {
-                    try? await self.clock.sleep(for: .seconds(60))
-                }
+        await race {
+            _ = try? await informers.run()
+        } against: {
+            while !Task.isCancelled, !self.users(of: reference).isEmpty {
+                try? await self.clock.sleep(for: .seconds(60))
             }
-            await group.next()
-            group.cancelAll()
         }
         self.state.withLock { state in
             state.watched.remove(reference)

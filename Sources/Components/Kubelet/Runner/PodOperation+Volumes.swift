@@ -252,22 +252,17 @@ extension PodOperation {
     /// The attachment must then be checked again, since its deletion may have begun before.
     private func holdAttachment(driver: String, handle: String) async throws {
         let name = HashName.volumeInUse(handle: handle, driver: driver)
-        let deadline = self.context.clock.steady() + Self.reportTimeout
         self.tools.statusWakeup.signal()
         let cluster = self.tools.cluster
         let nodeName = self.context.node.name
-        // Without a Node there is nothing to wait for.
-        while let cached = try await cluster.node(nodeName) {
+        let cause = "Volume has not been added to the list of VolumesInUse in the node's volume status"
+        let late = MountStepError(.attachment, cause)
+        try await self.context.clock.wait(every: .milliseconds(100), timeout: Self.reportTimeout, throwing: late) {
+            // Without a Node there is nothing to wait for.
+            guard let cached = try await cluster.node(nodeName) else { return true }
+            guard cached.status.volumesInUse.contains(name) else { return false }
             // The cached Node may still list the volume for an earlier pod, so the API server must confirm it.
-            if cached.status.volumesInUse.contains(name) {
-                guard let node = try await cluster.currentNode(nodeName) else { return }
-                if node.status.volumesInUse.contains(name) { return }
-            }
-            guard self.context.clock.steady() < deadline else {
-                let cause = "Volume has not been added to the list of VolumesInUse in the node's volume status"
-                throw MountStepError(.attachment, cause)
-            }
-            try await self.context.clock.sleep(for: .milliseconds(100))
+            return try await cluster.currentNode(nodeName)?.status.volumesInUse.contains(name) ?? true
         }
     }
 

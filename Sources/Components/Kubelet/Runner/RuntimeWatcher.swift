@@ -42,32 +42,27 @@ struct RuntimeWatcher: Sendable {
     private func follow(_ seen: Listing) async -> Bool {
         let reader = self.cri.events()
         let doubt = WakeupSignal()
-        return await withTaskGroup(of: Bool.self) { group in
-            group.addTask {
-                do {
-                    while let event = try await reader.next() { self.pass(on: event, doubt) }
-                    return true
-                } catch {
-                    if (error as? GRPCStatus)?.code == .unimplemented { return false }
-                    try? await self.clock.sleep(for: Self.pollInterval)
-                    return true
-                }
-            }
-            group.addTask {
-                var seen = seen
-                // The second relist comes soon, because the stream may start a moment after the first.
-                var interval = Self.pollInterval
-                while !Task.isCancelled {
-                    await self.check(&seen)
-                    await doubt.wait(atMost: interval, on: self.clock)
-                    interval = Self.checkInterval
-                }
+        let hasEvents = try? await race {
+            do {
+                while let event = try await reader.next() { self.pass(on: event, doubt) }
+                return true
+            } catch {
+                if (error as? GRPCStatus)?.code == .unimplemented { return false }
+                try? await self.clock.sleep(for: Self.pollInterval)
                 return true
             }
-            let result = await group.next() ?? false
-            group.cancelAll()
-            return result
+        } against: {
+            var seen = seen
+            // The second relist comes soon, because the stream may start a moment after the first.
+            var interval = Self.pollInterval
+            while !Task.isCancelled {
+                await self.check(&seen)
+                await doubt.wait(atMost: interval, on: self.clock)
+                interval = Self.checkInterval
+            }
+            return true
         }
+        return hasEvents == true
     }
 
     /// Passes an event to its pod. Some runtimes name no pod for a removed container, which triggers a full relist.

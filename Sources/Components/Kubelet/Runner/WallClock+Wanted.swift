@@ -8,17 +8,14 @@ extension WallClock {
         secondsMax: Int = .max,
         _ body: @escaping @Sendable () async throws -> Value
     ) async throws -> Value? {
-        try await withThrowingTaskGroup(of: Value?.self) { group in
-            group.addTask { try await body() }
-            group.addTask {
-                for _ in 0..<secondsMax {
-                    guard isWanted() else { break }
-                    try await self.sleep(for: .seconds(1))
-                }
-                return nil
+        try await race { () -> Value? in
+            try await body()
+        } against: {
+            for _ in 0..<secondsMax {
+                guard isWanted() else { break }
+                try await self.sleep(for: .seconds(1))
             }
-            defer { group.cancelAll() }
-            return try await group.next() ?? nil
+            return nil
         }
     }
 }

@@ -109,21 +109,16 @@ struct ShutdownManager: Sendable {
 
     /// Waits until the API server has the pods' last statuses, and deletes the pods that are to be replaced.
     private func report(_ stops: [ShutdownPlan.Stop], timeout: Duration) async {
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { try? await self.clock.sleep(for: timeout) }
-            group.addTask {
-                do {
-                    try await self.wait { stops.allSatisfy { self.pods.isStatusWritten(uid: $0.uid) } }
-                    try await self.replace(stops.filter { $0.fate == .replaced && self.hasStopped($0) })
-                } catch {
-                    self.context.logger.warning(
-                        "failed to report the pods that the shutdown has stopped",
-                        metadata: [LogKey.error: Task.isCancelled ? "the API server took too long" : "\(error)"]
-                    )
-                }
+        _ = try? await self.clock.withTimeout(timeout) {
+            do {
+                try await self.wait { stops.allSatisfy { self.pods.isStatusWritten(uid: $0.uid) } }
+                try await self.replace(stops.filter { $0.fate == .replaced && self.hasStopped($0) })
+            } catch {
+                self.context.logger.warning(
+                    "failed to report the pods that the shutdown has stopped",
+                    metadata: [LogKey.error: Task.isCancelled ? "the API server took too long" : "\(error)"]
+                )
             }
-            await group.next()
-            group.cancelAll()
         }
     }
 

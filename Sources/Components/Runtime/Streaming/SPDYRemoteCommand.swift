@@ -36,26 +36,17 @@ struct SPDYRemoteCommand: Sendable {
 
     /// The streams by type, once all are there; nil when the client goes away or takes too long.
     private func collect(_ connection: SPDYConnection) async -> [String: SPDYStream]? {
-        await withTaskGroup(of: [String: SPDYStream]?.self) { group in
-            group.addTask {
-                var streams: [String: SPDYStream] = [:]
-                for await stream in connection.incoming {
-                    guard let type = stream.headers["streamtype"], self.expected.contains(type), streams[type] == nil
-                    else {
-                        await stream.reset()
-                        continue
-                    }
-                    streams[type] = stream
-                    if streams.count == self.expected.count { return streams }
+        try? await self.clock.withTimeout(Self.streamCreationTimeout) {
+            var streams: [String: SPDYStream] = [:]
+            for await stream in connection.incoming {
+                guard let type = stream.headers["streamtype"], self.expected.contains(type), streams[type] == nil else {
+                    await stream.reset()
+                    continue
                 }
-                return nil
+                streams[type] = stream
+                if streams.count == self.expected.count { return streams }
             }
-            group.addTask {
-                try? await self.clock.sleep(for: Self.streamCreationTimeout)
-                return nil
-            }
-            defer { group.cancelAll() }
-            return await group.next() ?? nil
+            throw CancellationError()
         }
     }
 

@@ -69,11 +69,10 @@ extension SharedInformers {
     }
 
     private func reflect(_ scope: InformerScope, _ number: UInt64, until stopped: AsyncStream<Never>) async {
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { try? await self.reflect(scope, seed: self.seed ^ number &* 7919) }
-            group.addTask { for await _ in stopped {} }
-            await group.next()
-            group.cancelAll()
+        await race {
+            _ = try? await self.reflect(scope, seed: self.seed ^ number &* 7919)
+        } against: {
+            for await _ in stopped {}
         }
     }
 }

@@ -129,9 +129,9 @@ package struct HTTPAPITransport: APITransport {
             headers: headers
         )
         let exchange = try await self.upgrading.get().open(head)
-        guard let response = try await RequestLimit.run(within: self.requestTimeout, { try await exchange.response() })
-        else {
-            throw TransportError(.timedOut, "wait for the upgrade of the connection")
+        let late = TransportError(.timedOut, "wait for the upgrade of the connection")
+        let response = try await SystemWallClock().withTimeout(self.requestTimeout, throwing: late) {
+            try await exchange.response()
         }
         guard response.status == 101 else { throw try await Self.refusal(response) }
         let chosen = response.headers.first("sec-websocket-protocol") ?? ""

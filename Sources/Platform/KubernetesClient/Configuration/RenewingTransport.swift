@@ -72,7 +72,7 @@ package final class RenewingTransport: APITransport {
                 for waiter in waiters.values { waiter.yield(with: result) }
             }
         }
-        let renewed = try await RequestLimit.run(within: self.timeout) {
+        let renewed = try await SystemWallClock().withTimeout(self.timeout) {
             for try await connection in results { return connection }
             throw CancellationError()
         }

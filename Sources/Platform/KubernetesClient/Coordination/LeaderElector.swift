@@ -104,19 +104,12 @@ public struct LeaderElector: Sendable {
 
     /// Makes one renewal attempt that ends at the renew deadline, so that a hanging server cannot prolong the term.
     private func renewed(_ election: LeaderElection) async -> LeaderElection {
-        await withTaskGroup(of: LeaderElection.self) { group in
-            group.addTask {
-                var election = election
-                await self.attempt(&election)
-                return election
-            }
-            group.addTask {
-                try? await self.clock.sleep(for: election.remainingTerm(now: self.clock.steady()))
-                return election
-            }
-            defer { group.cancelAll() }
-            return await group.next() ?? election
+        let renewed = try? await self.clock.withTimeout(election.remainingTerm(now: self.clock.steady())) {
+            var election = election
+            await self.attempt(&election)
+            return election
         }
+        return renewed ?? election
     }
 
     private func attempt(_ election: inout LeaderElection) async {
@@ -152,17 +145,11 @@ public struct LeaderElector: Sendable {
     /// Gives the lease up, after the leader's work has ended. If that fails, the next leader waits for its end.
     private func release(_ election: LeaderElection) async {
         // A new task is needed, because a cancelled task cannot send requests.
-        await Task {
-            await withTaskGroup(of: Void.self) { group in
-                group.addTask {
-                    guard let lease = try? await self.read(),
-                        let released = election.release(lease, wall: self.clock.now())
-                    else { return }
-                    _ = try? await self.client.update(released)
-                }
-                group.addTask { try? await self.clock.sleep(for: Self.releaseTimeout) }
-                await group.next()
-                group.cancelAll()
+        _ = await Task {
+            try? await self.clock.withTimeout(Self.releaseTimeout) {
+                guard let lease = try await self.read(), let released = election.release(lease, wall: self.clock.now())
+                else { return }
+                try await self.client.update(released)
             }
         }.value
     }

@@ -51,20 +51,11 @@ package final class WakeupSignal: Sendable {
     /// Sleeps until a signal comes, `duration` has passed, or the task is cancelled.
     package func wait(atMost duration: Duration, on clock: any WallClock) async {
         guard duration > .zero else { return }
-        await self.wait { try await clock.sleep(for: duration) }
+        await race({ _ = try? await clock.sleep(for: duration) }, against: { await self.wait() })
     }
 
     /// Sleeps until a signal comes, the clock's next tick of `interval` comes, or the task is cancelled.
     package func wait(orTickEvery interval: Duration, on clock: any WallClock) async {
-        await self.wait { try await clock.tick(every: interval) }
-    }
-
-    private func wait(or timeout: @escaping @Sendable () async throws -> Void) async {
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { try? await timeout() }
-            group.addTask { await self.wait() }
-            await group.next()
-            group.cancelAll()
-        }
+        await race({ _ = try? await clock.tick(every: interval) }, against: { await self.wait() })
     }
 }

@@ -24,17 +24,13 @@ struct ConcurrencyLease: Sendable {
         guard wanted == 0 else { return try await body(wanted) }
         let lease = try await self.member.grantLease(id: 0, timeToLive: Self.timeToLive).id
         do {
-            return try await withThrowingTaskGroup(of: Result.self) { group in
-                group.addTask { try await body(lease) }
-                group.addTask {
-                    while true {
-                        try await self.clock.sleep(for: Self.renewalInterval)
-                        try await self.renew(lease)
-                    }
+            return try await race {
+                try await body(lease)
+            } against: {
+                while true {
+                    try await self.clock.sleep(for: Self.renewalInterval)
+                    try await self.renew(lease)
                 }
-                defer { group.cancelAll() }
-                guard let result = try await group.next() else { throw CancellationError() }
-                return result
             }
         } catch {
             // Should this fail too, the lease lapses by itself.

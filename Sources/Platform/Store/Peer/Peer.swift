@@ -76,28 +76,23 @@ final class Peer: Sendable {
 
     private func stream(beginningWith first: [RaftMessage]) async throws {
         let (writer, reader) = try await self.client.bidirectional(StorePeer.PeerService.raft, metadata: self.metadata)
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask {
-                // The peer responds only when it ends the stream.
-                _ = try await reader.next()
-                throw GRPCStatus(.unavailable, "the peer ended the stream")
-            }
-            group.addTask {
-                var batch: [RaftMessage]? = first
-                // A stream that the peer refuses ends only after its first writes.
-                var provenAt: Instant? = self.context.clock.steady() + .seconds(1)
-                while let messages = batch {
-                    try await self.write(messages, to: writer)
-                    if let due = provenAt, self.context.clock.steady() >= due {
-                        provenAt = nil
-                        self.context.logger.succeeded(to: "reach store member", self.label)
-                    }
-                    batch = await self.outgoing.takeAll()
+        try await race {
+            // The peer responds only when it ends the stream.
+            _ = try await reader.next()
+            throw GRPCStatus(.unavailable, "the peer ended the stream")
+        } against: {
+            var batch: [RaftMessage]? = first
+            // A stream that the peer refuses ends only after its first writes.
+            var provenAt: Instant? = self.context.clock.steady() + .seconds(1)
+            while let messages = batch {
+                try await self.write(messages, to: writer)
+                if let due = provenAt, self.context.clock.steady() >= due {
+                    provenAt = nil
+                    self.context.logger.succeeded(to: "reach store member", self.label)
                 }
-                try await writer.finish()
+                batch = await self.outgoing.takeAll()
             }
-            try await group.next()
-            group.cancelAll()
+            try await writer.finish()
         }
     }
 

@@ -23,11 +23,6 @@ struct LeaderRequirement: Sendable {
     /// Runs a stream's handler; ends it if the client wants a leader and that is lost.
     func run(_ context: RPCContext, _ body: @escaping @Sendable () async throws -> Void) async throws {
         guard context.metadata.first(Self.key) == Self.value else { return try await body() }
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await body() }
-            group.addTask { try await self.presence.waitForLoss() }
-            defer { group.cancelAll() }
-            try await group.next()
-        }
+        try await race(body) { try await self.presence.waitForLoss() }
     }
 }

@@ -26,12 +26,8 @@ final class StarvationProbe: Sendable {
     /// so once it is overdue they are answered at once.
     func isStarved() async -> Bool {
         let attempt = self.currentAttempt()
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { try? await attempt.didRun.pass() }
-            group.addTask { try? await self.clock.sleep(for: max(attempt.deadline - self.clock.steady(), .zero)) }
-            await group.next()
-            group.cancelAll()
-        }
+        let timeout = max(attempt.deadline - self.clock.steady(), .zero)
+        _ = try? await self.clock.withTimeout(timeout) { try await attempt.didRun.pass() }
         return !attempt.didRun.isOpen
     }
 

@@ -30,15 +30,12 @@ struct WebSocketStream: ResponseStream {
         try await response.sendHead(status: 101, headers: try Self.head(headers, subprotocol))
         let socket = WebSocketConnection(ServerTunnel(request, response), isClient: false)
         let stream = Self(socket: socket, response: response, content: content, subprotocol: subprotocol)
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { while (try? await socket.next()) != nil {} }
-            group.addTask {
-                // As in Kubernetes, logs begin with an empty message: so their clients know that they are served.
-                if content == .bytes { try? await stream.write(ByteBuffer()) }
-                try? await write(stream)
-            }
-            await group.next()
-            group.cancelAll()
+        await race {
+            while (try? await socket.next()) != nil {}
+        } against: {
+            // As in Kubernetes, logs begin with an empty message: so their clients know that they are served.
+            if content == .bytes { try? await stream.write(ByteBuffer()) }
+            try? await write(stream)
         }
         await socket.close()
     }

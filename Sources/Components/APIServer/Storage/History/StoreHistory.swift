@@ -106,12 +106,7 @@ final class StoreHistory: Sendable {
 
     /// Writes the rest of the journal after `run` has ended. A store without a quorum does not hold up the shutdown.
     func close() async {
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { await self.flush() }
-            group.addTask { try? await self.clock.sleep(for: .seconds(1)) }
-            await group.next()
-            group.cancelAll()
-        }
+        _ = try? await self.clock.withTimeout(.seconds(1)) { await self.flush() }
     }
 
     /// Writes the segments that are only in memory. It must not run twice at the same time.

@@ -78,11 +78,10 @@ final class BlobDownload: Sendable {
 
     /// Makes one download attempt; returns true if the blob is complete.
     private func attempt() async throws -> Bool {
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await self.receive() }
-            group.addTask { try await self.watch() }
-            defer { group.cancelAll() }
-            try await group.next()
+        try await race {
+            try await self.receive()
+        } against: {
+            try await self.watch()
         }
         return self.received.load(ordering: .relaxed) == self.size
     }

@@ -1,0 +1,55 @@
+extension WallClock {
+    /// Runs `body`, and cancels it after a timeout; nil means no timeout. It always waits for `body` to end.
+    /// - Returns: the result of `body`; nil if the timeout came first.
+    /// - Throws: the error of `body`, or `CancellationError` if the caller is cancelled.
+    @discardableResult
+    package func withTimeout<Value: Sendable>(
+        _ timeout: Duration?,
+        _ body: @escaping @Sendable () async throws -> Value
+    ) async throws -> Value? {
+        guard let timeout else { return try await body() }
+        return try await race { () -> Value? in
+            try await body()
+        } against: {
+            try await self.sleep(for: timeout)
+            return nil
+        }
+    }
+
+    /// Runs `body` as `withTimeout(_:_:)` does, but throws `error` if the timeout comes first.
+    package func withTimeout<Value: Sendable>(
+        _ timeout: Duration?,
+        throwing error: any Error,
+        _ body: @escaping @Sendable () async throws -> Value
+    ) async throws -> Value {
+        guard let value = try await self.withTimeout(timeout, body) else { throw error }
+        return value
+    }
+
+    /// Calls `look` until it finds a value, with a pause of `interval` between the calls. It is called at least once,
+    /// and is not cancelled by the timeout.
+    /// - Throws: `error` if a call that ends after the timeout has found nothing, or the error of `look`.
+    package func poll<Value>(
+        every interval: Duration,
+        timeout: Duration,
+        throwing error: any Error,
+        for look: () async throws -> Value?
+    ) async throws -> Value {
+        let deadline = self.steady() + timeout
+        while true {
+            if let value = try await look() { return value }
+            guard self.steady() < deadline else { throw error }
+            try await self.sleep(for: interval)
+        }
+    }
+
+    /// Polls as `poll(every:timeout:throwing:for:)` does, until a condition holds.
+    package func wait(
+        every interval: Duration,
+        timeout: Duration,
+        throwing error: any Error,
+        until condition: () async throws -> Bool
+    ) async throws {
+        try await self.poll(every: interval, timeout: timeout, throwing: error) { try await condition() ? () : nil }
+    }
+}
