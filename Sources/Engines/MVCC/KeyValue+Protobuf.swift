@@ -25,52 +25,44 @@ extension KeyValue {
     /// Reads the encoding that starts at `offset`; nil if it is broken.
     package init?(encoded bytes: Span<UInt8>, from offset: Int = 0) {
         self.init(key: [], modRevision: 0)
-        var reader = ProtobufReader(position: offset)
-        while reader.position < bytes.count {
-            guard let tag = reader.varint(in: bytes) else { return nil }
-            switch tag {
-            case 0x0A, 0x2A:
-                guard let field = reader.bytes(in: bytes) else { return nil }
-                if tag == 0x0A { self.key = field } else { self.value = field }
-            case 0x10, 0x18, 0x20, 0x30:
-                guard let number = reader.varint(in: bytes) else { return nil }
-                self.set(tag, Int64(bitPattern: number))
-            default:
-                return nil
+        var cursor = Self.cursor(bytes, from: offset)
+        while let field = cursor.next(in: bytes) {
+            switch field.tag {
+            case 0x0A: self.key = Self.content(of: field, in: bytes)
+            case 0x10: self.createRevision = Int64(bitPattern: field.value)
+            case 0x18: self.modRevision = Int64(bitPattern: field.value)
+            case 0x20: self.version = Int64(bitPattern: field.value)
+            case 0x2A: self.value = Self.content(of: field, in: bytes)
+            case 0x30: self.lease = Int64(bitPattern: field.value)
+            default: return nil
             }
         }
+        guard cursor.isAtEnd else { return nil }
     }
 
     /// The byte range of the value in the encoding that starts at `offset`; empty if there is no value, nil if the
     /// encoding is malformed.
     static func valuePlace(encoded bytes: Span<UInt8>, from offset: Int) -> Range<Int>? {
-        var reader = ProtobufReader(position: offset)
-        while reader.position < bytes.count {
-            guard let tag = reader.varint(in: bytes) else { return nil }
-            switch tag {
-            case 0x0A, 0x2A:
-                guard let place = reader.place(in: bytes) else { return nil }
-                if tag == 0x2A { return place }
-            default:
-                guard reader.varint(in: bytes) != nil else { return nil }
-            }
+        var cursor = Self.cursor(bytes, from: offset)
+        while let field = cursor.next(in: bytes) {
+            if field.tag == 0x2A { return field.content }
         }
-        return bytes.count..<bytes.count
+        return cursor.isAtEnd ? bytes.count..<bytes.count : nil
     }
 
     /// Returns the key, which is the first field of the encoding that starts at `offset`; nil if it is missing.
     static func key(encoded bytes: Span<UInt8>, from offset: Int) -> [UInt8]? {
-        var reader = ProtobufReader(position: offset)
-        return reader.varint(in: bytes) == 0x0A ? reader.bytes(in: bytes) : nil
+        var cursor = Self.cursor(bytes, from: offset)
+        guard let field = cursor.next(in: bytes), field.tag == 0x0A else { return nil }
+        return Self.content(of: field, in: bytes)
     }
 
-    private mutating func set(_ tag: UInt64, _ number: Int64) {
-        switch tag {
-        case 0x10: self.createRevision = number
-        case 0x18: self.modRevision = number
-        case 0x20: self.version = number
-        default: self.lease = number
-        }
+    private static func cursor(_ bytes: Span<UInt8>, from offset: Int) -> ProtobufCursor {
+        ProtobufCursor(min(offset, bytes.count)..<bytes.count)
+    }
+
+    private static func content(of field: ProtobufCursor.Field, in bytes: Span<UInt8>) -> [UInt8] {
+        bytes.extracting(field.content).withUnsafeBufferPointer { Array($0) }
     }
 
     private static func size(_ field: [UInt8]) -> Int {
@@ -92,27 +84,5 @@ extension KeyValue {
         guard number != 0 else { return }
         writer.write(tag)
         writer.write(varint: UInt64(bitPattern: number))
-    }
-}
-
-/// Reads protobuf fields and checks every length against the remaining bytes.
-private struct ProtobufReader {
-    var position: Int
-
-    mutating func varint(in bytes: Span<UInt8>) -> UInt64? {
-        Varint.read(at: &self.position, end: bytes.count) { bytes[$0] }
-    }
-
-    mutating func bytes(in bytes: Span<UInt8>) -> [UInt8]? {
-        guard let place = self.place(in: bytes) else { return nil }
-        return bytes.extracting(place).withUnsafeBufferPointer { Array($0) }
-    }
-
-    /// Skips a length-delimited field and returns the range of its bytes.
-    mutating func place(in bytes: Span<UInt8>) -> Range<Int>? {
-        guard let length = self.varint(in: bytes), length <= UInt64(bytes.count - self.position) else { return nil }
-        let start = self.position
-        self.position += Int(length)
-        return start..<self.position
     }
 }

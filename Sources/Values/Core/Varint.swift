@@ -10,6 +10,11 @@
     /// - Returns: nil if the number does not end before `end` or within ten bytes. Bits beyond the 64th are dropped.
     @inlinable @inline(__always)
     package static func read(at position: inout Int, end: Int, from byte: (Int) -> UInt8) -> UInt64? {
+        // Most tags and lengths have one byte.
+        if position < end, byte(position) < 0x80 {
+            position += 1
+            return UInt64(byte(position - 1))
+        }
         var number: UInt64 = 0
         var shift: UInt64 = 0
         while position < end, shift < 64 {

@@ -16,119 +16,73 @@ struct ProtobufValidator {
 
     /// - Throws: `WireError` naming the message type and the field.
     mutating func validate(_ schema: MessageSchema) throws(WireError) {
-        try self.message(schema, start: self.bytes.startIndex, end: self.bytes.endIndex, depth: 1)
+        try self.message(schema, at: self.bytes.indices, depth: 1)
     }
 
-    private mutating func message(
-        _ schema: MessageSchema,
-        start: Int,
-        end: Int,
-        depth: Int
-    ) throws(WireError) {
+    private mutating func message(_ schema: MessageSchema, at range: Range<Int>, depth: Int) throws(WireError) {
         guard depth <= MessageLimits.depthMax else {
             throw WireError(code: .tooDeep, message: "\(schema.name): nested deeper than \(MessageLimits.depthMax)")
         }
-        var position = start
-        while position < end {
-            let tag = try self.varint(&position, end: end, schema: schema)
-            let number = UInt32(truncatingIfNeeded: tag >> 3)
-            guard number != 0, tag >> 3 < 1 << 29 else {
-                throw WireError(code: .malformed, message: "\(schema.name): field number \(tag >> 3)")
+        var cursor = ProtobufCursor(range)
+        while let found = cursor.next(in: self.bytes) {
+            guard let field = try Self.field(found.number, of: schema) else { continue }
+            if found.hasLength, field.label == .map {
+                try self.mapEntry(field, schema: schema, at: found.content, depth: depth)
+            } else if found.hasLength {
+                try self.value(field, schema: schema, at: found.content, depth: depth)
+            } else if Self.needsLength(field) {
+                throw WireError(code: .malformed, message: "\(schema.name).\(field.name): wire type \(found.wireType)")
             }
-            let field = schema.index(ofField: number).map { schema.fields[$0] }
-            try self.value(UInt8(tag & 7), field: field, schema: schema, position: &position, end: end, depth: depth)
+        }
+        if !cursor.isAtEnd { try self.refuse(cursor.position..<range.upperBound, of: schema) }
+    }
+
+    /// Returns the field of a number; nil if the schema does not know it.
+    private static func field(_ number: Int, of schema: MessageSchema) throws(WireError) -> FieldSchema? {
+        guard number != 0, number < 1 << 29 else {
+            throw WireError(code: .malformed, message: "\(schema.name): field number \(number)")
+        }
+        return schema.index(ofField: UInt32(number)).map { schema.fields[$0] }
+    }
+
+    private static func needsLength(_ field: FieldSchema) -> Bool {
+        switch field.kind {
+        case .string, .bytes, .message: true
+        default: field.label == .map
         }
     }
 
-    private mutating func value(
-        _ wireType: UInt8,
-        field: FieldSchema?,
-        schema: MessageSchema,
-        position: inout Int,
-        end: Int,
-        depth: Int
-    ) throws(WireError) {
-        switch wireType {
-        case 0: _ = try self.varint(&position, end: end, schema: schema)
-        case 1: position += 8
-        case 5: position += 4
-        case 2:
-            let length = try self.varint(&position, end: end, schema: schema)
-            guard length <= UInt64(end - position) else { throw self.truncated(schema, field) }
-            let stop = position + Int(length)
-            if let field { try self.contents(field, schema: schema, start: position, end: stop, depth: depth) }
-            position = stop
-        default:
-            throw WireError(code: .malformed, message: "\(schema.name): wire type \(wireType)")
-        }
-        guard position <= end else { throw self.truncated(schema, field) }
-        guard let field, wireType != 2 else { return }
+    private mutating func value(_ field: FieldSchema, schema: MessageSchema, at range: Range<Int>, depth: Int)
+        throws(WireError)
+    {
         switch field.kind {
-        case .string, .bytes, .message:
-            throw WireError(code: .malformed, message: "\(schema.name).\(field.name): wire type \(wireType)")
-        default: break
-        }
-        if field.label == .map {
-            throw WireError(code: .malformed, message: "\(schema.name).\(field.name): wire type \(wireType)")
-        }
-    }
-
-    private mutating func contents(
-        _ field: FieldSchema,
-        schema: MessageSchema,
-        start: Int,
-        end: Int,
-        depth: Int
-    ) throws(WireError) {
-        if field.label == .map { return try self.mapEntry(field, schema: schema, start: start, end: end, depth: depth) }
-        switch field.kind {
-        case .message(let inner): try self.message(inner, start: start, end: end, depth: depth + 1)
-        case .string: try self.string(schema, field: field, start: start, end: end)
+        case .message(let inner): try self.message(inner, at: range, depth: depth + 1)
+        case .string: try self.string(schema, field: field, at: range)
         default: break
         }
     }
 
-    private mutating func mapEntry(
-        _ field: FieldSchema,
-        schema: MessageSchema,
-        start: Int,
-        end: Int,
-        depth: Int
-    ) throws(WireError) {
-        var position = start
-        while position < end {
-            let tag = try self.varint(&position, end: end, schema: schema)
-            guard tag & 7 == 2 else {
-                guard tag & 7 == 0, tag >> 3 == 2 else {
-                    throw WireError(code: .malformed, message: "\(schema.name).\(field.name): map entry")
-                }
-                _ = try self.varint(&position, end: end, schema: schema)
-                continue
+    private mutating func mapEntry(_ field: FieldSchema, schema: MessageSchema, at range: Range<Int>, depth: Int)
+        throws(WireError)
+    {
+        var cursor = ProtobufCursor(range)
+        while let part = cursor.next(in: self.bytes) {
+            guard part.hasLength || (part.isVarint && part.number == 2) else {
+                throw WireError(code: .malformed, message: "\(schema.name).\(field.name): map entry")
             }
-            let length = try self.varint(&position, end: end, schema: schema)
-            guard length <= UInt64(end - position) else { throw self.truncated(schema, field) }
-            let stop = position + Int(length)
-            if tag >> 3 == 1 {
-                try self.string(schema, field: field, isKey: true, start: position, end: stop)
-            } else if tag >> 3 == 2 {
-                switch field.kind {
-                case .message(let inner): try self.message(inner, start: position, end: stop, depth: depth + 1)
-                case .string: try self.string(schema, field: field, start: position, end: stop)
-                default: break
-                }
+            if part.number == 1 {
+                try self.string(schema, field: field, isKey: true, at: part.content)
+            } else if part.number == 2, part.hasLength {
+                try self.value(field, schema: schema, at: part.content, depth: depth)
             }
-            position = stop
         }
+        if !cursor.isAtEnd { try self.refuse(cursor.position..<range.upperBound, of: schema, in: field) }
     }
 
-    private mutating func string(
-        _ schema: MessageSchema,
-        field: FieldSchema,
-        isKey: Bool = false,
-        start: Int,
-        end: Int
-    ) throws(WireError) {
-        let text = UnsafeBufferPointer(rebasing: self.bytes[start..<end])
+    private mutating func string(_ schema: MessageSchema, field: FieldSchema, isKey: Bool = false, at range: Range<Int>)
+        throws(WireError)
+    {
+        let text = UnsafeBufferPointer(rebasing: self.bytes[range])
         var isASCII: UInt8 = 0
         var hasNUL = false
         let nul = self.nul
@@ -141,15 +95,19 @@ struct ProtobufValidator {
             let rule = isUTF8 ? "must not contain the character NUL" : "must be UTF-8"
             throw WireError(code: .invalidString, message: "\(schema.name).\(field.name): a string \(rule)")
         }
-        if hasNUL { self.stringsWithNUL.append(start..<end) }
+        if hasNUL { self.stringsWithNUL.append(range) }
     }
 
-    private func varint(_ position: inout Int, end: Int, schema: MessageSchema) throws(WireError) -> UInt64 {
-        if let number = Varint.read(at: &position, end: end, from: { self.bytes[$0] }) { return number }
-        throw WireError(code: .truncated, message: "\(schema.name): a number runs past the end")
-    }
-
-    private func truncated(_ schema: MessageSchema, _ field: FieldSchema?) -> WireError {
-        WireError(code: .truncated, message: "\(schema.name)\(field.map { "." + $0.name } ?? ""): truncated")
+    /// Throws the reason why the rest of a message, or of an entry of `map`, does not begin with a field.
+    private func refuse(_ rest: Range<Int>, of schema: MessageSchema, in map: FieldSchema? = nil) throws(WireError) {
+        var position = rest.lowerBound
+        guard let tag = Varint.read(at: &position, end: rest.upperBound, from: { self.bytes[$0] }) else {
+            throw WireError(code: .truncated, message: "\(schema.name): a number runs past the end")
+        }
+        let field = map == nil ? try Self.field(Int(tag >> 3), of: schema) : map
+        guard [0, 1, 2, 5].contains(tag & 7) else {
+            throw WireError(code: .malformed, message: "\(schema.name): wire type \(tag & 7)")
+        }
+        throw WireError(code: .truncated, message: "\(schema.name)\(field.map { "." + $0.name } ?? ""): truncated")
     }
 }

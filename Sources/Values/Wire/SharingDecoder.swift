@@ -6,18 +6,6 @@ internal import Glibc
 /// It remembers the values of recent fields by their bytes. The results are those of `Message.init(_:protobuf:)` with
 /// unknown fields kept, to which it leaves everything that is rare or wrong.
 package struct SharingDecoder {
-    /// One occurrence of a field.
-    private struct Record {
-        var tag: UInt64
-        /// The value of a varint.
-        var number: UInt64 = 0
-        /// The bytes after the tag and the length.
-        var payload: Range<Int>
-
-        var isVarint: Bool { self.tag & 7 == 0 }
-        var hasLength: Bool { self.tag & 7 == 2 }
-    }
-
     /// A value, and the bytes of the earlier item that it was decoded from.
     private struct Memo {
         var field: FieldSchema
@@ -28,6 +16,7 @@ package struct SharingDecoder {
         var value: Value
     }
 
+    private typealias Record = ProtobufCursor.Field
     private typealias Bytes = UnsafeRawBufferPointer
 
     private static let memoBits = 10
@@ -58,19 +47,18 @@ package struct SharingDecoder {
     {
         guard depth <= MessageLimits.depthMax / 4 else { return nil }
         let base = self.entries.count
-        var position = range.lowerBound
-        var previous = UInt64(0)
+        var cursor = ProtobufCursor(range)
+        var previous = 0
         var unknown = [UInt8]()
-        while position < range.upperBound {
-            let start = position
-            guard let record = Self.record(at: &position, end: range.upperBound, of: bytes), record.tag >> 3 < 1 << 29
-            else { return nil }
-            guard let field = schema.field(number: Int(record.tag >> 3)) else {
-                unknown += bytes[start..<position]
+        while !cursor.isAtEnd {
+            let start = cursor.position
+            guard let record = cursor.next(from: { bytes[$0] }), record.number < 1 << 29 else { return nil }
+            guard let field = schema.field(number: record.number) else {
+                unknown += bytes[start..<cursor.position]
                 continue
             }
-            guard record.tag >> 3 > previous, field.oneof == 0 else { return nil }
-            previous = record.tag >> 3
+            guard record.number > previous, field.oneof == 0 else { return nil }
+            previous = record.number
             if field.label == .singular {
                 guard let value = self.value(of: field, in: record, of: bytes, depth: depth) else { return nil }
                 let isDropped = Message.isDropped(value, field: field, kind: field.kind)
@@ -78,14 +66,15 @@ package struct SharingDecoder {
                 self.entries.append(Message.Entry(number: Int32(previous), value: value))
                 continue
             }
-            var next = position
+            var ahead = cursor
             var count = 1
-            while Self.record(at: &next, end: range.upperBound, of: bytes)?.tag == record.tag {
-                position = next
-                count = count + 1
+            while ahead.next(from: { bytes[$0] })?.tag == record.tag {
+                cursor = ahead
+                count += 1
             }
-            let value = self.remembering(field, isCollection: true, at: start..<position, of: bytes) {
-                $0.collection(of: field, count: count, at: start..<position, of: bytes, depth: depth)
+            let run = start..<cursor.position
+            let value = self.remembering(field, isCollection: true, at: run, of: bytes) {
+                $0.collection(of: field, count: count, at: run, of: bytes, depth: depth)
             }
             guard let value else { return nil }
             self.entries.append(Message.Entry(number: Int32(previous), value: value))
@@ -109,20 +98,20 @@ package struct SharingDecoder {
         of bytes: Bytes,
         depth: Int
     ) -> Value? {
-        var position = range.lowerBound
+        var cursor = ProtobufCursor(range)
         var list = [Value]()
         var map = TextMap<Value>()
         if field.label == .repeated { list.reserveCapacity(count) }
-        while let record = Self.record(at: &position, end: range.upperBound, of: bytes) {
+        while let record = cursor.next(from: { bytes[$0] }) {
             guard field.label == .map else {
                 guard let value = self.value(of: field, in: record, of: bytes, depth: depth) else { return nil }
                 list.append(value)
                 continue
             }
-            var inner = record.payload.lowerBound
-            guard record.hasLength, let key = Self.record(at: &inner, end: position, of: bytes), key.tag == 1 << 3 | 2,
-                let entry = Self.record(at: &inner, end: position, of: bytes), entry.tag >> 3 == 2, inner == position,
-                let name = Self.text(at: key.payload, of: bytes),
+            var inner = ProtobufCursor(record.content)
+            guard record.hasLength, let key = inner.next(from: { bytes[$0] }), key.number == 1, key.hasLength,
+                let entry = inner.next(from: { bytes[$0] }), entry.number == 2, inner.isAtEnd,
+                let name = Self.text(at: key.content, of: bytes),
                 let value = self.value(of: field, in: entry, of: bytes, depth: depth)
             else { return nil }
             map[name] = value
@@ -132,11 +121,11 @@ package struct SharingDecoder {
 
     private mutating func value(of field: FieldSchema, in record: Record, of bytes: Bytes, depth: Int) -> Value? {
         let kind = field.kind
-        let range = record.payload
+        let range = record.content
         switch kind {
-        case .bool where record.isVarint && range.count == 1: return .bool(record.number != 0)
-        case .int32 where record.isVarint: return .int(Int64(Int32(truncatingIfNeeded: record.number)))
-        case .int64 where record.isVarint: return .int(Int64(bitPattern: record.number))
+        case .bool where record.isVarint && range.count == 1: return .bool(record.value != 0)
+        case .int32 where record.isVarint: return .int(Int64(Int32(truncatingIfNeeded: record.value)))
+        case .int64 where record.isVarint: return .int(Int64(bitPattern: record.value))
         case .string where record.hasLength && range.count <= Self.smallStringBytesMax:
             return Self.text(at: range, of: bytes).map(Value.string)
         default: guard record.hasLength else { return nil }
@@ -195,15 +184,5 @@ package struct SharingDecoder {
         let part = Bytes(rebasing: bytes[range])
         if part.allSatisfy({ Int8(bitPattern: $0) > 0 }) { return String(decoding: part, as: UTF8.self) }
         return part.contains(0) ? nil : String(validating: part, as: UTF8.self)
-    }
-
-    @inline(__always) private static func record(at position: inout Int, end: Int, of bytes: Bytes) -> Record? {
-        guard let tag = Varint.read(at: &position, end: end, from: { bytes[$0] }) else { return nil }
-        let start = position
-        guard let number = Varint.read(at: &position, end: end, from: { bytes[$0] }) else { return nil }
-        if tag & 7 == 0 { return Record(tag: tag, number: number, payload: start..<position) }
-        guard tag & 7 == 2, number <= UInt64(end - position) else { return nil }
-        position += Int(number)
-        return Record(tag: tag, payload: position - Int(number)..<position)
     }
 }

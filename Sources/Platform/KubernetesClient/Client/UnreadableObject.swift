@@ -54,15 +54,11 @@ struct UnreadableObject {
         return object.underlying
     }
 
-    /// Returns a field that only strings and messages precede; empty if it is missing.
+    /// Returns the first occurrence of a string or a message; empty if it is missing.
     private static func field(_ number: Int, of bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-        var position = bytes.startIndex
-        while let tag = Varint.read(at: &position, end: bytes.endIndex, from: { bytes[$0] }), tag & 7 == 2,
-            let length = Varint.read(at: &position, end: bytes.endIndex, from: { bytes[$0] }),
-            length <= bytes.endIndex - position
-        {
-            if tag >> 3 == number { return bytes[position..<position + Int(length)] }
-            position += Int(length)
+        var cursor = ProtobufCursor(bytes.indices)
+        while let field = cursor.next(from: { bytes[$0] }) {
+            if field.number == number, field.hasLength { return bytes[field.content] }
         }
         return []
     }

@@ -48,11 +48,11 @@ struct EtcdLeaseService: Sendable {
     /// Renews a lease on the fast path of a sole member. Returns nil if the renewal needs other members or the log, or
     /// if the request needs the general decoder.
     private func quickKeepAlive(_ request: [UInt8]) throws -> ByteBuffer? {
-        var reader = EtcdFieldReader(request)
-        guard reader.number() == 0x08, let number = reader.number(), reader.isAtEnd, self.member.seesEverything else {
-            return nil
-        }
-        let id = Int64(bitPattern: number)
+        var cursor = ProtobufCursor(request.indices)
+        guard let field = cursor.next(in: request.span), field.tag == 0x08, field.isNatural, cursor.isAtEnd,
+            self.member.seesEverything
+        else { return nil }
+        let id = Int64(field.value)
         guard let renewal = self.member.clocks.renew(id) else { return self.member.framedKeepAlive(id, 0) }
         // Resetting a lease checkpoint has to go through the log.
         return renewal.checkpoint == nil ? self.member.framedKeepAlive(id, renewal.timeToLive) : nil

@@ -6,15 +6,14 @@ internal import RPC
 
 extension RangeQuery {
     init(encoded bytes: [UInt8]) throws {
-        var reader = EtcdFieldReader(bytes)
-        guard let usual = RangeQuery(usual: &reader) else {
+        guard let usual = RangeQuery(usual: bytes, in: bytes.indices) else {
             try self.init(GRPCDecoding.request(bytes) as Etcd.RangeRequest)
             return
         }
         self = usual
     }
 
-    fileprivate init?(usual reader: inout EtcdFieldReader) {
+    fileprivate init?(usual bytes: [UInt8], in range: Range<Int>) {
         var key: [UInt8] = []
         var rangeEnd: [UInt8] = []
         var limit: Int64 = 0
@@ -22,19 +21,20 @@ extension RangeQuery {
         var keysOnly = false
         var countOnly = false
         var isSerializable = false
-        while !reader.isAtEnd {
-            switch reader.number() {
-            case 0x0A: if let field = reader.field() { key = field } else { return nil }
-            case 0x12: if let field = reader.field() { rangeEnd = field } else { return nil }
-            case 0x18: if let number = reader.number() { limit = Int64(number) } else { return nil }
-            case 0x20: if let number = reader.number() { revision = Int64(number) } else { return nil }
-            case 0x38: if let flag = reader.flag() { isSerializable = flag } else { return nil }
-            case 0x40: if let flag = reader.flag() { keysOnly = flag } else { return nil }
-            case 0x48: if let flag = reader.flag() { countOnly = flag } else { return nil }
+        var cursor = ProtobufCursor(range)
+        while let field = cursor.next(in: bytes.span) {
+            switch field.tag {
+            case 0x0A: key = Array(bytes[field.content])
+            case 0x12: rangeEnd = Array(bytes[field.content])
+            case 0x18 where field.isNatural: limit = Int64(field.value)
+            case 0x20 where field.isNatural: revision = Int64(field.value)
+            case 0x38 where field.isFlag: isSerializable = field.value == 1
+            case 0x40 where field.isFlag: keysOnly = field.value == 1
+            case 0x48 where field.isFlag: countOnly = field.value == 1
             default: return nil
             }
         }
-        guard !key.isEmpty else { return nil }
+        guard cursor.isAtEnd, !key.isEmpty else { return nil }
         self.init(KeyRange(key: key, rangeEnd: rangeEnd), limit: limit, revision: revision)
         self.keysOnly = keysOnly
         self.countOnly = countOnly
@@ -44,48 +44,50 @@ extension RangeQuery {
 
 extension PutOperation {
     init(encoded bytes: [UInt8]) throws {
-        var reader = EtcdFieldReader(bytes)
-        guard let usual = PutOperation(usual: &reader) else {
+        guard let usual = PutOperation(usual: bytes, in: bytes.indices) else {
             try self.init(GRPCDecoding.request(bytes) as Etcd.PutRequest)
             return
         }
         self = usual
     }
 
-    fileprivate init?(usual reader: inout EtcdFieldReader) {
+    fileprivate init?(usual bytes: [UInt8], in range: Range<Int>) {
         self.init(key: [], value: [])
-        while !reader.isAtEnd {
-            switch reader.number() {
-            case 0x0A: if let field = reader.field() { self.key = field } else { return nil }
-            case 0x12: if let field = reader.field() { self.value = field } else { return nil }
-            case 0x18: if let number = reader.number() { self.lease = Int64(number) } else { return nil }
-            case 0x20: if let flag = reader.flag() { self.wantsPrevious = flag } else { return nil }
+        var cursor = ProtobufCursor(range)
+        while let field = cursor.next(in: bytes.span) {
+            switch field.tag {
+            case 0x0A: self.key = Array(bytes[field.content])
+            case 0x12: self.value = Array(bytes[field.content])
+            case 0x18 where field.isNatural: self.lease = Int64(field.value)
+            case 0x20 where field.isFlag: self.wantsPrevious = field.value == 1
             default: return nil
             }
         }
-        guard !self.key.isEmpty else { return nil }
+        guard cursor.isAtEnd, !self.key.isEmpty else { return nil }
     }
 }
 
 extension Comparison {
-    fileprivate init?(usual reader: inout EtcdFieldReader) {
+    fileprivate init?(usual bytes: [UInt8], in range: Range<Int>) {
         var key: [UInt8] = []
         var relation: UInt64 = 0
         var target: UInt64 = 0
         var operands: [UInt64: Int64] = [:]
-        while !reader.isAtEnd {
-            switch reader.number() {
-            case 0x08: if let number = reader.number() { relation = number } else { return nil }
-            case 0x10: if let number = reader.number() { target = number } else { return nil }
-            case 0x1A: if let field = reader.field() { key = field } else { return nil }
-            case let tag? where tag == 0x20 || tag == 0x28 || tag == 0x30:
+        var cursor = ProtobufCursor(range)
+        while let field = cursor.next(in: bytes.span) {
+            switch field.tag {
+            case 0x08 where field.isNatural: relation = field.value
+            case 0x10 where field.isNatural: target = field.value
+            case 0x1A: key = Array(bytes[field.content])
+            case 0x20, 0x28, 0x30:
                 // The operands are a oneof, so leave a second one to the general decoder.
-                guard operands.isEmpty, let number = reader.number() else { return nil }
-                operands[tag] = Int64(number)
+                guard operands.isEmpty, field.isNatural else { return nil }
+                operands[field.tag] = Int64(field.value)
             default: return nil
             }
         }
-        guard !key.isEmpty, let relation = Relation(rawValue: Int32(truncatingIfNeeded: relation)) else { return nil }
+        guard cursor.isAtEnd, !key.isEmpty, let relation = Relation(rawValue: Int32(truncatingIfNeeded: relation))
+        else { return nil }
         switch target {
         case 0: self.init(KeyRange(key: key), relation, .version(operands[0x20] ?? 0))
         case 1: self.init(KeyRange(key: key), relation, .createRevision(operands[0x28] ?? 0))
@@ -97,8 +99,7 @@ extension Comparison {
 
 extension Transaction {
     init(encoded bytes: [UInt8]) throws {
-        var reader = EtcdFieldReader(bytes)
-        guard let usual = Transaction(usual: &reader) else {
+        guard let usual = Transaction(usual: bytes, in: bytes.indices) else {
             try self.init(GRPCDecoding.request(bytes) as Etcd.TxnRequest)
             return
         }
@@ -106,41 +107,41 @@ extension Transaction {
     }
 
     /// Decodes a transaction like those of Kubernetes: at most one operation per branch, so no duplicate keys.
-    private init?(usual reader: inout EtcdFieldReader) {
+    private init?(usual bytes: [UInt8], in range: Range<Int>) {
         self.init()
-        while !reader.isAtEnd {
-            guard let tag = reader.number(), var inner = reader.message() else { return nil }
-            switch tag {
+        var cursor = ProtobufCursor(range)
+        while let field = cursor.next(in: bytes.span) {
+            switch field.tag {
             case 0x0A:
-                guard let comparison = Comparison(usual: &inner) else { return nil }
+                guard let comparison = Comparison(usual: bytes, in: field.content) else { return nil }
                 self.comparisons.append(comparison)
             case 0x12:
-                guard let step = Operation(usual: &inner) else { return nil }
+                guard let step = Operation(usual: bytes, in: field.content) else { return nil }
                 self.success.append(step)
             case 0x1A:
-                guard let step = Operation(usual: &inner) else { return nil }
+                guard let step = Operation(usual: bytes, in: field.content) else { return nil }
                 self.failure.append(step)
             default: return nil
             }
         }
-        guard self.success.count <= 1, self.failure.count <= 1, self.comparisons.count <= Self.operationsMax else {
-            return nil
-        }
+        guard cursor.isAtEnd, self.success.count <= 1, self.failure.count <= 1 else { return nil }
+        guard self.comparisons.count <= Self.operationsMax else { return nil }
     }
 }
 
 extension Operation {
-    fileprivate init?(usual reader: inout EtcdFieldReader) {
-        guard let tag = reader.number(), var inner = reader.message(), reader.isAtEnd else { return nil }
-        switch tag {
+    fileprivate init?(usual bytes: [UInt8], in range: Range<Int>) {
+        var cursor = ProtobufCursor(range)
+        guard let field = cursor.next(in: bytes.span), cursor.isAtEnd else { return nil }
+        switch field.tag {
         case 0x0A:
-            guard let query = RangeQuery(usual: &inner) else { return nil }
+            guard let query = RangeQuery(usual: bytes, in: field.content) else { return nil }
             self = .range(query)
         case 0x12:
-            guard let put = PutOperation(usual: &inner) else { return nil }
+            guard let put = PutOperation(usual: bytes, in: field.content) else { return nil }
             self = .put(put)
         case 0x1A:
-            guard let delete = DeleteOperation(usual: &inner) else { return nil }
+            guard let delete = DeleteOperation(usual: bytes, in: field.content) else { return nil }
             self = .delete(delete)
         default: return nil
         }
@@ -148,19 +149,28 @@ extension Operation {
 }
 
 extension DeleteOperation {
-    fileprivate init?(usual reader: inout EtcdFieldReader) {
+    fileprivate init?(usual bytes: [UInt8], in range: Range<Int>) {
         var key: [UInt8] = []
         var rangeEnd: [UInt8] = []
         var wantsPrevious = false
-        while !reader.isAtEnd {
-            switch reader.number() {
-            case 0x0A: if let field = reader.field() { key = field } else { return nil }
-            case 0x12: if let field = reader.field() { rangeEnd = field } else { return nil }
-            case 0x18: if let flag = reader.flag() { wantsPrevious = flag } else { return nil }
+        var cursor = ProtobufCursor(range)
+        while let field = cursor.next(in: bytes.span) {
+            switch field.tag {
+            case 0x0A: key = Array(bytes[field.content])
+            case 0x12: rangeEnd = Array(bytes[field.content])
+            case 0x18 where field.isFlag: wantsPrevious = field.value == 1
             default: return nil
             }
         }
-        guard !key.isEmpty else { return nil }
+        guard cursor.isAtEnd, !key.isEmpty else { return nil }
         self.init(KeyRange(key: key, rangeEnd: rangeEnd), wantsPrevious: wantsPrevious)
     }
+}
+
+extension ProtobufCursor.Field {
+    /// True for a varint of nine bytes at most, which fits an `Int64` and is not negative.
+    var isNatural: Bool { self.content.count <= 9 }
+
+    /// True for a Boolean in its usual encoding.
+    fileprivate var isFlag: Bool { self.content.count == 1 && self.value <= 1 }
 }

@@ -16,17 +16,16 @@ struct EtcdLease: Hashable, Sendable {
     /// Reads the stored form; nil if it is broken.
     init?(_ bytes: Span<UInt8>) {
         self.init(id: 0, timeToLive: 0)
-        var position = 0
-        while position < bytes.count {
-            let tag = bytes[position]
-            position += 1
-            guard [0x08, 0x10, 0x18].contains(tag),
-                let number = Varint.read(at: &position, end: bytes.count, from: { bytes[$0] })
-            else { return nil }
-            if tag == 0x08 { self.id = Int64(bitPattern: number) }
-            if tag == 0x10 { self.timeToLive = Int64(bitPattern: number) }
-            if tag == 0x18 { self.remaining = Int64(bitPattern: number) }
+        var cursor = ProtobufCursor(0..<bytes.count)
+        while let field = cursor.next(in: bytes) {
+            switch field.tag {
+            case 0x08: self.id = Int64(bitPattern: field.value)
+            case 0x10: self.timeToLive = Int64(bitPattern: field.value)
+            case 0x18: self.remaining = Int64(bitPattern: field.value)
+            default: return nil
+            }
         }
+        guard cursor.isAtEnd else { return nil }
     }
 
     func encoded() -> [UInt8] {

@@ -2,41 +2,10 @@
 extension ProtobufJSONEncoder {
     // MARK: numbers
 
-    @inline(__always)
-    func varint(_ position: inout Int, _ end: Int) throws(Unreadable) -> UInt64 {
-        guard position < end, self.input[position] < 0x80 else { return try self.longVarint(&position, end) }
-        position += 1
-        return UInt64(self.input[position - 1])
-    }
-
-    private func longVarint(_ position: inout Int, _ end: Int) throws(Unreadable) -> UInt64 {
-        if let number = Varint.read(at: &position, end: end, from: { self.input[$0] }) { return number }
-        throw Unreadable()
-    }
-
-    /// Returns the span of a field's content after its tag has been read; for a number, the span of its encoding.
-    @inline(__always)
-    func content(_ wireType: UInt8, position: inout Int, end: Int) throws(Unreadable) -> Span {
-        var start = position
-        switch wireType {
-        case 0: _ = try self.varint(&position, end)
-        case 1: position += 8
-        case 5: position += 4
-        case 2:
-            let length = try self.varint(&position, end)
-            guard length <= UInt64(end - position) else { throw Unreadable() }
-            start = position
-            position += Int(length)
-        default: throw Unreadable()
-        }
-        guard position <= end else { throw Unreadable() }
-        return Span(start: start, end: position)
-    }
-
     /// A varint that was read before.
     func number(_ span: Span) -> UInt64 {
         var position = span.start
-        return (try? self.varint(&position, span.end)) ?? 0
+        return Varint.read(at: &position, end: span.end) { self.input[$0] } ?? 0
     }
 
     /// A number of fixed width, the lowest byte first.
@@ -83,16 +52,15 @@ extension ProtobufJSONEncoder {
     }
 
     private func entry(_ span: Span) throws(Unreadable) -> Entry {
-        var entry = Entry(key: Span(start: span.end, end: span.end), value: Span(start: span.end, end: span.end))
-        var position = span.start
-        while position < span.end {
-            let tag = try self.varint(&position, span.end)
-            let content = try self.content(UInt8(tag & 7), position: &position, end: span.end)
+        var entry = Entry(key: Span(span.end..<span.end), value: Span(span.end..<span.end))
+        var cursor = span.cursor
+        while let field = cursor.next(in: self.input) {
             // Kubernetes has no maps of numbers.
-            guard tag & 7 == 2 else { throw Unreadable() }
-            if tag >> 3 == 1 { entry.key = content }
-            if tag >> 3 == 2 { entry.value = content }
+            guard field.hasLength else { throw Unreadable() }
+            if field.number == 1 { entry.key = Span(field.content) }
+            if field.number == 2 { entry.value = Span(field.content) }
         }
+        guard cursor.isAtEnd else { throw Unreadable() }
         return entry
     }
 
@@ -138,14 +106,13 @@ extension ProtobufJSONEncoder {
     private func seconds(_ span: Span) throws(Unreadable) -> Int64? {
         var seconds: Int64?
         var nanoseconds: Int32 = 0
-        var position = span.start
-        while position < span.end {
-            let tag = try self.varint(&position, span.end)
-            guard tag & 7 == 0 else { throw Unreadable() }
-            let number = try self.varint(&position, span.end)
-            if tag >> 3 == 1 { seconds = Int64(bitPattern: number) }
-            if tag >> 3 == 2 { nanoseconds = Int32(truncatingIfNeeded: number) }
+        var cursor = span.cursor
+        while let field = cursor.next(in: self.input) {
+            guard field.isVarint else { throw Unreadable() }
+            if field.number == 1 { seconds = Int64(bitPattern: field.value) }
+            if field.number == 2 { nanoseconds = Int32(truncatingIfNeeded: field.value) }
         }
+        guard cursor.isAtEnd else { throw Unreadable() }
         return seconds ?? (nanoseconds == 0 ? nil : 0)
     }
 
@@ -155,14 +122,13 @@ extension ProtobufJSONEncoder {
         var link = chain
         while link >= 0 {
             let span = self.spans[link]
-            var position = span.start
-            while position < span.end {
-                let tag = try self.varint(&position, span.end)
-                let content = try self.content(UInt8(tag & 7), position: &position, end: span.end)
-                guard tag >> 3 == UInt64(number) else { continue }
-                guard tag & 7 == 2 else { throw Unreadable() }
-                found = content
+            var cursor = span.cursor
+            while let field = cursor.next(in: self.input) {
+                guard field.number == number else { continue }
+                guard field.hasLength else { throw Unreadable() }
+                found = Span(field.content)
             }
+            guard cursor.isAtEnd else { throw Unreadable() }
             link = span.next
         }
         return found

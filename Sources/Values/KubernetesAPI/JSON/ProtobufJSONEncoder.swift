@@ -12,6 +12,13 @@ package struct ProtobufJSONEncoder: ~Copyable {
         var start: Int
         var end: Int
         var next = -1
+
+        init(_ range: Range<Int>) {
+            self.start = range.lowerBound
+            self.end = range.upperBound
+        }
+
+        var cursor: ProtobufCursor { ProtobufCursor(self.start..<self.end) }
     }
 
     /// One entry of a map.
@@ -53,7 +60,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
         self.spans.truncate(to: 0)
         bytes.withUnsafeBufferPointer { self.bytes.append(contentsOf: $0) }
         self.bytes.append(contentsOf: suffix)
-        self.spans.append(Span(start: 0, end: self.bytes.count))
+        self.spans.append(Span(0..<self.bytes.count))
         do {
             try self.object(0, 0, depth: 1, withTypeMeta: withTypeMeta)
         } catch {
@@ -151,17 +158,17 @@ package struct ProtobufJSONEncoder: ~Copyable {
 
     /// Records the span of each field of a message.
     private mutating func note(_ bytes: Span, shape: JSONLayout.Shape, base: Int) throws(Unreadable) {
-        var position = bytes.start
-        while position < bytes.end {
-            let tag = try self.varint(&position, bytes.end)
-            let content = try self.content(UInt8(tag & 7), position: &position, end: bytes.end)
-            let number = Int(truncatingIfNeeded: tag >> 3)
+        let input = self.input
+        var cursor = bytes.cursor
+        while let found = cursor.next(in: input) {
+            let content = Span(found.content)
+            let number = found.number
             guard number > 0 else { throw Unreadable() }
             guard number < shape.numbers.count else { continue }
             let place = Int(self.layout.places[shape.numbers.lowerBound + number])
             guard place >= 0 else { continue }
             let field = self.layout.fields[shape.fields.lowerBound + place]
-            guard Self.wireType(field) == UInt8(tag & 7) else { throw Unreadable() }
+            guard Self.wireType(field) == found.wireType else { throw Unreadable() }
             let last = self.lasts[base + place]
             // For a scalar the last occurrence wins; messages are merged.
             if last >= 0, case .singular = field.label, field.kind != .message {
@@ -173,6 +180,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
             if last >= 0 { self.spans[last].next = new } else { self.firsts[base + place] = new }
             self.lasts[base + place] = new
         }
+        guard cursor.isAtEnd else { throw Unreadable() }
     }
 
     private static func wireType(_ field: JSONLayout.Field) -> UInt8 {

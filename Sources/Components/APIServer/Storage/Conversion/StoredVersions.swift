@@ -82,9 +82,9 @@ enum StoredVersions {
             result.appendField(1, message)
             return result
         }
-        var scanner = FieldScanner(message.indices)
+        var cursor = ProtobufCursor(message.indices)
         var start = 0
-        while let field = scanner.next(in: message.span) {
+        while let field = cursor.next(in: message.span) {
             if field.number == number {
                 result.appendField(number, Self.nesting(Array(message[field.content]), at: path.dropFirst()))
             } else {

@@ -40,11 +40,11 @@ struct PrintedFields: Sendable {
 
     /// Returns the message in a range of `bytes` without its other fields; nil if it is malformed.
     func cut(_ bytes: [UInt8], in range: Range<Int>) -> [UInt8]? {
-        var scanner = FieldScanner(range)
+        var cursor = ProtobufCursor(range)
         var start = range.lowerBound
         var result = [UInt8]()
         result.reserveCapacity(min(range.count, 512))
-        while let field = scanner.next(in: bytes.span) {
+        while let field = cursor.next(in: bytes.span) {
             switch self.treatments.indices.contains(field.number) ? self.treatments[field.number] : .keep {
             case .keep: result += bytes[start..<field.content.upperBound]
             case .drop: break
@@ -54,6 +54,6 @@ struct PrintedFields: Sendable {
             }
             start = field.content.upperBound
         }
-        return scanner.isAtEnd ? result : nil
+        return cursor.isAtEnd ? result : nil
     }
 }

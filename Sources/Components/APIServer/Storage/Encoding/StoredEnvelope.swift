@@ -13,13 +13,13 @@ struct StoredEnvelope: Hashable {
     init?(_ bytes: [UInt8]) {
         guard let places = Self.places(in: bytes.span) else { return nil }
         self.raw = places.raw
-        var scanner = FieldScanner(places.typeMeta)
-        while let part = scanner.next(in: bytes.span) {
+        var cursor = ProtobufCursor(places.typeMeta)
+        while let part = cursor.next(in: bytes.span) {
             let text = String(decoding: bytes[part.content], as: UTF8.self)
             if part.number == 1 { self.apiVersion = text }
             if part.number == 2 { self.kind = text }
         }
-        guard scanner.isAtEnd else { return nil }
+        guard cursor.isAtEnd else { return nil }
     }
 
     /// The byte ranges of an envelope's `typeMeta` and `raw`; nil if the envelope is missing or malformed.
@@ -28,12 +28,12 @@ struct StoredEnvelope: Hashable {
         guard bytes.count >= start else { return nil }
         for (index, byte) in ObjectEnvelope.prefix.enumerated() where bytes[index] != byte { return nil }
         var places = (typeMeta: start..<start, raw: bytes.count..<bytes.count)
-        var scanner = FieldScanner(start..<bytes.count)
-        while let field = scanner.next(in: bytes) {
+        var cursor = ProtobufCursor(start..<bytes.count)
+        while let field = cursor.next(in: bytes) {
             if field.number == 1 { places.typeMeta = field.content }
             if field.number == 2 { places.raw = field.content }
         }
-        return scanner.isAtEnd ? places : nil
+        return cursor.isAtEnd ? places : nil
     }
 
     /// An object's bytes in an envelope. `suffix` is appended to them: by protobuf's rules its fields add to, or

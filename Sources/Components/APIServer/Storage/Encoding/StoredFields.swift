@@ -29,7 +29,7 @@ enum StoredFields {
     }
 
     private static func metadataBytes(of value: [UInt8], in raw: Range<Int>) -> [UInt8]? {
-        var object = FieldScanner(raw)
+        var object = ProtobufCursor(raw)
         var bytes = [UInt8]()
         while let field = object.next(in: value.span) {
             if field.number == Self.metadata { bytes += value[field.content] }
@@ -41,10 +41,10 @@ enum StoredFields {
     static func labels(of value: [UInt8]) -> [String: String]? {
         guard let raw = StoredEnvelope.places(in: value.span)?.raw else { return Self.labels(ofJSON: value) }
         var labels: [String: String] = [:]
-        var object = FieldScanner(raw)
+        var object = ProtobufCursor(raw)
         while let field = object.next(in: value.span) {
             guard field.number == Self.metadata else { continue }
-            var fields = FieldScanner(field.content)
+            var fields = ProtobufCursor(field.content)
             while let field = fields.next(in: value.span) {
                 guard field.number == Self.labels else { continue }
                 guard let (key, text) = Self.entry(value, field.content) else { return nil }
@@ -69,7 +69,7 @@ enum StoredFields {
     private static func entry(_ value: [UInt8], _ range: Range<Int>) -> (String, String)? {
         var key = ""
         var text = ""
-        var entry = FieldScanner(range)
+        var entry = ProtobufCursor(range)
         while let part = entry.next(in: value.span) {
             guard let content = String(validating: value[part.content], as: UTF8.self) else { return nil }
             if part.number == 1 { key = content }
@@ -89,7 +89,7 @@ enum StoredFields {
     private static func text(_ value: [UInt8], in range: Range<Int>, _ numbers: ArraySlice<Int>) -> String? {
         guard let number = numbers.first else { return String(validating: value[range], as: UTF8.self) }
         var text = ""
-        var fields = FieldScanner(range)
+        var fields = ProtobufCursor(range)
         while let field = fields.next(in: value.span) {
             guard field.number == number else { continue }
             guard let found = Self.text(value, in: field.content, numbers.dropFirst()) else { return nil }

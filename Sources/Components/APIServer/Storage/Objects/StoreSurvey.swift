@@ -153,8 +153,8 @@ package struct StoreSurvey: Sendable {
     /// Describes the first field that the schema lacks. Empty and zero ones do not count, because Go writes many fields
     /// that are not set. The bytes must have been decoded before, which limits their depth.
     private static func unknownField(of schema: MessageSchema, in bytes: [UInt8], _ range: Range<Int>) -> String? {
-        var scanner = FieldScanner(range)
-        while let found = scanner.next(in: bytes.span) {
+        var cursor = ProtobufCursor(range)
+        while let found = cursor.next(in: bytes.span) {
             guard let field = schema.field(number: found.number) else {
                 guard bytes[found.content].contains(where: { $0 != 0 }) else { continue }
                 return "field \(found.number) of \(schema.shortName)"
