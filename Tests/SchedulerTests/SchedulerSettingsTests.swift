@@ -37,7 +37,7 @@ struct SchedulerSettingsTests {
         ),
     ])
     func aFaultIsNamedWithFieldAndValue(fields: String, start: String) {
-        let error = #expect(throws: SchedulerSettingsError.self) { try SchedulerSettings(fields: fields) }
+        let error = #expect(throws: ConfigurationError.self) { try SchedulerSettings(fields: fields) }
         #expect(error?.description.prefix(start.count) == start[...])
     }
 

@@ -182,7 +182,7 @@ struct EncryptionAtRestTests {
         ("", "resources[0].providers: Required value"),
     ])
     func wrongFilesAreRefused(providers: String, message: String) {
-        let error = #expect(throws: EncryptionError.self) {
+        let error = #expect(throws: ConfigurationError.self) {
             try EncryptionConfiguration(yaml: Self.file(providers))
         }
         #expect(error?.description.contains(message) == true)

@@ -284,7 +284,7 @@ struct KeyPluginTests {
         ("{kms: {name: a, endpoint: 'unix:///a'}}", "providers[0].kms: KMSv1 is deprecated"),
     ])
     func wrongEntriesAreRefused(providers: String, message: String) {
-        let error = #expect(throws: EncryptionError.self) {
+        let error = #expect(throws: ConfigurationError.self) {
             try EncryptionConfiguration(yaml: Self.file(providers))
         }
         #expect(error?.description.contains(message) == true, "\(error?.description ?? "")")

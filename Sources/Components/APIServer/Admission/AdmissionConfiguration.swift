@@ -22,9 +22,9 @@ package struct AdmissionConfiguration: Hashable, Sendable {
     /// Reads YAML or JSON; throws a `ConfigurationError` that names the field.
     /// - Parameter readFile: the text of a plugin's own file, by its path as the configuration names it.
     package init(yaml: String, readFile: (String) throws -> String) throws {
-        let file = try ConfigurationFile(yaml, kind: "AdmissionConfiguration", versions: Self.versions)
-        for plugin in file.root.list("plugins") {
-            switch try plugin.text("name") {
+        let root = try ConfigurationField(yaml: yaml, kind: "AdmissionConfiguration", versions: Self.versions)
+        for plugin in root["plugins"].entries {
+            switch try plugin["name"].requiredText() {
             case "PodSecurity":
                 let kind = "PodSecurityConfiguration"
                 guard
@@ -47,9 +47,9 @@ package struct AdmissionConfiguration: Hashable, Sendable {
                 else {
                     continue
                 }
-                self.eventLimits = try root.list("limits").map(EventLimit.init)
+                self.eventLimits = try root["limits"].entries.map(EventLimit.init)
             case let name:
-                throw plugin.child("name").error("admission plugin \(GoSyntax.quoted(name)) takes no configuration")
+                throw plugin["name"].error("admission plugin \(GoSyntax.quoted(name)) takes no configuration")
             }
         }
     }
@@ -61,17 +61,17 @@ package struct AdmissionConfiguration: Hashable, Sendable {
         versions: Set<String>,
         readFile: (String) throws -> String
     ) throws -> ConfigurationField? {
-        if plugin.child("configuration").isSet {
-            return try ConfigurationFile(plugin.child("configuration").value, kind: kind, versions: versions).root
+        if plugin["configuration"].value != nil {
+            return try plugin["configuration"].root(kind: kind, versions: versions)
         }
-        guard let path = plugin.optional("path") else { return nil }
-        return try ConfigurationFile(try readFile(path), kind: kind, versions: versions).root
+        guard let path = plugin["path"].text else { return nil }
+        return try ConfigurationField(yaml: readFile(path), kind: kind, versions: versions)
     }
 
     private mutating func readPodSecurity(_ root: ConfigurationField) throws {
-        self.podSecurityDefaults = try PodSecurityPolicy(root.child("defaults"))
-        let exemptions = root.child("exemptions")
-        func names(_ field: String) -> TextSet { TextSet(exemptions.list(field).compactMap(\.value.string)) }
+        self.podSecurityDefaults = try PodSecurityPolicy(root["defaults"])
+        let exemptions = root["exemptions"]
+        func names(_ field: String) -> TextSet { TextSet(exemptions[field].entries.compactMap(\.value?.string)) }
         self.podSecurityExemptions.usernames = names("usernames")
         self.podSecurityExemptions.runtimeClasses = names("runtimeClasses")
         self.podSecurityExemptions.namespaces = names("namespaces")

@@ -1,4 +1,4 @@
-internal import Documents
+package import Documents
 package import KubernetesAPI
 
 /// A KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1).
@@ -22,13 +22,8 @@ package struct SchedulerSettings: Sendable {
 
     /// Reads a configuration file. Fields that tune kube-scheduler's process, such as `parallelism`, have no effect.
     /// - Parameter readFile: gives the text of the certificates and keys that it names.
-    package init(yaml: [UInt8], readFile: (_ path: String) throws -> String) throws(SchedulerSettingsError) {
-        let root: SettingsField
-        do {
-            root = SettingsField(try YAMLReader.value(yaml))
-        } catch {
-            throw SchedulerSettingsError(description: error.description)
-        }
+    package init(yaml: [UInt8], readFile: (_ path: String) throws -> String) throws(ConfigurationError) {
+        let root = try ConfigurationField(yaml: yaml)
         for (name, wanted) in [
             ("apiVersion", "kubescheduler.config.k8s.io/v1"), ("kind", "KubeSchedulerConfiguration"),
         ] {
@@ -52,12 +47,12 @@ package struct SchedulerSettings: Sendable {
             self.extenders.append(try ExtenderSettings(field, readFile: readFile))
         }
         guard self.extenders.count(where: { !$0.bindVerb.isEmpty }) <= 1 else {
-            throw SchedulerSettingsError(description: "extenders: only one extender can implement bind")
+            throw root["extenders"].error("only one extender can implement bind")
         }
         try self.readProfiles(root)
     }
 
-    private mutating func readProfiles(_ root: SettingsField) throws(SchedulerSettingsError) {
+    private mutating func readProfiles(_ root: ConfigurationField) throws(ConfigurationError) {
         var base = SchedulingProfile()
         base.percentageOfNodesToScore = try root["percentageOfNodesToScore"].integer(in: 0...100) ?? 0
         base.ignoredResources = Set(self.extenders.flatMap(\.ignoredResources))

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Wire
 
 extension SchedulingProfile {
-    private typealias Fault = SchedulerSettingsError
+    private typealias Fault = ConfigurationError
     /// Plugins with their weights; 0 means the plugin's default weight, or that it has none.
     private typealias PluginList = [(plugin: SchedulerPlugin, weight: Int)]
 
@@ -12,7 +12,7 @@ extension SchedulingProfile {
     ]
 
     /// Reads an element of `profiles`.
-    mutating func read(_ field: SettingsField) throws(SchedulerSettingsError) {
+    mutating func read(_ field: ConfigurationField) throws(ConfigurationError) {
         try field.allow(["schedulerName", "percentageOfNodesToScore", "plugins", "pluginConfig"])
         self.percentageOfNodesToScore =
             try field["percentageOfNodesToScore"].integer(in: 0...100) ?? self.percentageOfNodesToScore
@@ -30,7 +30,7 @@ extension SchedulingProfile {
 
     /// Reads `plugins`. Filters and scores prepare themselves, so `preFilter`, `preScore` and the like follow from
     /// them.
-    private mutating func readPlugins(_ field: SettingsField) throws(Fault) {
+    private mutating func readPlugins(_ field: ConfigurationField) throws(Fault) {
         try field.allow(Self.extensionPoints)
         let defaults = SchedulerPlugin.allCases.map { ($0, $0.score?.weight ?? 0) }
         let all = try Self.list(field["multiPoint"], over: defaults)
@@ -40,7 +40,7 @@ extension SchedulingProfile {
             points[point]?.contains { $0.plugin == plugin } ?? false
         }
         guard has(.prioritySort, at: "queueSort"), has(.defaultBinder, at: "bind") else {
-            throw Fault(description: "\(field.path): PrioritySort and DefaultBinder cannot be disabled")
+            throw field.error("PrioritySort and DefaultBinder cannot be disabled")
         }
         self.obeysGates = has(.schedulingGates, at: "preEnqueue")
         self.preempts = has(.defaultPreemption, at: "postFilter")
@@ -50,7 +50,7 @@ extension SchedulingProfile {
     }
 
     /// The plugins of an extension point: those it enables, then the inherited ones that it does not disable.
-    private static func list(_ field: SettingsField, over inherited: PluginList) throws(Fault) -> PluginList {
+    private static func list(_ field: ConfigurationField, over inherited: PluginList) throws(Fault) -> PluginList {
         try field.allow(["enabled", "disabled"])
         var list = inherited
         for entry in try field["disabled"].elements() {
@@ -70,7 +70,7 @@ extension SchedulingProfile {
         return list
     }
 
-    private static func plugin(_ field: SettingsField) throws(Fault) -> SchedulerPlugin {
+    private static func plugin(_ field: ConfigurationField) throws(Fault) -> SchedulerPlugin {
         guard let plugin = SchedulerPlugin(rawValue: try field.name()) else {
             let known = SchedulerPlugin.allCases.map(\.rawValue).joined(separator: ", ")
             throw field.invalid("no such plugin; there are \(known)")
@@ -80,7 +80,7 @@ extension SchedulingProfile {
 
     // MARK: Arguments
 
-    private mutating func readArguments(_ field: SettingsField, of plugin: SchedulerPlugin) throws(Fault) {
+    private mutating func readArguments(_ field: ConfigurationField, of plugin: SchedulerPlugin) throws(Fault) {
         func allow(_ names: String...) throws(Fault) { try field.allow(["apiVersion", "kind"] + names) }
         switch plugin {
         case .nodeAffinity:
@@ -122,7 +122,7 @@ extension SchedulingProfile {
         }
     }
 
-    private mutating func readStrategy(_ field: SettingsField) throws(Fault) {
+    private mutating func readStrategy(_ field: ConfigurationField) throws(Fault) {
         try field.allow(["type", "resources", "requestedToCapacityRatio"])
         self.fitResources = try Self.resources(field["resources"]) ?? self.fitResources
         switch try field["type"].string() ?? "LeastAllocated" {
@@ -135,7 +135,7 @@ extension SchedulingProfile {
     }
 
     /// Reads a `shape`, and returns the linearly interpolated score for each utilization from 0 to 100.
-    private static func shape(_ field: SettingsField) throws(Fault) -> [Int] {
+    private static func shape(_ field: ConfigurationField) throws(Fault) -> [Int] {
         var points: [(utilization: Int, score: Int)] = []
         for point in try field.elements() {
             try point.allow(["utilization", "score"])
@@ -156,7 +156,7 @@ extension SchedulingProfile {
         }
     }
 
-    private static func resources(_ field: SettingsField) throws(Fault) -> [(name: String, weight: Int)]? {
+    private static func resources(_ field: ConfigurationField) throws(Fault) -> [(name: String, weight: Int)]? {
         let resources = try field.elements().map { entry throws(Fault) in
             try entry.allow(["name", "weight"])
             return (name: try entry["name"].name(), weight: max(1, try entry["weight"].integer(in: 0...100) ?? 1))
@@ -164,7 +164,7 @@ extension SchedulingProfile {
         return resources.isEmpty ? nil : resources
     }
 
-    private mutating func readSpread(_ field: SettingsField) throws(Fault) {
+    private mutating func readSpread(_ field: ConfigurationField) throws(Fault) {
         let type = field["defaultingType"]
         let list = try field["defaultConstraints"].elements()
         guard try type.string() == "List" else {
@@ -186,6 +186,17 @@ extension SchedulingProfile {
                 throw entry["whenUnsatisfiable"].invalid("must be DoNotSchedule or ScheduleAnyway")
             }
             return try entry.message() ?? CoreV1.TopologySpreadConstraint()
+        }
+    }
+}
+
+extension ConfigurationField {
+    /// Reads a value of a type of the API.
+    fileprivate func message<Message: TypedMessage>() throws(ConfigurationError) -> Message? {
+        do {
+            return try self.value.map { try Message(json: $0.encoded) }
+        } catch {
+            throw self.invalid("\(error)")
         }
     }
 }

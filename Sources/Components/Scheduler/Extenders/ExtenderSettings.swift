@@ -24,7 +24,7 @@ struct ExtenderSettings: Sendable {
     /// The managed resources that NodeResourcesFit leaves to it.
     private(set) var ignoredResources: [String] = []
 
-    init(_ field: SettingsField, readFile: (_ path: String) throws -> String) throws(SchedulerSettingsError) {
+    init(_ field: ConfigurationField, readFile: (_ path: String) throws -> String) throws(ConfigurationError) {
         try field.allow([
             "urlPrefix", "filterVerb", "prioritizeVerb", "preemptVerb", "bindVerb", "weight", "enableHTTPS",
             "tlsConfig", "httpTimeout", "nodeCacheCapable", "managedResources", "ignorable",
@@ -68,12 +68,12 @@ struct ExtenderSettings: Sendable {
     }
 
     private static func tls(
-        _ extender: SettingsField,
+        _ extender: ConfigurationField,
         readFile: (_ path: String) throws -> String
-    ) throws(SchedulerSettingsError) -> TLSClientConfiguration {
+    ) throws(ConfigurationError) -> TLSClientConfiguration {
         let field = extender["tlsConfig"]
         try field.allow(["insecure", "serverName", "certFile", "keyFile", "caFile", "certData", "keyData", "caData"])
-        func pem(_ name: String) throws(SchedulerSettingsError) -> String? {
+        func pem(_ name: String) throws(ConfigurationError) -> String? {
             let data = field[name + "Data"]
             let file = field[name + "File"]
             var text = try data.read("must be base64") { $0.string.flatMap { Base64.decode($0).bytes } }
@@ -83,7 +83,7 @@ struct ExtenderSettings: Sendable {
             }
             guard let text, PEMBlock.all(in: text).isEmpty else { return text }
             // The error omits the value, which may be a private key.
-            throw SchedulerSettingsError(description: "\((data.value == nil ? file : data).path): holds no PEM block")
+            throw (data.value == nil ? file : data).error("holds no PEM block")
         }
         let authorities = try pem("ca")
         // As with kube-scheduler, `enableHTTPS` without a CA verifies nothing.

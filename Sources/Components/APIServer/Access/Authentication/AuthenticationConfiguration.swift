@@ -14,61 +14,56 @@ package struct AuthenticationConfiguration: Sendable {
     /// Reads YAML or JSON; throws a `ConfigurationError` that names the field.
     /// - Parameter issuers: the server's own service account issuers, which the file may not name.
     package init(yaml: String, disallowing issuers: Set<String> = []) throws {
-        let file = try ConfigurationFile(yaml, kind: "AuthenticationConfiguration", versions: Self.versions)
-        let entries = file.root.list("jwt")
+        let root = try ConfigurationField(yaml: yaml, kind: "AuthenticationConfiguration", versions: Self.versions)
+        let entries = root["jwt"].entries
         self.issuers = try entries.map(Self.issuer)
         for (entry, issuer) in zip(entries, self.issuers) where issuers.contains(issuer.url) {
             let names = "[\(issuers.sorted().joined(separator: " "))]"
-            throw entry.child("issuer").child("url").error(
-                "Invalid value: \(GoSyntax.quoted(issuer.url)): URL must not overlap with disallowed issuers: \(names)"
-            )
+            throw entry["issuer"]["url"].invalid("URL must not overlap with disallowed issuers: \(names)")
         }
         var urls: Set<String> = []
         for (entry, issuer) in zip(entries, self.issuers) where !urls.insert(issuer.url).inserted {
-            throw entry.child("issuer").child("url").error("Duplicate value: \(GoSyntax.quoted(issuer.url))")
+            throw entry["issuer"]["url"].duplicate()
         }
-        self.anonymousPaths = try Self.anonymousPaths(file.root.child("anonymous"))
+        self.anonymousPaths = try Self.anonymousPaths(root["anonymous"])
     }
 
     private static func anonymousPaths(_ anonymous: ConfigurationField) throws -> Set<String>?? {
-        guard anonymous.isSet else { return nil }
-        let conditions = anonymous.list("conditions")
-        guard anonymous.value["enabled"] == true else {
+        guard anonymous.value != nil else { return nil }
+        let conditions = anonymous["conditions"].entries
+        guard anonymous["enabled"].value == true else {
             guard conditions.isEmpty else {
                 let detail = "enabled should be set to true when conditions are defined"
-                throw anonymous.child("conditions").error("Invalid value: \(detail)")
+                throw anonymous["conditions"].error("Invalid value: \(detail)")
             }
             return .some([])
         }
-        return .some(conditions.isEmpty ? nil : Set(try conditions.map { try $0.text("path") }))
+        return .some(conditions.isEmpty ? nil : Set(try conditions.map { try $0["path"].requiredText() }))
     }
 
     private static func issuer(_ entry: ConfigurationField) throws -> OpenIDIssuer {
-        let about = entry.child("issuer")
-        let url = try about.text("url")
-        guard url.hasPrefix("https://") else {
-            throw about.child("url").error("Invalid value: \(GoSyntax.quoted(url)): URL scheme must be https")
-        }
-        let audiences = about.list("audiences").compactMap(\.value.string)
+        let about = entry["issuer"]
+        let url = try about["url"].requiredText()
+        guard url.hasPrefix("https://") else { throw about["url"].invalid("URL scheme must be https") }
+        let audiences = about["audiences"].entries.compactMap(\.value?.string)
         guard !audiences.isEmpty else {
-            throw about.child("audiences").error("Required value: at least one jwt.issuer.audiences is required")
+            throw about["audiences"].error("Required value: at least one jwt.issuer.audiences is required")
         }
-        if audiences.count > 1, about.value["audienceMatchPolicy"] != "MatchAny" {
-            let value = GoSyntax.quoted(about.value["audienceMatchPolicy"]?.string ?? "")
+        if audiences.count > 1, about["audienceMatchPolicy"].value != "MatchAny" {
+            let value = GoSyntax.quoted(about["audienceMatchPolicy"].value?.string ?? "")
             let detail = "audienceMatchPolicy must be MatchAny for multiple audiences"
-            throw about.child("audienceMatchPolicy").error("Invalid value: \(value): \(detail)")
+            throw about["audienceMatchPolicy"].error("Invalid value: \(value): \(detail)")
         }
         // There is no egress proxy, so both networks are reached directly.
-        if let network = about.optional("egressSelectorType"), !["controlplane", "cluster"].contains(network) {
-            let detail = "egress selector must be either controlplane or cluster"
-            throw about.child("egressSelectorType").error("Invalid value: \(GoSyntax.quoted(network)): \(detail)")
+        if let network = about["egressSelectorType"].text, !["controlplane", "cluster"].contains(network) {
+            throw about["egressSelectorType"].invalid("egress selector must be either controlplane or cluster")
         }
         var issuer = OpenIDIssuer(url: url, audiences: audiences)
         issuer.usernamePrefix = ""
-        issuer.discoveryURL = about.optional("discoveryURL")
-        issuer.authorityPEM = about.optional("certificateAuthority")
+        issuer.discoveryURL = about["discoveryURL"].text
+        issuer.authorityPEM = about["certificateAuthority"].text
         try Self.readRules(entry, &issuer)
-        try Self.readMappings(entry.child("claimMappings"), &issuer)
+        try Self.readMappings(entry["claimMappings"], &issuer)
         try Self.checkEmail(entry, issuer)
         do {
             _ = try ClaimPrograms(issuer.mapping)
@@ -79,48 +74,47 @@ package struct AuthenticationConfiguration: Sendable {
     }
 
     private static func readRules(_ entry: ConfigurationField, _ issuer: inout OpenIDIssuer) throws {
-        for rule in entry.list("claimValidationRules") {
-            let claim = rule.optional("claim")
-            let expression = rule.optional("expression")
+        for rule in entry["claimValidationRules"].entries {
+            let claim = rule["claim"].text
+            let expression = rule["expression"].text
             switch (claim, expression) {
-            case (let claim?, nil): issuer.requiredClaims[claim] = rule.optional("requiredValue") ?? ""
+            case (let claim?, nil): issuer.requiredClaims[claim] = rule["requiredValue"].text ?? ""
             case (nil, let expression?):
-                let message = rule.optional("message") ?? ""
+                let message = rule["message"].text ?? ""
                 issuer.mapping.claimRules.append(ClaimMapping.Rule(expression: expression, message: message))
             case (nil, nil): throw rule.error("Required value: claim or expression is required")
             default: throw rule.error("Invalid value: claim and expression can't both be set")
             }
         }
-        for rule in entry.list("userValidationRules") {
-            let message = rule.optional("message") ?? ""
+        for rule in entry["userValidationRules"].entries {
+            let message = rule["message"].text ?? ""
             issuer.mapping.userRules.append(
-                ClaimMapping.Rule(expression: try rule.text("expression"), message: message)
+                ClaimMapping.Rule(expression: try rule["expression"].requiredText(), message: message)
             )
         }
     }
 
     private static func readMappings(_ mappings: ConfigurationField, _ issuer: inout OpenIDIssuer) throws {
-        let username = try Self.mapping(mappings.child("username"), isPrefixed: true)
+        let username = try Self.mapping(mappings["username"], isPrefixed: true)
         guard username.claim != nil || username.expression != nil else {
-            throw mappings.child("username").error("Required value: claim or expression is required")
+            throw mappings["username"].error("Required value: claim or expression is required")
         }
         if let claim = username.claim { issuer.usernameClaim = claim }
         issuer.usernamePrefix = username.prefix
         issuer.mapping.username = username.expression
-        let groups = try Self.mapping(mappings.child("groups"), isPrefixed: true)
+        let groups = try Self.mapping(mappings["groups"], isPrefixed: true)
         issuer.groupsClaim = groups.claim
         issuer.groupsPrefix = groups.prefix
         issuer.mapping.groups = groups.expression
-        let uid = try Self.mapping(mappings.child("uid"), isPrefixed: false)
+        let uid = try Self.mapping(mappings["uid"], isPrefixed: false)
         issuer.uidClaim = uid.claim
         issuer.mapping.uid = uid.expression
-        for entry in mappings.list("extra") {
-            let key = try entry.text("key")
+        for entry in mappings["extra"].entries {
+            let key = try entry["key"].requiredText()
             guard key.contains("/"), key == key.lowercased() else {
-                let detail = "must be a domain-prefixed path (such as \"acme.io/foo\") in lower case"
-                throw entry.child("key").error("Invalid value: \(GoSyntax.quoted(key)): \(detail)")
+                throw entry["key"].invalid("must be a domain-prefixed path (such as \"acme.io/foo\") in lower case")
             }
-            let expression = try entry.text("valueExpression")
+            let expression = try entry["valueExpression"].requiredText()
             issuer.mapping.extra.append(ClaimMapping.Extra(key: key, expression: expression))
         }
     }
@@ -132,18 +126,18 @@ package struct AuthenticationConfiguration: Sendable {
     }
 
     private static func mapping(_ field: ConfigurationField, isPrefixed: Bool) throws -> Mapping {
-        let claim = field.optional("claim")
-        let expression = field.optional("expression")
-        let prefix = field.value["prefix"]?.string
+        let claim = field["claim"].text
+        let expression = field["expression"].text
+        let prefix = field["prefix"].value?.string
         if claim != nil, expression != nil {
             throw field.error("Invalid value: claim and expression can't both be set")
         }
         if expression != nil, prefix != nil {
-            throw field.child("prefix").error("Invalid value: may not be specified when expression is set")
+            throw field["prefix"].error("Invalid value: may not be specified when expression is set")
         }
         if claim != nil, isPrefixed, prefix == nil {
             let detail = "prefix is required when claim is set. It can be set to an empty string to disable prefixing"
-            throw field.child("prefix").error("Required value: \(detail)")
+            throw field["prefix"].error("Required value: \(detail)")
         }
         return Mapping(claim: claim, prefix: prefix ?? "", expression: expression)
     }
@@ -159,7 +153,6 @@ package struct AuthenticationConfiguration: Sendable {
             "claims.email_verified must be used in claimMappings.username.expression or "
             + "claimMappings.extra[*].valueExpression or claimValidationRules[*].expression when claims.email is used "
             + "in claimMappings.username.expression"
-        throw entry.child("claimMappings").child("username").child("expression")
-            .error("Invalid value: \(GoSyntax.quoted(username)): \(detail)")
+        throw entry["claimMappings"]["username"]["expression"].invalid(detail)
     }
 }

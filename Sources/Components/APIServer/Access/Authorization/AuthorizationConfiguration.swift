@@ -14,36 +14,28 @@ package struct AuthorizationConfiguration: Sendable {
     /// Reads YAML or JSON; throws a `ConfigurationError` that names the field.
     /// - Parameter readFile: the text of a kubeconfig that the file names.
     package init(yaml: String, readFile: (String) throws -> String) throws {
-        let file = try ConfigurationFile(yaml, kind: "AuthorizationConfiguration", versions: Self.versions)
-        let entries = file.root.list("authorizers")
+        let root = try ConfigurationField(yaml: yaml, kind: "AuthorizationConfiguration", versions: Self.versions)
+        let entries = root["authorizers"].entries
         guard !entries.isEmpty else {
             let detail = "at least one authorization mode must be defined"
-            throw file.root.child("authorizers").error("Required value: \(detail)")
+            throw root["authorizers"].error("Required value: \(detail)")
         }
         var modes: [String] = []
         var webhooks: [AuthorizationWebhook] = []
         var names: Set<String> = []
         for entry in entries {
-            let type = try entry.text("type")
-            guard Self.types.contains(type) else {
-                let supported = Self.types.map(GoSyntax.quoted).joined(separator: ", ")
-                throw entry.child("type")
-                    .error("Unsupported value: \(GoSyntax.quoted(type)): supported values: \(supported)")
-            }
-            guard type == "Webhook" || !modes.contains(type) else {
-                throw entry.child("type").error("Duplicate value: \(GoSyntax.quoted(type))")
-            }
-            let name = try entry.text("name")
-            guard names.insert(name).inserted else {
-                throw entry.child("name").error("Duplicate value: \(GoSyntax.quoted(name))")
-            }
+            let type = try entry["type"].requiredText()
+            guard Self.types.contains(type) else { throw entry["type"].unsupported(Self.types) }
+            guard type == "Webhook" || !modes.contains(type) else { throw entry["type"].duplicate() }
+            let name = try entry["name"].requiredText()
+            guard names.insert(name).inserted else { throw entry["name"].duplicate() }
             guard type == "Webhook" || name == type.lowercased() else {
                 let detail = "expected name \(type.lowercased()) for authorizer \(type) instead of \(name)"
                 throw ConfigurationError(description: detail)
             }
             modes.append(type)
             if type == "Webhook" {
-                webhooks.append(try Self.webhook(name, field: entry.child("webhook"), readFile: readFile))
+                webhooks.append(try Self.webhook(name, field: entry["webhook"], readFile: readFile))
             }
         }
         self.modes = modes
@@ -55,33 +47,27 @@ package struct AuthorizationConfiguration: Sendable {
         field: ConfigurationField,
         readFile: (String) throws -> String
     ) throws -> AuthorizationWebhook {
-        let policy = try field.text("failurePolicy")
+        let policy = try field["failurePolicy"].requiredText()
         guard ["NoOpinion", "Deny"].contains(policy) else {
-            throw field.child("failurePolicy")
-                .error("Unsupported value: \(GoSyntax.quoted(policy)): supported values: \"Deny\", \"NoOpinion\"")
+            throw field["failurePolicy"].unsupported(["Deny", "NoOpinion"])
         }
-        let connection = field.child("connectionInfo")
-        let type = try connection.text("type")
-        guard type == "KubeConfigFile" else {
-            throw connection.child("type")
-                .error("Unsupported value: \(GoSyntax.quoted(type)): supported values: \"KubeConfigFile\"")
-        }
-        var webhook = AuthorizationWebhook(kubeconfig: try readFile(try connection.text("kubeConfigFile")))
+        let connection = field["connectionInfo"]
+        let type = try connection["type"].requiredText()
+        guard type == "KubeConfigFile" else { throw connection["type"].unsupported(["KubeConfigFile"]) }
+        var webhook = AuthorizationWebhook(kubeconfig: try readFile(try connection["kubeConfigFile"].requiredText()))
         webhook.name = name
         webhook.deniesOnFailure = policy == "Deny"
-        let timeout = try field.text("timeout")
+        let timeout = try field["timeout"].requiredText()
         guard let nanoseconds = DurationText.decode(timeout), nanoseconds > 0, nanoseconds <= 30_000_000_000 else {
-            let detail = "must be > 0s and <= 30s"
-            throw field.child("timeout").error("Invalid value: \(GoSyntax.quoted(timeout)): \(detail)")
+            throw field["timeout"].invalid("must be > 0s and <= 30s")
         }
         webhook.timeout = .nanoseconds(nanoseconds)
-        for condition in field.list("matchConditions") {
-            let expression = try condition.text("expression")
+        for condition in field["matchConditions"].entries {
+            let expression = try condition["expression"].requiredText()
             do {
                 _ = try WebhookConditions.compile(expression)
             } catch {
-                throw condition.child("expression")
-                    .error("Invalid value: \(GoSyntax.quoted(expression)): compilation failed: \(error)")
+                throw condition["expression"].invalid("compilation failed: \(error)")
             }
             webhook.conditions.append(expression)
         }

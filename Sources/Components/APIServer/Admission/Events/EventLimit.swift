@@ -24,17 +24,15 @@ package struct EventLimit: Hashable, Sendable {
 extension EventLimit {
     /// Reads an entry of a configuration file.
     init(_ field: ConfigurationField) throws {
-        let type = field.value["type"]?.string ?? ""
-        guard let kind = Kind(rawValue: type) else {
-            let kinds = Kind.allCases.map { "\"\($0.rawValue)\"" }.joined(separator: ", ")
-            throw field.child("type").error("Unsupported value: \"\(type)\": supported values: \(kinds)")
+        guard let kind = Kind(rawValue: field["type"].text ?? "") else {
+            throw field["type"].unsupported(Kind.allCases.map(\.rawValue))
         }
         func number(_ name: String, min: Int, _ detail: String) throws -> Int {
-            guard case .integer(let number) = field.value[name] ?? .integer(0) else {
-                throw field.child(name).error("Invalid value: \(field.child(name).value.text): must be an integer")
+            guard case .integer(let number) = field[name].value ?? .integer(0) else {
+                throw field[name].invalid("must be an integer")
             }
             guard number >= min, number <= Int32.max else {
-                throw field.child(name).error("Invalid value: \(number): \(detail)")
+                throw field[name].error("Invalid value: \(number): \(detail)")
             }
             return Int(number)
         }

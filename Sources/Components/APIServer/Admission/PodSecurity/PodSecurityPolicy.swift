@@ -33,18 +33,15 @@ struct PodSecurityPolicy: Hashable, Sendable {
     init(_ defaults: ConfigurationField) throws {
         let modes: [Mode] = [("enforce", \.enforce), ("audit", \.audit), ("warn", \.warn)]
         for mode in modes {
-            if let text = defaults.optional(mode.name) {
+            if let text = defaults[mode.name].text {
                 guard let name = PodSecurityLevel.Name(rawValue: text) else {
-                    let shown = GoSyntax.quoted(text)
-                    throw defaults.child(mode.name).error("Invalid value: \(shown): \(Self.wrongLevel)")
+                    throw defaults[mode.name].invalid(Self.wrongLevel)
                 }
                 self[keyPath: mode.level].name = name
             }
             let field = mode.name + "-version"
-            guard let text = defaults.optional(field), text != "latest" else { continue }
-            guard let minor = Self.minor(text) else {
-                throw defaults.child(field).error("Invalid value: \(GoSyntax.quoted(text)): \(Self.wrongVersion)")
-            }
+            guard let text = defaults[field].text, text != "latest" else { continue }
+            guard let minor = Self.minor(text) else { throw defaults[field].invalid(Self.wrongVersion) }
             self[keyPath: mode.level].minor = minor
         }
     }

@@ -89,7 +89,7 @@ final class EncryptionAtRest: Sendable {
 
     /// Switches to another configuration. Its new KMS plugins must be healthy.
     private func use(_ text: String) async throws {
-        let configuration = try ConfigurationError.wrapping { try EncryptionConfiguration(yaml: text) }
+        let configuration = try EncryptionConfiguration(yaml: text)
         let old = self.current.value
         var plugins: [KMSProvider] = []
         for settings in configuration.plugins {

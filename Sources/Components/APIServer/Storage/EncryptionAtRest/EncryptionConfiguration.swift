@@ -19,85 +19,52 @@ struct EncryptionConfiguration: Sendable {
         }
     }
 
-    /// Reads YAML or JSON; throws `EncryptionError` naming the field.
+    /// Reads YAML or JSON; throws a `ConfigurationError` that names the field, and never shows a secret.
     init(yaml: String) throws {
-        let file: JSONValue
-        do {
-            file = try YAMLReader.value(Array(yaml.utf8))
-        } catch {
-            throw EncryptionError("\(error)")
-        }
-        guard file["kind"] == "EncryptionConfiguration", file["apiVersion"] == "apiserver.config.k8s.io/v1" else {
-            throw EncryptionError("the file is not an EncryptionConfiguration of apiserver.config.k8s.io/v1")
-        }
-        guard let entries = file["resources"]?.array, !entries.isEmpty else {
-            throw EncryptionError(field: "resources", "Required value: must be non-empty")
-        }
+        let versions: Set = ["apiserver.config.k8s.io/v1"]
+        let list = try ConfigurationField(yaml: yaml, kind: "EncryptionConfiguration", versions: versions)["resources"]
+        guard !list.entries.isEmpty else { throw list.error("Required value: must be non-empty") }
         var names: Set<String> = []
-        self.rules = try entries.enumerated().map { try Self.rule($1, field: "resources[\($0)]", &names) }
+        self.rules = try list.entries.map { try Self.rule($0, &names) }
     }
 
     /// - Parameter names: the names of the plugins that came before.
-    private static func rule(_ entry: JSONValue, field: String, _ names: inout Set<String>) throws -> Rule {
-        let resources = (entry["resources"]?.array ?? []).compactMap(\.string)
-        guard !resources.isEmpty else { throw EncryptionError(field: "\(field).resources", "Required value") }
-        guard let providers = entry["providers"]?.array, !providers.isEmpty else {
-            throw EncryptionError(field: "\(field).providers", "Required value")
-        }
-        let all = try providers.enumerated().flatMap {
-            try Self.provider($1, field: "\(field).providers[\($0)]", &names)
-        }
-        return Rule(resources: resources, providers: all)
+    private static func rule(_ entry: ConfigurationField, _ names: inout Set<String>) throws -> Rule {
+        let resources = entry["resources"].entries.compactMap(\.value?.string)
+        guard !resources.isEmpty else { throw entry["resources"].error("Required value") }
+        let providers = entry["providers"].entries
+        guard !providers.isEmpty else { throw entry["providers"].error("Required value") }
+        return Rule(resources: resources, providers: try providers.flatMap { try Self.provider($0, &names) })
     }
 
-    private static func provider(
-        _ provider: JSONValue,
-        field: String,
-        _ names: inout Set<String>
-    ) throws -> [EncryptionProvider] {
-        guard let members = provider.object?.members, members.count == 1, let member = members.first else {
-            throw EncryptionError(field: field, "Invalid value: exactly one provider is needed in each entry")
+    private static func provider(_ entry: ConfigurationField, _ names: inout Set<String>) throws -> [EncryptionProvider]
+    {
+        guard let members = entry.value?.object?.members, members.count == 1, let name = members.first?.key else {
+            throw entry.error("Invalid value: exactly one provider is needed in each entry")
         }
-        let name = member.key
-        let settings = member.value
-        if name == "kms" { return [.plugin(try KMSPlugin.Settings(settings, field: "\(field).kms", &names))] }
+        if name == "kms" { return [.plugin(try KMSPlugin.Settings(entry[name], &names))] }
         switch ValueCipher.Algorithm(rawValue: name) {
         case .identity: return [.cipher(.identity)]
-        case .aesgcm: return try Self.keys(.aesgcm, settings, field: "\(field).aesgcm")
-        case .aescbc: return try Self.keys(.aescbc, settings, field: "\(field).aescbc")
+        case .aesgcm: return try Self.keys(.aesgcm, entry[name]["keys"])
+        case .aescbc: return try Self.keys(.aescbc, entry[name]["keys"])
         case nil:
-            throw EncryptionError(
-                field: "\(field).\(name)",
-                "Unsupported value: supported values: \"aescbc\", \"aesgcm\", \"identity\", \"kms\""
-            )
+            throw entry[name].error(#"Unsupported value: supported values: "aescbc", "aesgcm", "identity", "kms""#)
         }
     }
 
-    private static func keys(
-        _ algorithm: ValueCipher.Algorithm,
-        _ settings: JSONValue,
-        field: String
-    ) throws -> [EncryptionProvider] {
-        guard let keys = settings["keys"]?.array, !keys.isEmpty else {
-            throw EncryptionError(field: "\(field).keys", "Required value")
-        }
-        return try keys.enumerated().map { index, key in
-            let field = "\(field).keys[\(index)]"
-            guard let name = key["name"]?.string, !name.isEmpty else {
-                throw EncryptionError(field: "\(field).name", "Required value")
-            }
-            guard !name.contains(":") else {
-                throw EncryptionError(field: "\(field).name", "Invalid value: \"\(name)\": must not contain ':'")
-            }
-            guard let text = key["secret"]?.string, let secret = Data(base64Encoded: text) else {
-                throw EncryptionError(field: "\(field).secret", "Invalid value: \"REDACTED\": must be base64 encoded")
+    private static func keys(_ algorithm: ValueCipher.Algorithm, _ list: ConfigurationField) throws
+        -> [EncryptionProvider]
+    {
+        guard !list.entries.isEmpty else { throw list.error("Required value") }
+        return try list.entries.map { key in
+            let name = try key["name"].requiredText()
+            guard !name.contains(":") else { throw key["name"].invalid("must not contain ':'") }
+            guard let text = key["secret"].value?.string, let secret = Data(base64Encoded: text) else {
+                throw key["secret"].error(#"Invalid value: "REDACTED": must be base64 encoded"#)
             }
             guard [16, 24, 32].contains(secret.count) else {
-                throw EncryptionError(
-                    field: "\(field).secret",
-                    "Invalid value: \"REDACTED\": secret is not of the expected length, got \(secret.count), "
-                        + "expected one of [16 24 32]"
-                )
+                let detail = "secret is not of the expected length, got \(secret.count), expected one of [16 24 32]"
+                throw key["secret"].error("Invalid value: \"REDACTED\": \(detail)")
             }
             return .cipher(ValueCipher(algorithm, keyName: name, secret: Array(secret)))
         }

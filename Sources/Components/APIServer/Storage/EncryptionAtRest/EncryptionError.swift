@@ -1,6 +1,6 @@
-/// An invalid EncryptionConfiguration, or a failure to decrypt a value with it.
+/// A failure to encrypt or decrypt a value, or to use an EncryptionConfiguration.
 package struct EncryptionError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// The invalid field and what it should hold, or the reason why a value cannot be decrypted; never a secret.
+    /// The reason, which never holds a secret.
     package var description: String
     /// True if the error is permanent: no configured key decrypts the value, so retrying cannot help.
     package var isLasting = false
@@ -8,9 +8,5 @@ package struct EncryptionError: Error, Hashable, Sendable, CustomStringConvertib
     init(_ description: String, isLasting: Bool = false) {
         self.description = description
         self.isLasting = isLasting
-    }
-
-    init(field: String, _ problem: String) {
-        self.description = "\(field): \(problem)"
     }
 }

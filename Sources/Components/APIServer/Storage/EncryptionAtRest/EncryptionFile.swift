@@ -19,7 +19,7 @@ package enum EncryptionFile {
         return YAMLWriter.text(configuration)
     }
 
-    /// Throws `EncryptionError` if the API server would refuse a configuration.
+    /// Throws `ConfigurationError` if the API server would refuse a configuration.
     package static func validate(_ yaml: String) throws { _ = try EncryptionConfiguration(yaml: yaml) }
 
     /// Adds a new first key to each rule's first provider, if that has keys. The older keys still decrypt.

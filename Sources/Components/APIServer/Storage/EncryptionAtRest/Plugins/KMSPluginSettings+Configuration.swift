@@ -4,49 +4,38 @@ internal import Documents
 extension KMSPlugin.Settings {
     private static let timeoutDefault = "3s"
 
-    /// Reads the entry of a configuration; throws `EncryptionError` naming the field.
+    /// Reads the entry of a configuration; throws a `ConfigurationError` that names the field.
     /// - Parameter names: the names of the plugins that came before.
-    init(_ entry: JSONValue, field: String, _ names: inout Set<String>) throws {
-        let name = entry["name"]?.string ?? ""
-        guard !name.isEmpty else {
-            throw EncryptionError(field: "\(field).name", "Required value: name is a mandatory field for a provider")
-        }
-        func invalid(_ member: String, value: String, problem: String) -> EncryptionError {
-            EncryptionError(field: "\(field).\(member)", "Invalid value: \(GoSyntax.quoted(value)): \(problem)")
+    init(_ entry: ConfigurationField, _ names: inout Set<String>) throws {
+        guard let name = entry["name"].text else {
+            throw entry["name"].error("Required value: name is a mandatory field for a provider")
         }
         guard !name.contains(":") else {
-            throw invalid("name", value: name, problem: "invalid KMS provider name \(name), must not contain ':'")
+            throw entry["name"].invalid("invalid KMS provider name \(name), must not contain ':'")
         }
         guard names.insert(name).inserted else {
-            throw invalid("name", value: name, problem: "duplicate KMS provider name \(name), names must be unique")
+            throw entry["name"].invalid("duplicate KMS provider name \(name), names must be unique")
         }
-        let timeout = entry["timeout"]?.string ?? Self.timeoutDefault
+        let timeout = entry["timeout"].value?.string ?? Self.timeoutDefault
         guard let nanoseconds = DurationText.decode(timeout), nanoseconds > 0 else {
-            throw invalid("timeout", value: timeout, problem: "timeout should be a positive value")
+            throw entry["timeout"].invalid("timeout should be a positive value")
         }
-        let endpoint = entry["endpoint"]?.string ?? ""
-        guard !endpoint.isEmpty else {
-            throw invalid("endpoint", value: "", problem: "endpoint is a mandatory field for a kms")
+        guard let endpoint = entry["endpoint"].text else {
+            throw entry["endpoint"].error(#"Invalid value: "": endpoint is a mandatory field for a kms"#)
         }
         guard endpoint.hasPrefix("unix:") else {
-            let scheme = endpoint.contains(":") ? String(endpoint.prefix { $0 != ":" }) : ""
-            let problem = "unsupported scheme \(GoSyntax.quoted(scheme)) for KMS provider, only unix is supported"
-            throw invalid("endpoint", value: endpoint, problem: problem)
+            let scheme = GoSyntax.quoted(endpoint.contains(":") ? String(endpoint.prefix { $0 != ":" }) : "")
+            throw entry["endpoint"].invalid("unsupported scheme \(scheme) for KMS provider, only unix is supported")
         }
-        guard entry["cachesize"] != 0 else {
-            let problem = "cachesize should be a positive value, or negative to disable"
-            throw EncryptionError(field: "\(field).cachesize", "Invalid value: 0: \(problem)")
+        guard entry["cachesize"].value != 0 else {
+            throw entry["cachesize"].invalid("cachesize should be a positive value, or negative to disable")
         }
-        switch entry["apiVersion"]?.string ?? "v1" {
+        switch entry["apiVersion"].value?.string ?? "v1" {
         case "v2": break
-        case "v1":
-            throw EncryptionError(
-                field: field,
-                "KMSv1 is deprecated and not served: use KMSv2 instead, with apiVersion v2"
-            )
-        case let other:
+        case "v1": throw entry.error("KMSv1 is deprecated and not served: use KMSv2 instead, with apiVersion v2")
+        default:
             let problem = "unsupported apiVersion apiVersion for KMS provider, only v1 and v2 are supported"
-            throw invalid("apiVersion", value: other, problem: problem)
+            throw entry["apiVersion"].invalid(problem)
         }
         // Two more slashes begin the URL's authority component, which is empty.
         let path = endpoint.dropFirst("unix:".count)
