@@ -1,5 +1,6 @@
 internal import Core
 internal import Documents
+internal import KubernetesAPI
 
 extension Investigation {
     /// Returns the cause if NetworkPolicies keep Martlet's ingress from the pods behind a port of a Service.

@@ -2,7 +2,7 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 
-/// Applies NetworkPolicies to one connection. Pure.
+/// Applies NetworkPolicies to one connection, parsed as the proxy parses them. Pure.
 struct PolicyVerdict {
     /// One end of the connection.
     struct Peer {
@@ -11,9 +11,19 @@ struct PolicyVerdict {
         var labels: [String: String] = [:]
         var namespaceLabels: [String: String] = [:]
         var addresses: [IPAddress] = []
+
+        fileprivate func isCovered(by peer: PolicyPeer) -> Bool {
+            switch peer {
+            case .addresses(let range):
+                peer == .everyone || self.addresses.contains { range.contains($0.policyAddress) }
+            case .neighbours(let pods, let namespace): self.namespace == namespace && pods.matches(self.labels)
+            case .pods(let pods, let namespaces):
+                self.namespace != nil && namespaces.matches(self.namespaceLabels) && pods.matches(self.labels)
+            }
+        }
     }
 
-    enum Direction: String { case ingress, egress }
+    typealias Direction = ParsedPolicy.Direction
 
     var source: Peer
     var destination: Peer
@@ -25,18 +35,17 @@ struct PolicyVerdict {
     /// Returns the policies that isolate one end if none of them allows the connection, and else none.
     /// - Parameter policies: those of the source's namespace for egress, and of the destination's for ingress.
     func obstacles(among policies: [Manifest], _ direction: Direction) -> [Manifest] {
-        let (own, other) = direction == .egress ? (self.source, self.destination) : (self.destination, self.source)
-        let isolating = policies.filter { policy in
-            policy.json.texts("spec.policyTypes").contains { $0.lowercased() == direction.rawValue }
-                && Self.matches(policy.json[at: "spec.podSelector"], own.labels)
+        let own = direction == .egress ? self.source : self.destination
+        let other = direction == .egress ? self.destination : self.source
+        var isolating: [Manifest] = []
+        for manifest in policies {
+            guard let policy = try? ParsedPolicy(NetworkingV1.NetworkPolicy(json: manifest.json.encoded)),
+                let grants = policy.grants[direction], policy.podSelector.matches(own.labels)
+            else { continue }
+            if grants.contains(where: { other.isCovered(by: $0.key) && self.isAllowed(by: $0.value) }) { return [] }
+            isolating.append(manifest)
         }
-        let isAllowed = isolating.flatMap { $0.json.list("spec.\(direction)") }.contains { rule in
-            let peers = rule.list(direction == .egress ? "to" : "from")
-            let ports = rule.list("ports")
-            return (peers.isEmpty || peers.contains { Self.covers($0, other, namespace: own.namespace) })
-                && (ports.isEmpty || ports.contains(where: self.covers))
-        }
-        return isAllowed ? [] : isolating
+        return isolating
     }
 
     /// Returns the first obstacle as a cause, with the missing rule as its fix; nil if there is none.
@@ -78,27 +87,10 @@ struct PolicyVerdict {
         ]
     }
 
-    private func covers(port entry: JSONValue) -> Bool {
-        guard entry["protocol"]?.string ?? "TCP" == self.transport else { return false }
-        guard let first = entry["port"]?.integer else {
-            return entry["port"]?.string.map(self.portNames.contains) ?? true
-        }
-        return first <= self.port && self.port <= entry["endPort"]?.integer ?? first
-    }
-
-    private static func covers(_ entry: JSONValue, _ peer: Peer, namespace: String?) -> Bool {
-        if let block = CIDR(entry.text("ipBlock.cidr")) {
-            let exceptions = entry.texts("ipBlock.except").compactMap { CIDR($0) }
-            return peer.addresses.contains { address in
-                block.contains(address) && !exceptions.contains { $0.contains(address) }
-            }
-        }
-        guard peer.namespace != nil, entry.has("namespaceSelector") || peer.namespace == namespace else { return false }
-        return Self.matches(entry["namespaceSelector"], peer.namespaceLabels)
-            && Self.matches(entry["podSelector"], peer.labels)
-    }
-
-    private static func matches(_ selector: JSONValue?, _ labels: [String: String]) -> Bool {
-        (try? LabelSelector(MetaV1.LabelSelector(json: (selector ?? [:]).encoded)))?.matches(labels) ?? false
+    private func isAllowed(by ports: PolicyPorts) -> Bool {
+        guard let transport = PolicyPorts.Transport(rawValue: self.transport.lowercased()) else { return false }
+        var declared: [PolicyPorts.Name: [Int]] = [:]
+        for name in self.portNames { declared[PolicyPorts.Name(transport: transport, text: name)] = [Int(self.port)] }
+        return ports.resolved(by: declared).contains(Int(self.port), of: transport)
     }
 }

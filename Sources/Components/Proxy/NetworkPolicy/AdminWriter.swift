@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesAPI
 
 /// Writes the chain of one tier of admin policies, for one direction and family. The chain accepts, drops, or returns
 /// for a Pass and if no rule matches.

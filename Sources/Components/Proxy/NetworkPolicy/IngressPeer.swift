@@ -1,4 +1,5 @@
 package import Core
+internal import KubernetesAPI
 internal import Linux
 
 /// The nodes' ingress proxies, which policies see as pods of `kube-system`.

@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesAPI
 
 /// The nft names and expressions for one direction and IP family.
 struct PolicyWords {

@@ -1,20 +1,18 @@
-internal import KubernetesAPI
-
 /// A NetworkPolicy with its selectors, blocks and ports parsed. Whatever cannot be read allows nothing.
-struct ParsedPolicy: Hashable, Sendable {
+package struct ParsedPolicy: Hashable, Sendable {
     /// A policy type; the raw value begins the names of its chains and maps.
-    enum Direction: String, CaseIterable, Sendable {
+    package enum Direction: String, CaseIterable, Sendable {
         case ingress, egress
     }
 
     /// The allowed ports by peer. Rules are only additive, so their order and grouping do not matter.
-    typealias Grants = [PolicyPeer: PolicyPorts]
+    package typealias Grants = [PolicyPeer: PolicyPorts]
 
-    let podSelector: LabelSelector
+    package let podSelector: LabelSelector
     /// An entry for each direction in which the selected pods are isolated.
-    private(set) var grants: [Direction: Grants] = [:]
+    package private(set) var grants: [Direction: Grants] = [:]
 
-    init(_ policy: NetworkingV1.NetworkPolicy) {
+    package init(_ policy: NetworkingV1.NetworkPolicy) {
         let spec = policy.spec
         let namespace = policy.metadata.namespace
         let selector = try? LabelSelector(spec.podSelector)

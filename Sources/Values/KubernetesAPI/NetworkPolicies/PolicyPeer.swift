@@ -1,9 +1,5 @@
-internal import Core
-internal import KubernetesAPI
-internal import Wire
-
 /// A NetworkPolicy peer: the other end of a connection that a rule allows.
-enum PolicyPeer: Hashable, Sendable {
+package enum PolicyPeer: Hashable, Sendable {
     /// An `ipBlock` without its exceptions.
     case addresses(RangeSet<PolicyAddress>)
     /// A `podSelector` alone, in the policy's own namespace.
@@ -12,10 +8,10 @@ enum PolicyPeer: Hashable, Sendable {
     case pods(LabelSelector, namespaces: LabelSelector)
 
     /// The peer of a rule that names none.
-    static let everyone = PolicyPeer.addresses(RangeSet(0..<PolicyAddress.max))
+    package static let everyone = PolicyPeer.addresses(RangeSet(0..<PolicyAddress.max))
 
     /// Returns nil for an invalid peer, which validation should have rejected. Such a peer allows nothing.
-    init?(_ peer: NetworkingV1.NetworkPolicyPeer, namespace: String) {
+    package init?(_ peer: NetworkingV1.NetworkPolicyPeer, namespace: String) {
         if let block = peer.ipBlock {
             let exceptions = block.except.compactMap { CIDR($0)?.policyAddresses }
             guard let range = CIDR(block.cidr)?.policyAddresses, exceptions.count == block.except.count else {

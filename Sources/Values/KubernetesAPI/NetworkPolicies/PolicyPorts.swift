@@ -1,35 +1,38 @@
-internal import KubernetesAPI
-
 /// The ports that a NetworkPolicy rule allows.
-struct PolicyPorts: Hashable, Sendable {
+package struct PolicyPorts: Hashable, Sendable {
     /// The protocol of a port. The raw value is its name in nft.
-    enum Transport: String, CaseIterable, Sendable {
+    package enum Transport: String, CaseIterable, Sendable {
         case tcp, udp, sctp
 
         /// Parses the API's protocol name. The default is TCP.
-        init?(api name: CoreV1.PortProtocol?) {
+        package init?(api name: CoreV1.PortProtocol?) {
             self.init(rawValue: name.flatMap { $0.isEmpty ? nil : $0.rawValue.lowercased() } ?? "tcp")
         }
     }
 
     /// A named port, whose number the destination pod defines.
-    struct Name: Hashable, Sendable {
-        var transport: Transport
-        var text: String
+    package struct Name: Hashable, Sendable {
+        package var transport: Transport
+        package var text: String
+
+        package init(transport: Transport, text: String) {
+            self.transport = transport
+            self.text = text
+        }
     }
 
     private static let range = 0..<65536
 
     /// True for every port of every protocol, ICMP included.
-    private(set) var isEverything = false
-    private(set) var numbers: [Transport: RangeSet<Int>] = [:]
-    private(set) var names: Set<Name> = []
+    package private(set) var isEverything = false
+    package private(set) var numbers: [Transport: RangeSet<Int>] = [:]
+    package private(set) var names: Set<Name> = []
 
     /// Creates an empty set of ports.
-    init() {}
+    package init() {}
 
     /// The ports of a rule; a rule without any allows everything.
-    init(_ ports: [NetworkingV1.NetworkPolicyPort]) {
+    package init(_ ports: [NetworkingV1.NetworkPolicyPort]) {
         self.isEverything = ports.isEmpty
         var ranges: [Transport: [Range<Int>]] = [:]
         for entry in ports {
@@ -50,9 +53,10 @@ struct PolicyPorts: Hashable, Sendable {
     }
 
     /// The number of ranges and names that describe the ports; at least one.
-    var size: Int { max(1, self.numbers.values.reduce(self.names.count) { $0 + $1.ranges.count }) }
+    package var size: Int { max(1, self.numbers.values.reduce(self.names.count) { $0 + $1.ranges.count }) }
 
-    mutating func formUnion(_ other: PolicyPorts) {
+    /// Adds the ports of another rule.
+    package mutating func formUnion(_ other: PolicyPorts) {
         guard !self.isEverything else { return }
         guard !other.isEverything else {
             self = other
@@ -63,7 +67,7 @@ struct PolicyPorts: Hashable, Sendable {
     }
 
     /// The ports with each name replaced by the destination's numbers for it; a name that it lacks allows nothing.
-    func resolved(by declared: [Name: [Int]]) -> PolicyPorts {
+    package func resolved(by declared: [Name: [Int]]) -> PolicyPorts {
         var ports = self
         ports.names = []
         for name in self.names {
@@ -74,7 +78,8 @@ struct PolicyPorts: Hashable, Sendable {
         return ports
     }
 
-    func contains(_ number: Int, of transport: Transport) -> Bool {
+    /// True if the port is allowed. Names count only once they are resolved.
+    package func contains(_ number: Int, of transport: Transport) -> Bool {
         self.isEverything || self.numbers[transport]?.contains(number) == true
     }
 }

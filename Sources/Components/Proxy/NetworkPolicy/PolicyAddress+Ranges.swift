@@ -1,33 +1,9 @@
 internal import Core
-
-/// An address of either family as a number: IPv4 is mapped (`::ffff:0:0/96`), so that one `RangeSet` holds blocks of
-/// both. Ranges are half-open, and so leave out the last multicast address of IPv6.
-typealias PolicyAddress = UInt128
-
-extension IPAddress {
-    var policyAddress: PolicyAddress { self.isIPv4 ? IPFamily.mapped.lowerBound + self.number : self.number }
-}
+internal import KubernetesAPI
 
 extension CIDR {
     /// The addresses of a pod CIDR that belong to its node: the tunnel's and the gateway's.
     var nodeSources: [PolicyAddress] { [0, 1].compactMap { self.address(at: $0)?.policyAddress } }
-
-    /// The range's addresses. An IPv6 block contains no IPv4 addresses, even if it is `::/0`.
-    var policyAddresses: RangeSet<PolicyAddress> {
-        let first = self.masked.address.policyAddress
-        let last = first | ~(PolicyAddress.max << self.hostBits)
-        return RangeSet(first..<(last == .max ? last : last + 1)).intersection(self.family.policyAddresses)
-    }
-}
-
-extension IPFamily {
-    fileprivate static let mapped: Range<PolicyAddress> = 0xFFFF << 32..<1 << 48
-
-    var policyAddresses: RangeSet<PolicyAddress> {
-        self == .ipv4 ? RangeSet(Self.mapped) : RangeSet(0..<PolicyAddress.max).subtracting(RangeSet(Self.mapped))
-    }
-
-    func includes(_ address: PolicyAddress) -> Bool { Self.mapped.contains(address) == (self == .ipv4) }
 }
 
 extension [RangeSet<PolicyAddress>] {
