@@ -142,7 +142,7 @@ struct OwnObjectsTests {
 
     @Test(arguments: [
         "namespaces/default", "masterleases/192.0.2.1", "apiregistration.k8s.io/apiservices/v1.apps",
-        "ranges/serviceips",
+        "ranges/servicenodeports",
     ])
     func aTimeoutDuringTheStartIsRetried(key: String) async throws {
         let store = MemoryStore()

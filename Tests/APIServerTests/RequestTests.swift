@@ -74,20 +74,6 @@ struct RequestTests {
         #expect(String(decoding: JSONIndenter.indent(json), as: UTF8.self) == expected)
     }
 
-    @Test func addressesOfARange() throws {
-        let range = try #require(ClusterIPRange("10.96.0.0/12"))
-        #expect(range.address(at: 0) == "10.96.0.1")
-        #expect(range.address(at: 9) == "10.96.0.10")
-        #expect(range.index(of: "10.96.0.10") == 9)
-        #expect(range.index(of: "10.95.255.255") == nil)
-        #expect(range.index(of: "10.96.0.0") == nil)
-        #expect(range.index(of: "10.100.0.10") == 4 << 16 | 9)
-        #expect(range.index(of: "10.111.255.254") == range.usableCount - 1)
-        #expect(range.index(of: "10.111.255.255") == nil)
-        #expect(ClusterIPRange("10.96.0.0/33") == nil)
-        #expect(ClusterIPRange("nonsense") == nil)
-    }
-
     @Test func bitmapsAreOneGreatInteger() {
         var bitmap = NumberBitmap(count: 20)
         bitmap[0] = true

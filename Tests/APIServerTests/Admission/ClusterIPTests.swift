@@ -59,29 +59,16 @@ struct ClusterIPTests {
         }
     }
 
-    /// The test acts as a server of 1.32, which writes only Services and the bitmap.
-    @Test func noAddressIsGivenTwiceBesideAnOlderServer() async throws {
+    /// A store that is migrated from Kubernetes 1.32 has Services, but no IPAddresses.
+    @Test func aStoredServiceKeepsItsAddressFromTheFirstRequestOn() async throws {
         let store = MemoryStore()
-        let key = "/registry/ranges/serviceips"
-        let range = "10.96.0.0/24"
-        let bitmap = NumberAllocator(store: store, key: key, range: range, count: 254, reserved: 0, random: { 0 })
-        try await bitmap.allocate(4)
-        try await TestServer.run(store: store) {
-            $0.serviceCIDRs = [range]
-            $0.ownObjectsInterval = .milliseconds(100)
-        } _: { server in
+        let old = ObjectEnvelope(self.service("old", at: "10.96.0.5").underlying).bytes()
+        _ = try await store.put(Array("/registry/services/specs/default/old".utf8), old)
+        try await TestServer.run(store: store) { server in
             #expect(try await self.make("a", at: "10.96.0.5", on: server).hasSuffix("already allocated"))
-            let old = ObjectEnvelope(self.service("old", at: "10.96.0.5").underlying).bytes()
-            let place = Array("/registry/services/specs/default/old".utf8)
-            _ = try await store.put(place, old)
-            try await eventually { try await self.holder(of: "10.96.0.5", on: server) == "old" }
-            _ = try await store.delete(place, expectedModRevision: nil)
-            try await bitmap.release(4)
+            #expect(try await self.holder(of: "10.96.0.5", on: server) == "old")
+            _ = try await server.send("DELETE", "\(Self.services)/old")
             #expect(try await self.make("a", at: "10.96.0.5", on: server) == "10.96.0.5")
-            #expect(try await self.holder(of: "10.96.0.5", on: server) == "a")
-            await #expect(throws: NumberAllocator.Failure.taken) { try await bitmap.allocate(4) }
-            _ = try await server.send("DELETE", "\(Self.services)/a")
-            try await bitmap.allocate(4)
         }
     }
 

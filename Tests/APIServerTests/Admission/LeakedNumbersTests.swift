@@ -2,12 +2,12 @@ import Testing
 
 @testable import APIServer
 
-/// Addresses and ports that were given out, and that no service holds.
+/// Node ports that were given out, and that no service holds.
 struct LeakedNumbersTests {
     private let allocator = NumberAllocator(
         store: MemoryStore(),
-        key: "/registry/ranges/serviceips",
-        range: "10.96.0.0/24",
+        key: "/registry/ranges/servicenodeports",
+        range: "30000-30253",
         count: 254,
         reserved: 16,
         random: { 0 }
@@ -27,12 +27,12 @@ struct LeakedNumbersTests {
 
     @Test func theStoredRangeFollows() async throws {
         try await self.allocator.allocate(5)
-        var leaked = [LeakedNumbers()]
+        var leaked = LeakedNumbers()
         for _ in 1..<LeakedNumbers.looksMin {
-            try await NumberAllocator.repair([self.allocator], leaked: &leaked) { [[9]] }
+            try await self.allocator.repair(leaked: &leaked) { [9] }
         }
         await #expect(throws: NumberAllocator.Failure.taken) { try await self.allocator.allocate(5) }
-        try await NumberAllocator.repair([self.allocator], leaked: &leaked) { [[9]] }
+        try await self.allocator.repair(leaked: &leaked) { [9] }
         try await self.allocator.allocate(5)
         // What a service holds is taken, whatever the range said.
         await #expect(throws: NumberAllocator.Failure.taken) { try await self.allocator.allocate(9) }
@@ -40,10 +40,10 @@ struct LeakedNumbersTests {
 
     @Test func aNumberThatIsReleasedDuringARepairStaysFree() async throws {
         try await self.allocator.allocate(5)
-        var leaked = [LeakedNumbers()]
-        try await NumberAllocator.repair([self.allocator], leaked: &leaked) {
+        var leaked = LeakedNumbers()
+        try await self.allocator.repair(leaked: &leaked) {
             try await self.allocator.release(5)
-            return [[5]]
+            return [5]
         }
         await #expect(throws: Never.self) { try await self.allocator.allocate(5) }
     }

@@ -12,8 +12,8 @@ extension APIServer {
         guard let records = stored.of(NetworkingV1.IPAddress.self) else {
             throw StatusError.internalError("Services need the API networking.k8s.io/v1 for their cluster IPs")
         }
-        let store = stored.store
-        let ranges = configuration.serviceCIDRs.compactMap(ClusterIPRange.init)
+        let ranges = configuration.serviceCIDRs.compactMap { CIDR($0) }
+            .filter { !$0.address.isMapped && (2...20).contains($0.hostBits) }
         guard !ranges.isEmpty, Set(ranges.map(\.family)).count == configuration.serviceCIDRs.count else {
             let text = configuration.serviceCIDRs.joined(separator: ",")
             throw StatusError.internalError("\(text) is not one CIDR per IP family, each of 2 to 20 host bits")
@@ -23,20 +23,9 @@ extension APIServer {
             return generator.next()
         }
         let ports = configuration.serviceNodePorts
-        let pools = zip(ranges, ["serviceips", "secondaryserviceips"]).map { range, name in
-            let allocator = NumberAllocator(
-                store: store,
-                key: "/registry/ranges/\(name)",
-                range: range.text,
-                count: range.usableCount,
-                reserved: 0,
-                random: random
-            )
-            return ClusterIPAllocator.Pool(range: range, allocator: allocator)
-        }
         return ServiceAllocation(
             addresses: ClusterIPAllocator(
-                pools: pools,
+                defaults: ranges.map(\.masked),
                 stored: stored,
                 records: records,
                 random: random,
@@ -44,14 +33,13 @@ extension APIServer {
             ),
             ports: ports,
             portAllocator: NumberAllocator(
-                store: store,
+                store: stored.store,
                 key: "/registry/ranges/servicenodeports",
                 range: "\(ports.lowerBound)-\(ports.upperBound)",
                 count: ports.count,
                 reserved: min(max(16, ports.count / 32), 128),
                 random: random
-            ),
-            sharesStore: configuration.sharesStore
+            )
         )
     }
 }

@@ -313,9 +313,7 @@ package final class APIServer: Sendable {
             if let announcement = bootstrap.announcement, announcement.leases != nil {
                 group.addPart("server leases") { await announcement.followDepartures(logger: self.logger) }
             }
-            group.addPart("ClusterIP and NodePort repair") {
-                await self.allocation.keepRepaired(from: self.service.stored, logger: self.logger)
-            }
+            group.addPart("NodePort repair") { await self.allocation.keepPortsRepaired(logger: self.logger) }
             group.addPart("IPAddress repair") {
                 let interval = bootstrap.interval
                 let caches = self.service.watchCaches
@@ -354,7 +352,7 @@ package final class APIServer: Sendable {
             announcement: self.announcedAddress.map { address in
                 ServerAnnouncement(
                     service: self.service,
-                    clusterIP: self.allocation.pools[0].range.address(at: 0),
+                    clusterIP: self.allocation.addresses.defaults[0].address(at: 1)?.description ?? "",
                     address: address,
                     port: port,
                     leases: self.configuration.sharesStore
@@ -372,7 +370,8 @@ extension APIServer {
     /// The advertise address if other machines can reach it, as Endpoints require; otherwise nil.
     private var announcedAddress: String? {
         guard let address = self.configuration.advertiseAddress else { return nil }
-        guard let ip = IPAddress(address), ip.isGlobalUnicast, ip.family == self.allocation.pools[0].range.family else {
+        let family = self.allocation.addresses.defaults[0].family
+        guard let ip = IPAddress(address), ip.isGlobalUnicast, ip.family == family else {
             self.logger.error(
                 "kubernetes Service has no endpoints: --advertise-address is unreachable or of another IP family",
                 metadata: ["address": "\(address)"]

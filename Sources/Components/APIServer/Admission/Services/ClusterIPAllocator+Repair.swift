@@ -5,8 +5,18 @@ internal import Logs
 internal import Store
 
 extension ClusterIPAllocator {
+    /// Records the addresses of stored Services before the first request is served. A store that comes from
+    /// Kubernetes 1.32 or earlier has no IPAddresses.
+    func repairAtStart() async throws {
+        guard let services = self.stored.of(CoreV1.Service.self) else { return }
+        do {
+            _ = try await self.repair(from: services)
+        } catch  where !(error is StoreError) {
+            // A damaged object must not stop the server, without which nobody can delete it. The loop reports it.
+        }
+    }
+
     /// Repairs the IPAddresses after every interval in which they or the Services have changed, until cancelled.
-    /// This also gives the Services of older servers their IPAddresses.
     func keepRepaired(every interval: Duration, caches: WatchCaches, logger: Logger) async {
         guard let services = self.stored.of(CoreV1.Service.self) else { return }
         var settled: UInt64?

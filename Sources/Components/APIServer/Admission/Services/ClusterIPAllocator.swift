@@ -4,9 +4,6 @@ internal import Store
 
 /// Allocates cluster IPs from the ranges of all ServiceCIDRs (KEP-1880). A Service has an address once the IPAddress
 /// of that name is stored, which only one of several servers can do.
-///
-/// Servers of Kubernetes 1.32 know only the default ranges, and record their addresses only in a bitmap. They may run
-/// beside this one, and after it. So such an address is taken in the bitmap first, and released there last.
 struct ClusterIPAllocator: Sendable {
     /// The reason why there is no address, in the words of the API.
     enum Failure: String, Error {
@@ -15,19 +12,13 @@ struct ClusterIPAllocator: Sendable {
         case exhausted = "range is full"
     }
 
-    /// The default range of one IP family, with its bitmap.
-    struct Pool: Sendable {
-        let range: ClusterIPRange
-        let allocator: NumberAllocator
-    }
-
     /// The number of random addresses that are tried before a range is searched.
     private static let guessesMax = 4
-    /// Guesses stay below this index, because a stored bitmap grows with its highest number.
+    /// Guesses stay below this index, so that the addresses of a wide range are easy to recognize.
     private static let commonCount = 1 << 16
 
-    /// The pools of one or two IP families; the first is the default for a Service that names no family.
-    let pools: [Pool]
+    /// The default ranges of one or two IP families; the first is for a Service that names no family.
+    let defaults: [CIDR]
     let stored: StoredObjects
     /// The storage of IPAddresses.
     let records: ResourceStorage
@@ -64,15 +55,10 @@ struct ClusterIPAllocator: Sendable {
     /// Releases an address, unless another Service has it too.
     func release(_ address: IPAddress, of service: MetaV1.ObjectMeta) async throws {
         let key = self.key(of: address.description)
-        let bit = self.bit(of: address)
-        if let value = try await self.stored.store.get(key).value {
-            let record = NetworkingV1.IPAddress(underlying: try self.records.codec.decode(value))
-            if record.spec != NetworkingV1.IPAddress(clusterIP: address, of: service).spec {
-                guard bit != nil, try await self.isAbandoned(value, address) else { return }
-            }
-            _ = try await self.stored.store.delete(key, expectedModRevision: value.modRevision)
-        }
-        if let (bitmap, index) = bit { try await bitmap.release(index) }
+        guard let value = try await self.stored.store.get(key).value else { return }
+        let record = NetworkingV1.IPAddress(underlying: try self.records.codec.decode(value))
+        guard record.spec == NetworkingV1.IPAddress(clusterIP: address, of: service).spec else { return }
+        _ = try await self.stored.store.delete(key, expectedModRevision: value.modRevision)
     }
 
     /// Stores an IPAddress in place of the one with a revision, which is 0 for none. Returns false on a conflict.
@@ -92,49 +78,22 @@ struct ClusterIPAllocator: Sendable {
 
     /// Returns false if somebody else has the address.
     private func take(_ address: IPAddress, for service: MetaV1.ObjectMeta, isDryRun: Bool) async throws -> Bool {
-        let bit = self.bit(of: address)
-        let present = try await self.stored.store.get(self.key(of: address.description)).value
-        // An older server that deletes a Service frees the bit, but leaves the IPAddress.
-        if let present {
-            guard bit != nil, try await self.isAbandoned(present, address) else { return false }
-        }
-        do {
-            if let (bitmap, index) = bit { try await bitmap.allocate(index, isDryRun: isDryRun) }
-        } catch NumberAllocator.Failure.taken {
-            return false
-        }
+        guard try await self.stored.store.get(self.key(of: address.description)).value == nil else { return false }
         if isDryRun { return true }
-        let record = NetworkingV1.IPAddress(clusterIP: address, of: service)
         do {
-            if let present, try await self.put(record, replacing: present.modRevision) { return true }
-            // After a conflict the address has another holder, so its bit stays.
-            return try await self.put(record, replacing: 0)
+            return try await self.put(NetworkingV1.IPAddress(clusterIP: address, of: service), replacing: 0)
         } catch {
             try? await self.release(address, of: service)
             throw error
         }
     }
 
-    /// True if the IPAddress was made for a Service that does not have the address.
-    private func isAbandoned(_ value: StoredValue, _ address: IPAddress) async throws -> Bool {
-        let record = NetworkingV1.IPAddress(underlying: try self.records.codec.decode(value))
-        guard record.isClusterIP, let parent = record.spec.parentRef else { return false }
-        let holder = try await self.stored.find(CoreV1.Service.self, namespace: parent.namespace, name: parent.name)
-        return holder?.clusterAddresses.contains(address) != true
-    }
-
-    private func bit(of address: IPAddress) -> (bitmap: NumberAllocator, index: Int)? {
-        guard let pool = self.pools.first(where: { $0.range.family == address.family }) else { return nil }
-        return pool.range.index(of: address.description).map { (pool.allocator, $0) }
-    }
-
-    /// The ranges that give out addresses. The default ones come first, since every version can serve them.
+    /// The ranges that give out addresses. The default ones come first.
     private func openRanges() async throws -> [CIDR] {
         let open = try await self.stored.list(NetworkingV1.ServiceCIDR.self)
             .filter { $0.metadata.deletionTimestamp == nil && ($0.readiness?.status ?? .true) == .true }
             .flatMap(\.ranges)
-        let defaults = self.pools.map(\.range.cidr)
-        return defaults.filter { open.contains($0) } + open.filter { !defaults.contains($0) }
+        return self.defaults.filter { open.contains($0) } + open.filter { !self.defaults.contains($0) }
     }
 
     private func recordedKeys() async throws -> Set<[UInt8]> {

@@ -11,9 +11,9 @@ struct NumberAllocator: Sendable {
     private static let attemptsMax = 64
 
     let store: any KeyValueStore
-    /// The range's storage key: "/registry/ranges/serviceips".
+    /// The range's storage key: "/registry/ranges/servicenodeports".
     let key: String
-    /// The `range` field of the stored object: a CIDR, or "30000-32767".
+    /// The `range` field of the stored object: "30000-32767".
     let range: String
     let count: Int
     /// Numbers below this one are allocated only on request, or when all others are taken.
@@ -52,30 +52,19 @@ struct NumberAllocator: Sendable {
         }
     }
 
-    /// Marks `held` as allocated, and releases those of `lost` that are not among them.
-    func repair(_ held: Set<Int>, releasing lost: Set<Int>) async throws {
-        try await self.change { bitmap in
-            for index in lost { bitmap[index] = false }
-            for index in held { bitmap[index] = true }
-        }
-    }
-
-    /// Repairs stored ranges while allocations go on. A number that is allocated but not held may be about to be
+    /// Repairs the stored range while allocations go on. A number that is allocated but not held may be about to be
     /// used, so it is released only after several repairs have found it unused.
     /// - Parameters:
-    ///   - leaked: what earlier repairs have found, for each of the allocators.
-    ///   - listHeld: returns the numbers that stored objects hold, for each of the allocators.
-    static func repair(
-        _ allocators: [NumberAllocator],
-        leaked: inout [LeakedNumbers],
-        listHeld: () async throws -> [Set<Int>]
-    ) async throws {
-        // The ranges are read first, so that a number which is released after the list does not seem to be missing.
-        var taken: [Set<Int>] = []
-        for allocator in allocators { taken.append(try await allocator.change { $0.taken }) }
-        for (place, held) in try await listHeld().enumerated() {
-            let lost = leaked[place].observe(taken: taken[place], held: held)
-            try await allocators[place].repair(held.subtracting(taken[place]), releasing: lost)
+    ///   - leaked: what earlier repairs have found.
+    ///   - listHeld: returns the numbers that stored objects hold.
+    func repair(leaked: inout LeakedNumbers, listHeld: () async throws -> Set<Int>) async throws {
+        // The range is read first, so that a number which is released after the list does not seem to be missing.
+        let taken = try await self.change { $0.taken }
+        let held = try await listHeld()
+        let lost = leaked.observe(taken: taken, held: held)
+        try await self.change { bitmap in
+            for index in lost { bitmap[index] = false }
+            for index in held.subtracting(taken) { bitmap[index] = true }
         }
     }
 

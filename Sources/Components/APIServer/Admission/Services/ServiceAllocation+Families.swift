@@ -22,8 +22,8 @@ extension ServiceAllocation {
         }
         try check(Self.policyErrors(spec, old: old) + self.inferFamilies(&spec))
         if !isUnbound { try check(self.clusterErrors(spec)) }
-        if spec.ipFamilies.isEmpty { spec.ipFamilies = self.pools.prefix(1).map(\.range.family.inService) }
-        if !isSingle, isUnbound || self.pools.count > 1, spec.ipFamilies.count == 1 {
+        if spec.ipFamilies.isEmpty { spec.ipFamilies = self.addresses.defaults.prefix(1).map(\.family.inService) }
+        if !isSingle, isUnbound || self.addresses.defaults.count > 1, spec.ipFamilies.count == 1 {
             spec.ipFamilies += spec.ipFamilies.compactMap { IPFamily(rawValue: $0.rawValue)?.other.inService }
         }
         service.spec = spec
@@ -54,7 +54,7 @@ extension ServiceAllocation {
         var errors: [FieldError] = []
         for (index, address) in spec.clusterIPs.enumerated() where index >= spec.ipFamilies.count {
             guard let family = IPAddress(address)?.family.inService else { break }
-            if self.pool(of: family) != nil {
+            if self.defaultRange(of: family) != nil {
                 spec.ipFamilies.append(family)
                 continue
             }
@@ -68,11 +68,11 @@ extension ServiceAllocation {
     /// The errors of a service that asks for more than the cluster has.
     private func clusterErrors(_ spec: CoreV1.ServiceSpec) -> [FieldError] {
         var errors: [FieldError] = []
-        if spec.ipFamilyPolicy == .requireDualStack, self.pools.count < 2 {
+        if spec.ipFamilyPolicy == .requireDualStack, self.addresses.defaults.count < 2 {
             let detail = "this cluster is not configured for dual-stack services"
             errors.append(.invalid("spec.ipFamilyPolicy", "RequireDualStack", detail))
         }
-        for (index, family) in spec.ipFamilies.enumerated() where self.pool(of: family) == nil {
+        for (index, family) in spec.ipFamilies.enumerated() where self.defaultRange(of: family) == nil {
             errors.append(.invalid(FieldPath("spec.ipFamilies").index(index), family, "not configured on this cluster"))
         }
         return errors

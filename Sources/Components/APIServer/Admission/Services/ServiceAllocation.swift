@@ -12,10 +12,6 @@ struct ServiceAllocation: AdmissionStep {
     /// The node port range.
     let ports: ClosedRange<Int>
     let portAllocator: NumberAllocator
-    /// True if other servers may allocate at the same time.
-    let sharesStore: Bool
-
-    var pools: [ClusterIPAllocator.Pool] { self.addresses.pools }
 
     func admit(_ attributes: inout AdmissionAttributes) async throws {
         guard attributes.operation != .delete, attributes.isOn(CoreV1.Service.self) else { return }
@@ -70,7 +66,7 @@ struct ServiceAllocation: AdmissionStep {
         asked.spec.clusterIPs += service.spec.ipFamilies.dropFirst(service.spec.clusterIPs.count).map { _ in "" }
         service.spec.clusterIPs = asked.spec.clusterIPs
         for (place, family) in service.spec.ipFamilies.enumerated().dropFirst(heldCount) {
-            guard let family = self.pool(of: family)?.range.family else { continue }
+            guard let family = self.defaultRange(of: family)?.family else { continue }
             let address = try await self.take(place, of: asked, in: family, isDryRun: attributes.isDryRun)
             if !attributes.isDryRun { attributes.serviceNumbers.addresses.insert(address) }
             if asked.spec.clusterIPs[place].isEmpty { service.spec.clusterIPs[place] = address.description }
@@ -78,8 +74,8 @@ struct ServiceAllocation: AdmissionStep {
         service.spec.clusterIP = service.spec.clusterIPs[0]
     }
 
-    func pool(of family: CoreV1.IPFamily) -> ClusterIPAllocator.Pool? {
-        self.pools.first { $0.range.family.inService == family }
+    func defaultRange(of family: CoreV1.IPFamily) -> CIDR? {
+        self.addresses.defaults.first { $0.family.inService == family }
     }
 
     /// Allocates the address at index `place` of the Service's `clusterIPs`, or any free one if that entry is empty.

@@ -84,7 +84,7 @@ struct ClusterBootstrap: Sendable {
     }
 
     private var serviceCIDR: DefaultServiceCIDR {
-        DefaultServiceCIDR(service: self.service, cidrs: self.allocation.pools.map(\.range.cidr.description))
+        DefaultServiceCIDR(service: self.service, cidrs: self.allocation.addresses.defaults.map(\.description))
     }
 
     private var steps: [Step] {
@@ -121,7 +121,7 @@ struct ClusterBootstrap: Sendable {
                 try await self.announcement?.keepService()
             } start: {
                 // This is safe only now: later it would free the allocations of Services that are being created.
-                try await self.allocation.repair(from: stored)
+                try await self.allocation.repair()
                 try await self.makeService()
             },
             Step(generation: { UInt64(self.aggregator?.services.generation ?? 0) }) {
