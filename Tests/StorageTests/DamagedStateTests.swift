@@ -54,20 +54,6 @@ import Testing
         try change.transaction.commit()
     }
 
-    @Test func readsWhatWasWrittenWithoutChecksums() throws {
-        try self.withState { disk, values in
-            do {
-                let state = try StateFile(disk: disk)
-                try self.rewrite(state, state.trees.heads) { $0.removeLast(4) }
-                try self.rewrite(state, state.trees.records) { $0.replaceSubrange(13..<16, with: [0, 0, 0]) }
-                try self.rewrite(state, state.trees.numbers) { $0.replaceSubrange(32..<36, with: [0, 0, 0, 0]) }
-            }
-            let state = try StateFile(disk: disk)
-            #expect(try state.view().range(RangeQuery(Self.everything)).values == values)
-            #expect(try state.view().numbers.applied == (LogIndex(331), Term(1)))
-        }
-    }
-
     /// How far the log is applied is what all rests on: entries would be applied twice, or never.
     @Test func goesBackToTheCheckpointIfItsNumbersAreDamaged() throws {
         try self.withState { disk, values in
@@ -150,6 +136,7 @@ import Testing
         }
         #expect(holds(bytes, revision))
         #expect(!holds(bytes, Revision(main: 78, sub: 2)))
+        #expect(!holds(record.encoded(), revision))
         #expect(try RevisionRecord(bytes.span) == record)
         for place in bytes.indices {
             for bit in 0..<8 {

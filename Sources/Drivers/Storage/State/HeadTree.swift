@@ -7,8 +7,7 @@ internal import MVCC
 /// stored under those bytes plus a zero byte. It thus sorts after the key of exactly those 500 bytes and before all
 /// later keys. A bucket's value is a list, sorted by suffix, of length (4 bytes), suffix and head (36 bytes).
 ///
-/// Each head and each bucket is followed by a 4-byte CRC-32C of the tree's key and the preceding bytes. Older versions
-/// wrote no checksum; they can read heads that have one.
+/// Each head and each bucket is followed by a 4-byte CRC-32C of the tree's key and the preceding bytes.
 struct HeadTree {
     static let keySizeMax = 500
     private static let checksumSize = 4
@@ -130,7 +129,7 @@ struct HeadTree {
             bucket.append((suffix, head))
             position = end + KeyHead.encodedSize
         }
-        guard position == bytes.count || Self.isSealed(bytes, of: bucketKey.span) else {
+        guard Self.isSealed(bytes, of: bucketKey.span) else {
             throw self.refusal(of: bucketKey)
         }
         return bucket
@@ -158,7 +157,6 @@ struct HeadTree {
 
     /// Decodes the head of a key stored outside of buckets; nil if it is corrupt.
     private static func head(_ value: Span<UInt8>, of key: Span<UInt8>) -> KeyHead? {
-        if value.count == KeyHead.encodedSize { return KeyHead(value) }
         guard value.count == KeyHead.encodedSize + Self.checksumSize else { return nil }
         return Self.isSealed(value, of: key) ? KeyHead(value) : nil
     }

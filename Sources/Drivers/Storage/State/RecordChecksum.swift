@@ -2,8 +2,7 @@ internal import CLinux
 internal import MVCC
 
 /// The checksum of a stored `RevisionRecord`: 24 bits derived from the CRC-32C of its revision and its other bytes. It
-/// occupies three bytes that the record leaves unused, so versions without checksums can still read the record. Those
-/// versions write 0.
+/// occupies three bytes that the record leaves unused, and is never 0.
 ///
 /// It costs about 0.1 µs for each KiB that is read.
 enum RecordChecksum {
@@ -17,14 +16,12 @@ enum RecordChecksum {
         record[Self.place.lowerBound + 2] = UInt8(truncatingIfNeeded: sum)
     }
 
-    /// True if a record's checksum matches. For one without a checksum only the beginning is checked: its key, the
-    /// first protobuf field.
+    /// True if a record's checksum matches.
     static func holds(for record: Span<UInt8>, at revision: Revision) -> Bool {
         guard record.count > RevisionRecord.headerSize else { return false }
         // Records are seldom in the CPU cache, and are too scattered for the hardware prefetcher.
         record.withUnsafeBytes { martlet_prefetch($0.baseAddress, $0.count) }
         let stored = record.bigEndian32(at: Self.place.lowerBound - 1) & 0xFF_FFFF
-        guard stored != 0 else { return record[RevisionRecord.headerSize] == 0x0A }
         return stored == record.withUnsafeBytes { Self.sum(of: $0, at: revision) }
     }
 

@@ -4,7 +4,7 @@ package import Raft
 /// The state's metadata beside keys and leases; stored as one value of five 8-byte big-endian integers.
 ///
 /// The last one is the term, which never needs more than its low 4 bytes. Its high 4 bytes hold the CRC-32C of the rest
-/// of the value, or 0 if an older version wrote it.
+/// of the value.
 package struct StateNumbers: Sendable {
     /// The newest revision; 1 when nothing was ever written.
     package var currentRevision: Int64 = 1
@@ -29,7 +29,7 @@ package struct StateNumbers: Sendable {
     init?(_ bytes: Span<UInt8>) {
         guard bytes.count == Self.size else { return nil }
         let stored = bytes.bigEndian32(at: Self.checksumPlace.lowerBound)
-        guard stored == 0 || stored == Self.checksum(of: bytes) else { return nil }
+        guard stored == Self.checksum(of: bytes) else { return nil }
         self.currentRevision = Int64(bitPattern: bytes.bigEndian64(at: 0))
         self.compactRevision = Int64(bitPattern: bytes.bigEndian64(at: 8))
         self.sweptRevision = Int64(bitPattern: bytes.bigEndian64(at: 16))

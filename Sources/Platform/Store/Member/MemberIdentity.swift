@@ -2,7 +2,7 @@ internal import MVCC
 internal import Storage
 
 /// A member's identity, determined once and kept in its own file in the data directory: member ID and cluster ID, 8
-/// bytes each, and the CRC-32C of both, which older versions did not write. All big-endian.
+/// bytes each, and the CRC-32C of both. All big-endian.
 struct MemberIdentity: Hashable, Sendable {
     private static let name = "identity"
     private static let size = 20
@@ -27,8 +27,9 @@ struct MemberIdentity: Hashable, Sendable {
     init?(in disk: PosixDisk) throws(StorageError) {
         guard try Self.isThere(in: disk) else { return nil }
         let bytes = try disk.open(Self.name).read(at: 0, count: Self.size + 1)
-        guard bytes.count == 16 || (bytes.count == Self.size && bytes.suffix(4) == Self.checksum(bytes.prefix(16))[...])
-        else { throw StorageError(.corrupt, "\(disk.path)/\(Self.name) is damaged") }
+        guard bytes.count == Self.size, bytes.suffix(4) == Self.checksum(bytes.prefix(16))[...] else {
+            throw StorageError(.corrupt, "\(disk.path)/\(Self.name) is damaged")
+        }
         self.member = bytes.span.bigEndian64(at: 0)
         self.cluster = bytes.span.bigEndian64(at: 8)
     }
