@@ -65,14 +65,15 @@ struct StoredVersionsTests {
         }
     }
 
-    @Test(arguments: [("", "v1"), ("DynamicResourceAllocation=true", "v1beta1")])
-    func claimsStayInTheBetaVersionWhileItIsServed(gates: String, version: String) async throws {
+    @Test(arguments: ["", "resource.k8s.io/v1beta1"])
+    func claimsOfTheBetaVersionAreReadAndThenStoredAsStable(runtimeConfig: String) async throws {
         let claim = """
             {"metadata":{"name":"old","namespace":"default","uid":"1"},
              "spec":{"devices":{"requests":[{"name":"r","deviceClassName":"c","allocationMode":"All"}]}}}
             """
         let key = "resourceclaims/default/old"
-        let features = try FeatureGates(parsing: gates)
+        var features = FeatureGates()
+        try features.apply(runtimeConfig: runtimeConfig)
         try await self.put(key, self.stored(ResourceV1beta1.ResourceClaim.schema, as: "resource.k8s.io/v1beta1", claim))
         try await TestServer.run(store: self.store) {
             $0.features = features
@@ -84,9 +85,9 @@ struct StoredVersionsTests {
             #expect(stable["spec"]?["devices"]?["requests"]?.array?.first?["exactly"]?["deviceClassName"] == "c")
             let beta = try await server.send("GET", "/apis/resource.k8s.io/v1beta1/\(path)")
             let name = beta["spec"]?["devices"]?["requests"]?.array?.first?["deviceClassName"]?.string
-            #expect(name == (gates.isEmpty ? nil : "c"))
+            #expect(name == (runtimeConfig.isEmpty ? nil : "c"))
             let bytes = try await self.store.get(Array("/registry/\(key)".utf8), revision: 0).value?.value
-            #expect(try ObjectEnvelope(bytes ?? []).apiVersion == "resource.k8s.io/\(version)")
+            #expect(try ObjectEnvelope(bytes ?? []).apiVersion == "resource.k8s.io/v1")
         }
     }
 

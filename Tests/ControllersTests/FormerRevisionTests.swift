@@ -7,7 +7,8 @@ import Wire
 
 @testable import Controllers
 
-/// Values that Martlet 1.32 wrote. If they come out differently, an upgrade or a downgrade replaces pods.
+/// A revision as Kubernetes 1.32 wrote it, with null timestamps. If its hash or its template came out differently, an
+/// upgrade or a migration would replace pods.
 struct FormerRevisionTests {
     private static let hash = "7d7785c7dd"
     private static let data = """
@@ -49,7 +50,9 @@ struct FormerRevisionTests {
         simulation.settle()
         let revisions = simulation.world.list(AppsV1.ControllerRevision.self)
         #expect(revisions.map(\.metadata.name) == ["db-\(Self.hash)"])
-        #expect(revisions.map { String(decoding: $0.data.raw, as: UTF8.self) } == [Self.data])
+        let present = Self.data.replacing(#""creationTimestamp":null,"#, with: "")
+            .replacing(#""creationTimestamp":null"#, with: "")
+        #expect(revisions.map { String(decoding: $0.data.raw, as: UTF8.self) } == [present])
     }
 
     @Test func daemonSetKeepsItsRevision() {

@@ -5,13 +5,13 @@ import Testing
 
 /// Who gets into the runtime's directories.
 struct DirectoryAccessTests {
-    @Test func whatAnEarlierVersionLeftOpenIsClosed() throws {
+    @Test func openDirectoriesAreClosed() throws {
         let root = "/tmp/martlet-access-\(RandomID.make().prefix(12))"
         defer { try? Files.removeTree(root) }
         let paths = RuntimePaths(RuntimeConfiguration(root: root + "/data", state: root + "/state"))
         let closed = [
             paths.images, paths.sandboxRecords, paths.containerRecords, paths.sandboxes, paths.networkNamespaces,
-            paths.sockets, paths.ociState, paths.bundle("running"),
+            paths.sockets, paths.ociState,
         ]
         for path in closed {
             try Files.makeDirectories(path)

@@ -31,7 +31,7 @@ struct OCIRuntimeChoiceTests {
         #expect(missing.first?.hasPrefix("the OCI runtime \(name) is not installed") == true)
     }
 
-    @Test func podsOfEarlierVersionsAndRecursiveMountsGetRunc() throws {
+    @Test func nestedAndRecursiveMountsGetRunc() throws {
         let handlers = RuntimeHandlers(try self.choice(), others: ["other": "/other"])
         var sandbox = SandboxRecord(
             id: "a",
@@ -59,9 +59,6 @@ struct OCIRuntimeChoiceTests {
             #expect(handlers.program(for: plain, in: sandbox, layers: []) == "/" + name)
             #expect(handlers.program(for: nested, in: sandbox, layers: []) == "/runc")
         }
-        sandbox.shimKnowsCrun = nil
-        sandbox = try JSONFile.decode(SandboxRecord.self, from: try JSONFile.encode(sandbox), "record")
-        #expect(handlers.program(for: plain, in: sandbox, layers: []) == "/runc")
         sandbox.runtimeHandler = "other"
         #expect(handlers.program(for: plain, in: sandbox, layers: []) == "/other")
     }

@@ -38,7 +38,6 @@ package final class ServiceProxy: Sendable {
         var maps: ServiceMaps?
         var zone: String?
         var lastCheck: Instant?
-        var mayHaveFormerTable = true
         var isConntrackTuned = false
         var waker: ServiceWaker?
     }
@@ -213,7 +212,6 @@ package final class ServiceProxy: Sendable {
             do {
                 let start = self.clock.steady()
                 let didSync = try await self.sync(&kept, from: sources, servers: servers)
-                try await self.removeFormerTable(&kept)
                 self.sweep(&kept)
                 await self.wake(&kept)
                 if didSync { try await self.clock.sleep(for: min(self.clock.steady() - start, Self.pauseMax)) }
@@ -343,16 +341,6 @@ package final class ServiceProxy: Sendable {
         let finding = try kept.kernel.look()
         if finding == .changed { self.logger.warning("nftables rules were modified externally: resyncing") }
         if kept.maps?.rules != self.rules() { kept.maps = nil }
-    }
-
-    /// Earlier versions kept a table of the family `ip`, whose stale rules would come before ours.
-    private func removeFormerTable(_ kept: inout Kept) async throws {
-        guard kept.mayHaveFormerTable else { return }
-        let name = self.configuration.tableName
-        if try KernelTable.exists(NftTable(name: name, family: .ip)) {
-            try await kept.nft.remove(table: name, family: .ip)
-        }
-        kept.mayHaveFormerTable = false
     }
 
     /// The ports of a Service with their endpoints; none if it is too large.

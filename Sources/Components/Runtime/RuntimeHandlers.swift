@@ -31,7 +31,7 @@ final class RuntimeHandlers: Sendable {
         // read-only.
         let suitsCrun =
             self.choice.usual != self.choice.fallback && sandbox.runtimeHandler != Self.name(of: self.choice.fallback)
-            && sandbox.shimKnowsCrun == true && sandbox.identities == nil
+            && sandbox.identities == nil
             && !container.mounts.contains { $0.recursiveReadOnly } && container.devices.isEmpty
             && MountPoints(layers: layers).arePlain(container.mounts.map(\.containerPath))
         return self.program(sandbox.runtimeHandler, suitsCrun: suitsCrun)

@@ -2,15 +2,13 @@ internal import Linux
 
 extension RuntimePaths {
     /// Creates the state directories so that only root may enter them, because images' setuid programs would give root
-    /// to any user who reaches them. Also restricts directories that an earlier version left open.
+    /// to any user who reaches them.
     func restrict() throws {
         for path in [self.sandboxes, self.networkNamespaces, self.sockets, self.ociState] {
             try Files.makeRestricted(path)
         }
         // Processes in a user namespace must traverse this directory to reach their root (`makeBundle`).
         try Files.makeRestricted(self.bundles, mode: 0o711)
-        // Running containers have already entered their root, and no longer need access.
-        for id in try Files.names(in: self.bundles) { try Files.setMode(self.bundle(id), 0o700) }
     }
 
     /// Creates a container's bundle and its root directory, and returns the root directory.

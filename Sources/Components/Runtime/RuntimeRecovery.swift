@@ -51,7 +51,6 @@ struct RuntimeRecovery: Sendable {
             await withDiscardingTaskGroup { group in
                 for record in self.records.sandboxes.all where record.isReady {
                     group.addTask { await self.monitor.watchShim(record.id) }
-                    group.addTask { await self.placeShim(of: record) }
                 }
                 for record in self.records.containers.all where record.state != .exited {
                     group.addTask { await self.takeUp(record) }
@@ -60,15 +59,6 @@ struct RuntimeRecovery: Sendable {
             door.finish()
         }
         _ = try? await self.context.clock.withTimeout(Self.recoveryTimeout) { for await _ in answers {} }
-    }
-
-    /// Moves a shim that an earlier version has left in the service's cgroup.
-    private func placeShim(of record: SandboxRecord) async {
-        do {
-            try await self.sandboxes.placeShim(of: record)
-        } catch {
-            self.context.logger.failed(to: "move shim to its scope", record.id, cause: error, logAfter: .zero)
-        }
     }
 
     /// Resumes watching a container of an earlier run, or records that it was lost.

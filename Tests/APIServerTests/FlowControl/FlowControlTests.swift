@@ -35,25 +35,6 @@ struct FlowControlTests {
         }
     }
 
-    @Test func formerDefaultsGoUnlessTakenOver() async throws {
-        let store = MemoryStore()
-        let schemas = self.group + "/flowschemas"
-        try await TestServer.run(store: store) { server in
-            for (name, follows) in [("endpoint-controller", false), ("workload-leader-election", true)] {
-                let schema = """
-                    {"metadata":{"name":"\(name)","annotations":{"apf.kubernetes.io/autoupdate-spec":"\(follows)"}},
-                    "spec":{"priorityLevelConfiguration":{"name":"workload-high"}}}
-                    """
-                let created = try await server.send("POST", schemas, schema)
-                #expect(created.status == 201)
-            }
-        }
-        try await TestServer.run(store: store) { server in
-            try await eventually { try await server.send("GET", schemas + "/workload-leader-election").status == 404 }
-            #expect(try await server.send("GET", schemas + "/endpoint-controller").status == 200)
-        }
-    }
-
     @Test func answersNameWhoHadASay() async throws {
         try await TestServer.run { server in
             let joe = try TestServer.client(server.port, server.authority, user: "joe")

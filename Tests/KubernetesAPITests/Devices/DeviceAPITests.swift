@@ -72,7 +72,7 @@ struct DeviceAPITests {
         #expect(try versions("apps/v1=true") == ["v1"])
         #expect(try versions("resource.k8s.io/v1beta2") == ["v1", "v1beta2"])
         #expect(try versions("api/beta=true,resource.k8s.io/v1beta2=false") == ["v1", "v1beta1"])
-        #expect(try versions(gates: "AllBeta=true", "") == ["v1", "v1beta1"])
+        #expect(try versions(gates: "AllBeta=true", "") == ["v1"])
         for wrong in ["apps/v1=false", "api/all=false", "resource.k8s.io/v1alpha3", "api/beta=maybe"] {
             #expect(throws: FeatureGates.ParsingError.self) { try versions(wrong) }
         }

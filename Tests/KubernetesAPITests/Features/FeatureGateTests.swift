@@ -28,11 +28,6 @@ struct FeatureGateTests {
         #expect(!gates.has(named: "GangScheduling"))
     }
 
-    @Test func theSavedGatesOfTheFormerReleaseStayAsTheyAre() throws {
-        let saved = "ImageVolume=true,InPlacePodVerticalScaling=true,InPlacePodVerticalScalingAllocatedStatus=true"
-        #expect(try FeatureGates(parsing: saved).description == saved)
-    }
-
     @Test(arguments: [
         ("ImageVolume", "missing bool value for ImageVolume"),
         ("ImageVolume=yes", "invalid value of ImageVolume=yes: neither true nor false"),

@@ -303,11 +303,6 @@ package final class APIServer: Sendable {
             group.addPart("bootstrap controller") {
                 // The status of these objects must not block the start. A failure is retried in a moment.
                 try? await FlowObjects(service: self.service).keep()
-                do {
-                    try await FlowObjects(service: self.service).removeFormer()
-                } catch {
-                    self.logger.warning("cannot delete a former default FlowSchema", metadata: ["error": "\(error)"])
-                }
                 await bootstrap.keep(logger: self.logger)
             }
             if let announcement = bootstrap.announcement, announcement.leases != nil {

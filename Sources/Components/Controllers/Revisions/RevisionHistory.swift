@@ -35,7 +35,7 @@ struct RevisionHistory {
         let claim = Claim<AppsV1.ControllerRevision>(by: owner, selector: selector, canAdopt: true, world)
         self.revisions = claim.owned.sorted { ($0.revision, $0.metadata.name) < ($1.revision, $1.metadata.name) }
         let latest = self.revisions.last?.revision ?? 0
-        let data = Self.patch(template, hasNullTimestamps: label == Self.statefulHashLabel).encoded
+        let data = Self.patch(template).encoded
         if let present = Self.find(template, data: data, in: self.revisions) {
             self.hash = String(present.metadata.name.dropFirst(metadata.name.count + 1))
             self.collisionCount = collisionCount
@@ -104,25 +104,10 @@ struct RevisionHistory {
 
     /// A patch that brings the template back: what `kubectl rollout undo` sends. Clients compare it byte by byte with
     /// the one that they make of a set, so its members are in the order in which Go writes them.
-    /// - Parameter hasNullTimestamps: true for the form of Martlet 1.32, which after a downgrade replaces the pods of a
-    ///   revision in any other form. DaemonSets cannot keep it, because the conformance suite compares their bytes.
-    private static func patch(_ template: CoreV1.PodTemplateSpec, hasNullTimestamps: Bool) -> JSONValue {
-        let json = template.underlying.jsonValue
-        var members = (hasNullTimestamps ? Self.addingNullTimestamps(to: json) : json).object ?? [:]
+    private static func patch(_ template: CoreV1.PodTemplateSpec) -> JSONValue {
+        var members = template.underlying.jsonValue.object ?? [:]
         members["$patch"] = "replace"
         let patch: JSONValue = ["spec": ["template": .object(members)]]
         return patch.sorted
-    }
-
-    /// Adds `creationTimestamp: null` to the metadata of a pod template and of the claim templates in it.
-    private static func addingNullTimestamps(to value: JSONValue) -> JSONValue {
-        if let elements = value.array { return .array(elements.map(Self.addingNullTimestamps)) }
-        guard let object = value.object else { return value }
-        var members = JSONObject(object.map { ($0.key, Self.addingNullTimestamps(to: $0.value)) })
-        if var metadata = members["metadata"]?.object, !metadata.keys.contains("creationTimestamp") {
-            metadata["creationTimestamp"] = JSONValue.null
-            members["metadata"] = .object(metadata)
-        }
-        return .object(members)
     }
 }

@@ -1,4 +1,5 @@
-/// The parts of an action that most actions lack. Nodes of earlier releases ignore them, so none may guard a backend.
+/// The parts of an action that most actions lack. A node ignores those that it does not know, so none may guard a
+/// backend.
 struct RoutingOptions: Hashable, Codable, Sendable {
     /// Cross-origin resource sharing. The proxy answers preflight requests itself.
     struct CORS: Hashable, Codable, Sendable {

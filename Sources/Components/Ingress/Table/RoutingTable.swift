@@ -50,9 +50,9 @@ package struct RoutingTable: Hashable, Codable, Sendable {
     var keyPairs: [String: String] = [:]
     /// The texts of `PasswordFile`s, by a namespace and their digest.
     var passwords: [String: String]?
-    /// The hosts that have an owner; nil if there are none, as in a table that an earlier release published.
+    /// The hosts that have an owner; nil if there are none.
     var ownedHosts: [OwnedHost]?
-    /// The settings of the proxies; nil in a table that an earlier release published.
+    /// The settings of the proxies; nil for the defaults.
     var settings: HAProxySettings?
     /// The addresses of all nodes, to which no external backend may lead.
     var nodeAddresses: [String]?

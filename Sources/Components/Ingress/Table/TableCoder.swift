@@ -3,8 +3,7 @@ internal import Synchronization
 
 /// Converts routing tables to and from JSON. It remembers the rules of the last table, and converts only new ones.
 ///
-/// For that, each rule has a line of its own, which begins with a space or a comma. JSON without line breaks, as
-/// earlier releases write it, is read as a whole.
+/// For that, each rule has a line of its own, which begins with a space or a comma.
 final class TableCoder: Sendable {
     private static let opening = #""rules":["#
 

@@ -73,8 +73,6 @@ extension PodMachine {
             restart: self.desired.mayRestartAll ? self.restart : nil,
             isResizePending: self.resize.pending != nil
         ).build()
-        // A kubelet of Kubernetes 1.32 may have left this predecessor of the resize conditions.
-        if !status.resize.isEmpty { status.resize = .unset }
         let showsTotals = self.node.features.has(.inPlacePodLevelResourcesVerticalScaling)
         status.allocatedResources = showsTotals ? self.resize.totals.allocated : [:]
         status.resources = showsTotals ? self.resize.totals.actuated : nil

@@ -82,6 +82,6 @@ struct ProcessUser: Codable, Hashable, Sendable {
     var group: UInt32
     /// The supplementary groups, including `group`.
     var additionalGroups: [UInt32]
-    /// False if the image's `passwd` file lacks the user; nil in the records of earlier versions.
-    var hasAccount: Bool?
+    /// False if the image's `passwd` file lacks the user.
+    var hasAccount: Bool
 }

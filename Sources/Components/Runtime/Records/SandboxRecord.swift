@@ -17,8 +17,6 @@ struct SandboxRecord: StoredRecord {
     var cgroupParent: String
     /// The cgroup directories that had to be created for `cgroupParent`. They are removed with the sandbox.
     var madeGroups: [String] = []
-    /// Nil if an earlier version wrote the record. Its shim still runs, and lacks the precautions that crun needs.
-    var shimKnowsCrun: Bool? = true
 
     init(
         id: String,

@@ -106,12 +106,7 @@ struct SandboxManager: Sendable {
 
     private func startShim(of record: SandboxRecord) async throws {
         _ = try await self.shims.start(record.id)
-        try await self.placeShim(of: record)
-    }
-
-    /// Under systemd, makes sure that a sandbox's shim is in its scope. Elsewhere it would stall a shutdown, because it
-    /// ignores SIGTERM.
-    func placeShim(of record: SandboxRecord) async throws {
+        // Outside of a scope of its own, the shim would stall a shutdown under systemd, because it ignores SIGTERM.
         guard let scopes = SandboxScopes(self.context), let pid = self.shims.pid(record.id) else { return }
         try await scopes.adopt(shim: pid, of: record)
     }

@@ -117,7 +117,7 @@ struct SpecificationBuilder {
         }
         for entry in self.config.envs { set(entry.key, String(decoding: entry.value, as: UTF8.self)) }
         // The OCI runtime takes HOME from /etc/passwd. For a user who is not there, runc sets `/` and crun 1.8 nothing.
-        if values["HOME"] == nil, self.user.hasAccount == false {
+        if values["HOME"] == nil, !self.user.hasAccount {
             let targets = self.config.mounts.map { $0.containerPath.split(separator: "/").joined(separator: "/") }
             if !targets.contains("etc"), !targets.contains("etc/passwd") { set("HOME", "/") }
         }

@@ -6,12 +6,10 @@ package struct FeatureGates: Hashable, Sendable, CustomStringConvertible {
     }
 
     private static let groups: [FeatureDefault.Stage: String] = [.alpha: "AllAlpha", .beta: "AllBeta"]
-    /// Gates that Kubernetes has removed, but that an earlier Martlet may have saved among a node's settings.
-    private static let retired = ["InPlacePodVerticalScalingAllocatedStatus"]
     private static let defaults = FeatureGates(choices: [:])
 
     /// The accepted feature gate names.
-    package static let names = (Array(Self.groups.values) + Array(FeatureDefault.all.keys) + Self.retired).sorted()
+    package static let names = (Array(Self.groups.values) + Array(FeatureDefault.all.keys)).sorted()
 
     /// The values that were set, by the name of the gate or group.
     package let choices: [String: Bool]
@@ -55,10 +53,6 @@ package struct FeatureGates: Hashable, Sendable, CustomStringConvertible {
 
     private init(choices: [String: Bool]) {
         self.choices = choices
-        // In 1.32 this choice served the beta version, which the cluster's drivers and older nodes still use.
-        if choices["DynamicResourceAllocation"] ?? choices["AllBeta"] == true {
-            self.apiVersions = ["resource.k8s.io/v1beta1"]
-        }
         self.enabled = Set(
             Feature.allCases.filter { feature in
                 guard let standard = FeatureDefault.all[feature.rawValue] else { return false }

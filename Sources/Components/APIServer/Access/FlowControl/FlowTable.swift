@@ -4,8 +4,6 @@ internal import KubernetesAPI
 enum FlowTable {
     /// The names of the mandatory objects, whose changes by users are always reverted.
     static let mandatory: Set<String> = ["exempt", "catch-all"]
-    /// The flow schemas that earlier releases had.
-    static let formerSchemas = ["endpoint-controller", "workload-leader-election"]
     /// The annotation that keeps an object in sync with this table until a user turns it off.
     static let autoupdate = "apf.kubernetes.io/autoupdate-spec"
 

@@ -16,17 +16,6 @@ struct FlowObjects: Sendable {
         }
     }
 
-    /// Deletes the default FlowSchemas of earlier releases, unless a user has taken them over. This is done only at the
-    /// start, because a server of such a release that still runs creates them again.
-    func removeFormer() async throws {
-        for name in FlowTable.formerSchemas {
-            let found = try await self.service.stored.find(FlowControlV1.FlowSchema.self, name: name)
-            guard found?.metadata.annotations[FlowTable.autoupdate] == "true" else { continue }
-            let call = try self.service.internalCall(FlowControlV1.FlowSchema.self, namespace: "", name: name)
-            try await self.service.delete(call, DeletionRequest())
-        }
-    }
-
     /// Reverts changes to the default objects, and updates the `Dangling` condition of all FlowSchemas.
     func keep() async throws {
         for level in FlowTable.levels {

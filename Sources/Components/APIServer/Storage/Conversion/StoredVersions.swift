@@ -32,11 +32,6 @@ enum StoredVersions {
         ],
     ]
 
-    /// The kind in `resource.k8s.io/v1beta1`, the newest version that Kubernetes 1.32 reads.
-    static func betaKind(_ kind: String) -> GroupVersionKind {
-        GroupVersionKind(group: "resource.k8s.io", version: "v1beta1", kind: kind)
-    }
-
     /// True if stored bytes of the kind may have another layout than `schema`, and so must not be passed on undecoded.
     static func differ(for schema: MessageSchema) -> Bool { Self.conversions[schema] != nil }
 
@@ -65,7 +60,8 @@ enum StoredVersions {
     }
 
     private static func beta(_ schema: MessageSchema, _ raw: [UInt8]) throws -> Message {
-        let stored = ResourceRegistry.schema(of: Self.betaKind(schema.shortName)) ?? schema
+        let kind = GroupVersionKind(group: "resource.k8s.io", version: "v1beta1", kind: schema.shortName)
+        let stored = ResourceRegistry.schema(of: kind) ?? schema
         return DeviceConversion.convert(try Message(stored, protobuf: raw), to: schema)
     }
 

@@ -12,16 +12,13 @@ final class StorageCodec: Sendable {
     /// The resource in the version that is stored; of custom resources in the version that was asked for.
     let definition: ResourceDefinition
     let keys: ResourceKeys
-    private let former: MessageSchema?
     /// The number of whole objects that were decoded or parsed, by which tests keep reads cheap.
     let decodeCount = Atomic(0)
 
     /// Nil when nothing of the resource is stored.
-    /// - Parameter former: an earlier version of the kind to write instead, which `StoredVersions` can read.
-    init?(_ definition: ResourceDefinition, writing former: MessageSchema? = nil) {
+    init?(_ definition: ResourceDefinition) {
         guard let prefix = definition.storagePrefix else { return nil }
         self.definition = definition
-        self.former = former
         self.keys = ResourceKeys(prefix: prefix, isNamespaced: definition.isNamespaced)
     }
 
@@ -92,7 +89,6 @@ final class StorageCodec: Sendable {
     func encode(_ object: Message) throws(StatusError) -> [UInt8] {
         var object = object
         object.objectMeta.resourceVersion = ""
-        if let former = self.former { object = VersionConversion.convert(object, to: former) }
         // With a conversion webhook, the conversion happens on the way to the store instead.
         if var custom = object.unstructured, self.definition.custom?.converter == nil {
             custom.apiVersion = self.definition.storageVersion

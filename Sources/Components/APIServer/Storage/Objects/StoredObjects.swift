@@ -42,10 +42,7 @@ struct StoredObjects: Sendable {
         // Custom resources are turned into the version that is stored when they are written, and back when read.
         if definition.custom != nil { return StorageCodec(definition) }
         let stored = GroupVersionKind(apiVersion: definition.storageVersion, kind: definition.kind)
-        // A cluster that still serves the beta version may have servers of 1.32, or go back to them.
-        let isOfDevices = definition.group == "resource.k8s.io"
-        let former = isOfDevices ? self.resources.resource(of: StoredVersions.betaKind(definition.kind))?.schema : nil
-        return StorageCodec(self.resources.resource(of: stored) ?? definition, writing: former)
+        return StorageCodec(self.resources.resource(of: stored) ?? definition)
     }
 
     /// - Parameter past: the store to use instead of the usual one, to read earlier versions.
