@@ -16,19 +16,15 @@ import Wire
     @Test func unary() async throws {
         let router = GRPCRouter()
         router.register(TestMethods.unary) { request, context in
-            context.appendTrailing("x-trail", "t")
-            return EtcdMVCC.KeyValue {
+            EtcdMVCC.KeyValue {
                 $0.key = request.key + Array((context.metadata.first("x-meta") ?? "").utf8)
-                $0.value = context.metadata.firstBinary("x-bytes-bin") ?? []
             }
         }
         try await GRPCTestServer.run(router) { (http, _) async throws in
             let client = GRPCClient(http: http)
-            var metadata: RPCMetadata = ["x-meta": "-meta"]
-            metadata.appendBinary("x-bytes-bin", [0, 255, 1])
+            let metadata: RPCMetadata = ["x-meta": "-meta"]
             let answer = try await client.call(TestMethods.unary, TestMethods.request("a"), metadata: metadata)
             #expect(answer.keyText == "a-meta")
-            #expect(answer.value == [0, 255, 1])
         }
     }
 

@@ -11,7 +11,6 @@ package struct IdentityError: Error, Sendable, CustomStringConvertible {
         case invalidToken
         case expired
         case wrongAudience
-        case unknownKey
         case file
     }
 

@@ -31,6 +31,4 @@ package struct FileSystemUsage: Hashable, Sendable {
 
     /// The type of a mounted namespace handle (`NSFS_MAGIC`).
     package static let namespaceHandle: Int64 = 0x6e73_6673
-    /// The type of a cgroup v2 mount (`CGROUP2_SUPER_MAGIC`).
-    package static let cgroup2: Int64 = 0x6367_7270
 }

@@ -1,4 +1,3 @@
-internal import Core
 internal import Transport
 
 /// Key-value pairs that travel beside a call's messages. Keys are lower case; the values of keys that end in `-bin` are
@@ -26,19 +25,9 @@ package struct RPCMetadata: Hashable, Sendable {
         self.fields.all(key)
     }
 
-    /// The first value of the binary `key`, which must end in `-bin`.
-    package func firstBinary(_ key: String) -> [UInt8]? {
-        self.fields.first(key).flatMap(Base64.decodeUnpadded)
-    }
-
     /// Adds a pair.
     package mutating func append(_ key: String, _ value: String) {
         self.fields.append(key, value)
-    }
-
-    /// Adds a pair with a binary value; `key` must end in `-bin`.
-    package mutating func appendBinary(_ key: String, _ value: [UInt8]) {
-        self.fields.append(key, Base64.encodeUnpadded(value))
     }
 }
 

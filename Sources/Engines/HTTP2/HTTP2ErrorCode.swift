@@ -6,8 +6,6 @@ package struct HTTP2ErrorCode: RawRepresentable, Hashable, Sendable {
     package static let protocolError = HTTP2ErrorCode(rawValue: 1)
     /// Something went wrong on the sender's side.
     package static let internalError = HTTP2ErrorCode(rawValue: 2)
-    /// The peer violated flow control.
-    package static let flowControlError = HTTP2ErrorCode(rawValue: 3)
     /// The stream was not processed at all.
     package static let refusedStream = HTTP2ErrorCode(rawValue: 7)
     /// The stream is no longer needed.

@@ -6,11 +6,4 @@ package struct MemberProgress: Hashable, Sendable {
     package var isActive: Bool
     /// True if the member is a non-voting learner.
     package var isLearner: Bool
-
-    /// Creates a progress report.
-    package init(matchIndex: LogIndex, isActive: Bool, isLearner: Bool) {
-        self.matchIndex = matchIndex
-        self.isActive = isActive
-        self.isLearner = isLearner
-    }
 }

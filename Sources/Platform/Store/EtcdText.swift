@@ -16,7 +16,6 @@ enum EtcdText {
     static let futureRevision = "etcdserver: mvcc: required revision is a future revision"
     static let keyNotFound = "etcdserver: key not found"
     static let learnerNotReady = "etcdserver: can only promote a learner member which is in sync with leader"
-    static let leaderChanged = "etcdserver: leader changed"
     static let leaseExists = "etcdserver: lease already exists"
     static let leaseNotFound = "etcdserver: requested lease not found"
     static let leaseProvided = "etcdserver: lease is provided"

@@ -12,7 +12,5 @@ package enum LogKey {
     package static let peer = "peer.address"
     package static let path = "path"
     package static let duration = "duration"
-    package static let raftTerm = "raft.term"
-    package static let raftIndex = "raft.index"
     package static let revision = "store.revision"
 }

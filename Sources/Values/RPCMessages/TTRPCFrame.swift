@@ -16,11 +16,11 @@ package struct TTRPCFrame: Hashable, Sendable {
         package var streamID: UInt32
         /// The message type; unknown types are preserved, so that their frames can be skipped.
         package var kind: Kind
-        /// Modifiers of the kind.
-        package var flags: Flags
+        /// Modifiers that only streaming calls use.
+        package var flags: UInt8
 
         /// A header from its parts.
-        package init(length: UInt32, streamID: UInt32, kind: Kind, flags: Flags = []) {
+        package init(length: UInt32, streamID: UInt32, kind: Kind, flags: UInt8 = 0) {
             self.length = length
             self.streamID = streamID
             self.kind = kind
@@ -37,7 +37,7 @@ package struct TTRPCFrame: Hashable, Sendable {
             self.length = nextWord()
             self.streamID = nextWord()
             self.kind = Kind(rawValue: iterator.next() ?? 0)
-            self.flags = Flags(rawValue: iterator.next() ?? 0)
+            self.flags = iterator.next() ?? 0
         }
 
         /// The ten bytes.
@@ -50,7 +50,7 @@ package struct TTRPCFrame: Hashable, Sendable {
                 }
             }
             bytes.append(self.kind.rawValue)
-            bytes.append(self.flags.rawValue)
+            bytes.append(self.flags)
             return bytes
         }
     }
@@ -73,24 +73,6 @@ package struct TTRPCFrame: Hashable, Sendable {
         }
     }
 
-    /// Modifiers of a kind.
-    package struct Flags: OptionSet, Hashable, Sendable {
-        /// The sender sends no more on this stream.
-        package static let remoteClosed = Flags(rawValue: 1)
-        /// On a request: the sender will send data on this stream.
-        package static let remoteOpen = Flags(rawValue: 2)
-        /// A data frame that carries no message.
-        package static let noData = Flags(rawValue: 4)
-
-        /// The bits on the wire.
-        package var rawValue: UInt8
-
-        /// Flags by their bits.
-        package init(rawValue: UInt8) {
-            self.rawValue = rawValue
-        }
-    }
-
     /// The most bytes a payload may have. A longer one is skipped and answered with RESOURCE_EXHAUSTED.
     package static let payloadBytesMax = 4 * 1024 * 1024
 
@@ -98,13 +80,13 @@ package struct TTRPCFrame: Hashable, Sendable {
     package var streamID: UInt32
     /// The payload's message type.
     package var kind: Kind
-    /// Modifiers of the kind.
-    package var flags: Flags
+    /// Modifiers that only streaming calls use.
+    package var flags: UInt8
     /// The message.
     package var payload: [UInt8]
 
     /// A frame from its parts.
-    package init(streamID: UInt32, kind: Kind, flags: Flags = [], payload: [UInt8] = []) {
+    package init(streamID: UInt32, kind: Kind, flags: UInt8 = 0, payload: [UInt8] = []) {
         self.streamID = streamID
         self.kind = kind
         self.flags = flags

@@ -93,10 +93,6 @@ package struct FieldSchema: @unchecked Sendable {
     /// The field's description: its comment in Protos/. Only fields of messages with an OpenAPI name have one.
     package var documentation: String? { optionalString(self.table.pointee.description) }
 
-    /// True if the zero value means unset and is not stored, so that equivalent messages are equal however they were
-    /// encoded.
-    package var isDroppedWhenZero: Bool { !self.isPointer }
-
     private func has(_ flag: Int) -> Bool {
         Int(self.table.pointee.flags) & flag != 0
     }

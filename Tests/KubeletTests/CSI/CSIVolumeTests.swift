@@ -65,7 +65,7 @@ struct CSIVolumeTests {
         let grouped = mount.capability(of: try self.driver([.volumeMountGroup]), group: 7)
         #expect(grouped.mount.volumeMountGroup == "7")
         let block = try self.volume(["ReadWriteOnce"], block: true).capability(of: try self.driver([]), group: nil)
-        #expect(block.isBlock && !block.isMount)
+        #expect(block.isBlock && !block.underlying.has(2))
     }
 
     @Test func placesAreKubernetes() throws {

@@ -29,14 +29,6 @@ struct AdmissionAttributes: Sendable {
     /// The reinvocation state of mutating policies and webhooks for this write.
     var reinvocation = Reinvocation()
 
-    init(operation: Operation, call: ResourceCall, object: Message, old: Message? = nil, isDryRun: Bool) {
-        self.operation = operation
-        self.call = call
-        self.object = object
-        self.old = old
-        self.isDryRun = isDryRun
-    }
-
     var definition: ResourceDefinition { self.call.codec.definition }
     var subresource: String { self.call.subresource }
 

@@ -65,13 +65,6 @@ struct CRIClient: Sendable {
         }
     }
 
-    /// Tells the runtime which addresses the node's pods get.
-    func updateRuntimeConfig(podCIDR: String) async throws(CRIError) {
-        var request = CRI.UpdateRuntimeConfigRequest()
-        request.runtimeConfig.networkConfig.podCidr = podCIDR
-        _ = try await self.call(CRI.RuntimeService.updateRuntimeConfig, request)
-    }
-
     /// Streams every change of a container's state.
     func events() -> RPCReader<CRI.ContainerEventResponse> {
         self.rpc.serverStream(CRI.RuntimeService.getContainerEvents, CRI.GetEventsRequest())

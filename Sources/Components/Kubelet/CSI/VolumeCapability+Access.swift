@@ -2,6 +2,4 @@
 extension CSI.VolumeCapability {
     /// True if the volume is used as a block device.
     var isBlock: Bool { self.underlying.has(1) }
-    /// True if the volume is used as a mounted file system.
-    var isMount: Bool { self.underlying.has(2) }
 }

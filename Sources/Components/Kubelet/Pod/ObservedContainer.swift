@@ -9,7 +9,7 @@ struct ObservedContainer: Hashable, Sendable {
     var id: String
     var sandboxID: String
     var name: String
-    var attempt: UInt32
+    var attempt: UInt32 = 0
     var state: State
     var createdAt: Instant
     var startedAt: Instant?
@@ -29,20 +29,4 @@ struct ObservedContainer: Hashable, Sendable {
     var user: CoreV1.ContainerUser?
     /// The paths in the container below which all mounts are read-only.
     var recursiveReadOnlyPaths: [String] = []
-
-    init(
-        id: String,
-        sandboxID: String,
-        name: String,
-        attempt: UInt32 = 0,
-        state: State,
-        createdAt: Instant
-    ) {
-        self.id = id
-        self.sandboxID = sandboxID
-        self.name = name
-        self.attempt = attempt
-        self.state = state
-        self.createdAt = createdAt
-    }
 }

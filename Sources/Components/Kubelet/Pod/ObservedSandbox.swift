@@ -7,13 +7,5 @@ struct ObservedSandbox: Hashable, Sendable {
     var isReady: Bool
     var createdAt: Instant
     /// The pod's addresses, the primary one first; empty on the host's network.
-    var ips: [String]
-
-    init(id: String, attempt: UInt32, isReady: Bool, createdAt: Instant, ips: [String] = []) {
-        self.id = id
-        self.attempt = attempt
-        self.isReady = isReady
-        self.createdAt = createdAt
-        self.ips = ips
-    }
+    var ips: [String] = []
 }

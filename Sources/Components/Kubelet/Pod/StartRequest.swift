@@ -7,24 +7,8 @@ struct StartRequest: Hashable, Sendable {
     /// The image references: the container's own under its name, and its image volumes' under their pseudo names.
     var images: [String: String]
     /// The IDs of containers of the same name that were created but never started, and must be removed first.
-    var replacing: [String]
+    var replacing: [String] = []
 
     /// The image reference to create the container from.
     var imageReference: String { self.images[self.name] ?? "" }
-
-    init(
-        name: String,
-        sandboxID: String,
-        attempt: UInt32,
-        restartCount: Int32,
-        images: [String: String],
-        replacing: [String] = []
-    ) {
-        self.name = name
-        self.sandboxID = sandboxID
-        self.attempt = attempt
-        self.restartCount = restartCount
-        self.images = images
-        self.replacing = replacing
-    }
 }

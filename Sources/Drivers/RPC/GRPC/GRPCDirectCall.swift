@@ -75,7 +75,7 @@ package final class GRPCDirectCall: Sendable {
             let status = GRPCStatus(mapping: error)
             counts.didEnd(status.code)
             var head = Self.head
-            for (name, value) in GRPCServerCall.trailers(status, [:]) { head.append(name, value) }
+            for (name, value) in GRPCServerCall.trailers(status) { head.append(name, value) }
             response.respond(status: 200, headers: head)
         }
     }

@@ -93,7 +93,7 @@ package final class GRPCRouter: HTTPHandler {
     package func refuse(_ response: HTTPResponseWriter, with error: any Error) async {
         do {
             var head: HTTPHeaders = ["content-type": "application/grpc"]
-            for (name, value) in GRPCServerCall.trailers(GRPCStatus(mapping: error), [:]) { head.append(name, value) }
+            for (name, value) in GRPCServerCall.trailers(GRPCStatus(mapping: error)) { head.append(name, value) }
             try await response.respond(status: 200, headers: head)
         } catch {
             response.reset()

@@ -65,7 +65,7 @@ final class GRPCServerCall: MessageSink {
             status: 200,
             headers: self.head(),
             body: message,
-            trailers: Self.trailers(nil, self.context.trailingMetadata)
+            trailers: Self.trailers(nil)
         )
         self.counts?.didSend()
         self.didEnd(.ok)
@@ -74,7 +74,7 @@ final class GRPCServerCall: MessageSink {
     /// Sends the status; nil means OK. If no message was sent before, the status is the whole response.
     func finish(_ status: GRPCStatus?) async throws {
         let status = status == nil && self.response.isExpired ? .deadlineExceeded : status
-        let trailers = Self.trailers(status, self.context.trailingMetadata)
+        let trailers = Self.trailers(status)
         self.didEnd(status?.code ?? .ok)
         if self.isStarted.withLock({ $0 }) {
             return try await self.response.finish(trailers: trailers)
@@ -104,7 +104,7 @@ final class GRPCServerCall: MessageSink {
         return head
     }
 
-    static func trailers(_ status: GRPCStatus?, _ metadata: RPCMetadata) -> HTTPHeaders {
+    static func trailers(_ status: GRPCStatus?) -> HTTPHeaders {
         var trailers: HTTPHeaders = ["grpc-status": String((status?.code ?? .ok).rawValue)]
         if let status {
             if !status.message.isEmpty {
@@ -113,9 +113,6 @@ final class GRPCServerCall: MessageSink {
             if let details = status.details {
                 trailers.append("grpc-status-details-bin", Base64.encodeUnpadded(details))
             }
-        }
-        for (key, value) in metadata {
-            trailers.append(key, value)
         }
         return trailers
     }

@@ -9,12 +9,6 @@ struct PlainResponse: Sendable {
     var body: String
     var others: HTTPHeaders = [:]
 
-    init(status: Int, type: String, body: String) {
-        self.status = status
-        self.type = type
-        self.body = body
-    }
-
     /// A refusal of the method, which says what is allowed.
     static var methodNotAllowed: PlainResponse {
         var response = PlainResponse.refusal(405, "Method Not Allowed\n")

@@ -14,8 +14,6 @@ package final class CustomKind: CustomFields {
         package var selector: [String]?
     }
 
-    /// The name of the CRD: `crontabs.stable.example.com`.
-    package let definitionName: String
     /// The schema of the version.
     package let schema: StructuralSchema
     /// The schemas of all versions, in any of which objects may be stored.
@@ -39,7 +37,6 @@ package final class CustomKind: CustomFields {
         _ version: APIExtensionsV1.CustomResourceDefinitionVersion,
         schemas: [String: StructuralSchema]
     ) {
-        self.definitionName = definition.metadata.name
         self.schemas = schemas
         self.schema = schemas[version.name] ?? .open
         self.hasStatus = version.subresources?.status != nil

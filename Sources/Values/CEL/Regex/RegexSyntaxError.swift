@@ -1,7 +1,6 @@
 /// A regular expression syntax error, worded as by Go's `regexp`.
 package struct RegexSyntaxError: Error, Equatable, CustomStringConvertible {
     enum Code: String {
-        case invalidClass = "invalid character class"
         case invalidClassRange = "invalid character class range"
         case invalidEscape = "invalid escape sequence"
         case invalidCapture = "invalid named capture"

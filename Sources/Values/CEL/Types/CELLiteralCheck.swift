@@ -7,10 +7,6 @@ struct CELLiteralCheck {
     /// The first error that evaluating a constant gave.
     private(set) var fault: String?
 
-    init(source: [Unicode.Scalar]) {
-        self.source = source
-    }
-
     mutating func check(_ expression: CELExpression) {
         if case .call(let name, let target, let arguments) = expression.kind {
             self.checkCall(name, on: target, arguments: arguments)

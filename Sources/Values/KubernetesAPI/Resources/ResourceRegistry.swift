@@ -21,11 +21,7 @@ package struct ResourceRegistry: Sendable {
         let asked = ResourceTable.builtIn.resources.filter {
             !$0.isOptional || gates.apiVersions.contains($0.apiVersion)
         }
-        let resources = asked.filter { $0.feature.map(gates.has) ?? true }.map { resource in
-            var resource = resource
-            resource.subresources.removeAll { part in part.feature.map { !gates.has($0) } ?? false }
-            return resource
-        }
+        let resources = asked.filter { $0.feature.map(gates.has) ?? true }
         let served = Set(resources.map(\.apiVersion))
         let groups = ResourceTable.builtIn.groups.filter { served.contains($0.apiVersion) }
         return ResourceRegistry(resources: resources, groups: groups)

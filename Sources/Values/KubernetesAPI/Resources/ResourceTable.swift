@@ -205,12 +205,11 @@ extension ResourceTable {
             _ name: String,
             kind: MessageSchema? = nil,
             verbs: [Verb] = [.get, .patch, .update],
-            resetting paths: [String]? = nil,
-            feature: Feature? = nil
+            resetting paths: [String]? = nil
         ) -> Entry {
             let kind = (kind ?? self.definition.schema).declaredKind
             self.definition.subresources.append(
-                SubresourceDefinition(name: name, kind: kind, verbs: verbs, feature: feature)
+                SubresourceDefinition(name: name, kind: kind, verbs: verbs)
             )
             self.definition.strategy.resetPaths[name] = paths
             return self

@@ -6,8 +6,6 @@ package struct SubresourceDefinition: Hashable, Sendable {
     package var kind: GroupVersionKind
     /// The supported verbs.
     package var verbs: [Verb]
-    /// The feature gate required to serve it; nil if it is always served.
-    package var feature: Feature?
 
     /// The declaration of the kind; nil where it is not in the schema.
     package var schema: MessageSchema? { ResourceRegistry.schema(of: self.kind) }

@@ -67,12 +67,6 @@ extension StatusError {
         }
         return StatusError(.invalid, message, details: details)
     }
-
-    /// 405 Method Not Allowed: the resource does not support the action.
-    package static func methodNotSupported(_ resource: GroupResource, _ action: String) -> StatusError {
-        let message = "\(action) is not supported on resources of kind \"\(resource)\""
-        return StatusError(.methodNotAllowed, message, details: .of(resource, ""))
-    }
 }
 
 extension MetaV1.StatusDetails {

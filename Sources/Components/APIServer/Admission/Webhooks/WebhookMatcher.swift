@@ -6,11 +6,6 @@ struct WebhookMatcher: Sendable {
     let authorizer: any Authorizer
     private let programs = ProgramCache()
 
-    init(matcher: AdmissionMatcher, authorizer: any Authorizer) {
-        self.matcher = matcher
-        self.authorizer = authorizer
-    }
-
     /// Returns the write in the version that the hook's rules name; nil if the write does not match.
     /// - Throws: an error that rejects the write if the hook's match conditions cannot be evaluated.
     func match(_ hook: WebhookHook, _ attributes: AdmissionAttributes) async throws -> AdmissionView? {

@@ -14,12 +14,6 @@ struct AvailabilityCheck: Sendable {
 
         static let local = Outcome(status: .true, reason: "Local", message: "Local APIServices are always available")
         static let passed = Outcome(status: .true, reason: "Passed", message: "all checks passed")
-
-        init(status: MetaV1.ConditionStatus, reason: String, message: String) {
-            self.status = status
-            self.reason = reason
-            self.message = message
-        }
     }
 
     /// Number of attempts per check, so that one bad endpoint among several does not fail it.

@@ -8,9 +8,6 @@ extension Message {
         set { self[1] = newValue }
     }
 
-    /// The object's name, for log lines and error messages.
-    var objectName: String { self.objectMeta.name }
-
     /// A field by its JSON name.
     subscript(json name: String) -> Value? {
         get { self.schema.field(json: name).flatMap { self[$0.number] } }
