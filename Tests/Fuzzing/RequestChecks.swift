@@ -49,12 +49,11 @@ enum RequestChecks {
     static func percent(_ bytes: [UInt8]) -> String? {
         let text = String(decoding: bytes, as: UTF8.self)
         _ = PercentEncoding.decode(text[...], plusIsSpace: true)
-        _ = GRPCPercentEncoding.decode(text)
         let written = PercentEncoding.encode(text)
         guard PercentEncoding.decode(written[...]) == text else { return "\(text) is written \(written)" }
         let status = GRPCPercentEncoding.encode(text)
         guard status.utf8.allSatisfy({ (0x20...0x7E).contains($0) }) else { return "\(status) is no header" }
-        return GRPCPercentEncoding.decode(status) == text ? nil : "\(text) is written \(status)"
+        return PercentEncoding.decode(status[...]) == text ? nil : "\(text) is written \(status)"
     }
 
     /// A byte that says how frames are cut, and the frames.

@@ -60,6 +60,13 @@ struct EnvironmentTests {
         ]
     )
 
+    @Test func annotationsAreQuotedAsInGo() {
+        var pod = makePod("c")
+        pod.metadata.annotations = ["a": "\"x\"\n\u{1}"]
+        let fields = PodFields(pod: pod, node: SimulatedPod.node, podIPs: [])
+        #expect(fields.field("metadata.annotations") == #"a="\"x\"\n\x01""#)
+    }
+
     @Test func everySourceIsRead() throws {
         var pod = makePod("c")
         pod.metadata.labels = ["app": "x"]

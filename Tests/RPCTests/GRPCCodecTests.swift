@@ -11,12 +11,12 @@ import Testing
     ])
     func messagesArePercentEncoded(_ text: String, _ encoded: String) {
         #expect(GRPCPercentEncoding.encode(text) == encoded)
-        #expect(GRPCPercentEncoding.decode(encoded) == text)
+        #expect(PercentEncoding.decode(encoded[...]) == text)
     }
 
     @Test(arguments: [("%", "%"), ("%4", "%4"), ("%zz", "%zz"), ("%41", "A")])
     func aDamagedMessageIsKept(_ encoded: String, _ text: String) {
-        #expect(GRPCPercentEncoding.decode(encoded) == text)
+        #expect(PercentEncoding.decode(encoded[...]) == text)
     }
 
     @Test(arguments: [

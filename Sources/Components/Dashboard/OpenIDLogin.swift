@@ -104,18 +104,14 @@ package struct OpenIDLogin: Sendable {
             headers: ["accept": "application/json"]
         )
         if form != nil { head.headers.append("content-type", "application/x-www-form-urlencoded") }
-        do {
+        return try await client.shuttingDown {
             let response = try await client.execute(
                 head,
                 body: form.map { ByteBuffer(string: $0) },
                 timeout: Self.timeout
             )
             let body = try await response.body.collect(upTo: Self.answerBytesMax)
-            await client.shutdown()
             return try JSONParser.parse(Array(buffer: body))
-        } catch {
-            await client.shutdown()
-            throw error
         }
     }
 

@@ -91,21 +91,8 @@ final class EventPublisher {
     }
 
     private func flush() {
-        while !self.outgoing.isEmpty, let connection = self.connection {
-            var outcome: Result<Int, SyscallError> = .success(0)
-            self.outgoing.withUnsafeBytes { bytes in
-                do throws(SyscallError) {
-                    outcome = .success(try connection.write(bytes))
-                } catch { outcome = .failure(error) }
-            }
-            switch outcome {
-            case .success(let count): self.outgoing.removeFirst(count)
-            case .failure(let error) where error.wouldBlock:
-                if let token = self.token { self.loop.change(token, to: [.reading, .writing]) }
-                return
-            case .failure: return self.close()
-            }
-        }
-        if let token = self.token { self.loop.change(token, to: .reading) }
+        guard let connection = self.connection, let token = self.token else { return }
+        guard connection.flush(&self.outgoing) else { return self.close() }
+        self.loop.change(token, to: self.outgoing.isEmpty ? .reading : [.reading, .writing])
     }
 }

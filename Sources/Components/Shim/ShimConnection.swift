@@ -100,21 +100,8 @@ final class ShimConnection {
     }
 
     private func flush() {
-        while !self.outgoing.isEmpty {
-            var outcome: Result<Int, SyscallError> = .success(0)
-            self.outgoing.withUnsafeBytes { bytes in
-                do throws(SyscallError) {
-                    outcome = .success(try self.descriptor.write(bytes))
-                } catch { outcome = .failure(error) }
-            }
-            switch outcome {
-            case .success(let count): self.outgoing.removeFirst(count)
-            case .failure(let error) where error.wouldBlock:
-                if let token = self.token { self.loop.change(token, to: [.reading, .writing]) }
-                return
-            case .failure: return self.close()
-            }
-        }
-        if let token = self.token { self.loop.change(token, to: .reading) }
+        guard self.descriptor.flush(&self.outgoing) else { return self.close() }
+        guard let token = self.token else { return }
+        self.loop.change(token, to: self.outgoing.isEmpty ? .reading : [.reading, .writing])
     }
 }

@@ -79,10 +79,7 @@ package struct TenantDirectory {
     /// Opens the file behind an `O_PATH` descriptor. Merely opening a FIFO can block, and a device can act on it.
     private static func reopen(_ place: Descriptor, named path: String, flags: OpenFlags) throws -> File {
         defer { withExtendedLifetime(place) {} }
-        var status = stat()
-        guard fstat(place.number, &status) == 0 else {
-            throw SyscallError(call: "fstat", object: path, errno: Glibc.errno)
-        }
+        let status = try place.status()
         let kind = status.st_mode & S_IFMT
         guard kind == S_IFREG else {
             throw IrregularFile(path: path, isWhiteout: kind == S_IFCHR && status.st_rdev == 0)

@@ -57,7 +57,7 @@ extension Kubeconfig {
             tlsServerName: cluster.tlsServerName,
             insecureSkipTLSVerify: cluster.insecureSkipTLSVerify,
             clientKeyPair: pair,
-            token: try Self.text(user.token, path: user.tokenPath, directory: directory).map(Self.trimmed),
+            token: try Self.text(user.token, path: user.tokenPath, directory: directory)?.trimmed,
             tokenPath: user.token == nil ? user.tokenPath.map { Self.absolute($0, directory) } : nil,
             namespace: context.namespace ?? "default",
             proxyURL: cluster.proxyURL == "" ? nil : cluster.proxyURL
@@ -84,10 +84,6 @@ extension Kubeconfig {
 
     /// The bearer token that a file holds.
     package static func token(path: String) throws(IdentityError) -> String? {
-        try Self.text(nil, path: path, directory: ".").map(Self.trimmed)
-    }
-
-    private static func trimmed(_ token: String) -> String {
-        String(token.drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed())
+        try Self.text(nil, path: path, directory: ".")?.trimmed
     }
 }

@@ -1,5 +1,5 @@
 internal import CLinux
-internal import Glibc
+package import Glibc
 
 /// An open file descriptor that is closed when the last reference is released.
 ///
@@ -166,10 +166,15 @@ package final class Descriptor: Sendable {
     }
 
     /// The size of a regular file.
-    package func size() throws(SyscallError) -> Int64 {
+    package func size() throws(SyscallError) -> Int64 { Int64(try self.status().st_size) }
+
+    /// fstat(2).
+    package func status() throws(SyscallError) -> stat {
         var status = stat()
-        guard fstat(self.number, &status) == 0 else { throw SyscallError(call: "fstat", errno: Glibc.errno) }
-        return Int64(status.st_size)
+        guard fstat(self.number, &status) == 0 else {
+            throw SyscallError(call: "fstat", object: self.path ?? "", errno: Glibc.errno)
+        }
+        return status
     }
 
     /// A path that leads to the file, whatever has become of its name. It is valid for as long as this object lives.

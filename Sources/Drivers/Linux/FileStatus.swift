@@ -22,9 +22,7 @@ package struct FileStatus: Hashable, Sendable {
 
     /// Looks at an open file.
     package init(of file: Descriptor) throws(SyscallError) {
-        var status = stat()
-        guard fstat(file.number, &status) == 0 else { throw SyscallError(call: "fstat", errno: Glibc.errno) }
-        self.init(status)
+        self.init(try file.status())
     }
 
     private init(_ status: stat) {

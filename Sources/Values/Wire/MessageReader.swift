@@ -145,7 +145,7 @@ struct MessageReader {
 
 extension FieldSchema.Kind {
     /// The value of an absent map value.
-    var zero: Value {
+    package var zero: Value {
         switch self {
         case .bool: .bool(false)
         case .int32, .int64, .enumeration: .int(0)

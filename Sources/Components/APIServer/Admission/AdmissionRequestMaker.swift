@@ -37,7 +37,7 @@ enum AdmissionRequestMaker {
             $0.name = name
             $0.namespace = definition.kind == "Namespace" && definition.group.isEmpty ? name : namespace
             $0.operation = .init(rawValue: attributes.operation.rawValue)
-            $0.userInfo = Self.info(attributes.user)
+            $0.userInfo = attributes.user.info
             $0.dryRun = attributes.isDryRun
             if let options = Self.options(attributes) { $0.options.raw = MessageJSONEncoder.encode(options) }
         }
@@ -62,15 +62,6 @@ enum AdmissionRequestMaker {
         case .delete: return attributes.deletion.underlying
         // For a connection, the options are the object itself.
         case .connect: return nil
-        }
-    }
-
-    private static func info(_ user: User) -> AuthenticationV1.UserInfo {
-        AuthenticationV1.UserInfo {
-            $0.username = user.name
-            $0.uid = user.uid
-            $0.groups = user.groups
-            $0.extra = user.extra.mapValues { values in AuthenticationV1.ExtraValue { $0.items = values } }
         }
     }
 }

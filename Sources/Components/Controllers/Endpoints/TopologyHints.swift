@@ -16,7 +16,7 @@ enum TopologyHints {
 
         init(_ node: CoreV1.Node) {
             let labels = node.metadata.labels
-            let isReady = node.status.conditions.contains { $0.type == .ready && $0.status == .true }
+            let isReady = node.status.isReady
             let isWorker = ["control-plane", "master"].allSatisfy { labels["node-role.kubernetes.io/\($0)"] == nil }
             self.zone = labels[TopologyHints.zoneLabel]
             let processors = node.status.allocatable["cpu"]?.amount

@@ -19,7 +19,7 @@ struct BalancerNode: Equatable, Sendable {
         self.isTrusted = NodeTrust(of: node) >= .traffic || chosen.contains { $0.matches(node.metadata.labels) }
         self.isServing =
             !node.isExcludedFromLoadBalancers
-            && node.status.conditions.contains { $0.type == .ready && $0.status == .true }
+            && node.status.isReady
         self.addresses = [.externalIP, .internalIP].flatMap { type in
             node.status.addresses.filter { $0.type == type }.compactMap { IPAddress($0.address) }
         }

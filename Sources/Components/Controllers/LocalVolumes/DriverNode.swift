@@ -11,7 +11,7 @@ enum DriverNode: Hashable, Sendable {
             self = .gone
             return
         }
-        let isReady = node.status.conditions.contains { $0.type == .ready && $0.status == .true }
+        let isReady = node.status.isReady
         self = !isReady ? .notReady : node.metadata.labels[LocalCSIDriver.nodeKey] == nil ? .unregistered : .ready
     }
 

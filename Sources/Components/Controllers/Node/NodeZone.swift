@@ -15,7 +15,7 @@ struct NodeZone {
     static let byReadiness = ObjectIndex("readiness") { message in
         let node = CoreV1.Node(underlying: message)
         guard node.metadata.labels[Self.exclusionLabel] == nil else { return [] }
-        let isReady = node.status.conditions.contains { $0.type == .ready && $0.status == .true }
+        let isReady = node.status.isReady
         return [Self.indexValue(isReady, in: nil), Self.indexValue(isReady, in: Self.name(of: node))]
     }
 

@@ -36,7 +36,7 @@ struct ClusterTranslation: Sendable {
         demand.keyPairs[""] = Set(settings.defaultSecrets)
         var builder = TableBuilder(world: world, settings: settings, services: services, demand: demand, memory: memory)
         let nodes = world.list(CoreV1.Node.self).filter { node in
-            settings.chooses(node) && node.status.conditions.contains { $0.type == .ready && $0.status == .true }
+            settings.chooses(node) && node.status.isReady
         }
         self.addresses = Self.poolAddresses(in: world) ?? Self.addresses(of: nodes)
         // Gateways come first: where both may use a host, a route wins over an Ingress with the same path.

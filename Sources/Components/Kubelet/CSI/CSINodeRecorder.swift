@@ -56,14 +56,7 @@ struct CSINodeRecorder: Sendable {
     static func make(for node: CoreV1.Node) -> StorageV1.CSINode {
         StorageV1.CSINode {
             $0.metadata.name = node.metadata.name
-            $0.metadata.ownerReferences = [
-                MetaV1.OwnerReference {
-                    $0.apiVersion = "v1"
-                    $0.kind = "Node"
-                    $0.name = node.metadata.name
-                    $0.uid = node.metadata.uid
-                }
-            ]
+            $0.metadata.ownerReferences = [node.ownerReference]
         }
     }
 

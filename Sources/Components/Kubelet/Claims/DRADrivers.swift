@@ -195,14 +195,7 @@ final class DRADrivers: Sendable {
         async throws -> Answer
     {
         let http = try HTTPClient(endpoint: .unix(path: instance.socket), logger: self.logger)
-        let result: Result<Answer, any Error>
-        do {
-            result = .success(try await call(GRPCClient(http: http)))
-        } catch {
-            result = .failure(error)
-        }
-        await http.shutdown()
-        return try result.get()
+        return try await http.shuttingDown { try await call(GRPCClient(http: http)) }
     }
 }
 

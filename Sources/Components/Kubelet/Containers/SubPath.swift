@@ -23,7 +23,7 @@ struct SubPath {
             try system.unmount(below: target, includingIt: true)
         }
         try pod.makeDirectory(Files.parent(target), mode: 0o750)
-        if try Self.status(of: place).st_mode & S_IFMT == S_IFDIR {
+        if try place.status().st_mode & S_IFMT == S_IFDIR {
             try pod.makeDirectory(target, mode: 0o750)
         } else {
             // A regular file can be the mount point for anything but a directory.
@@ -63,7 +63,7 @@ struct SubPath {
 
     private static func open(_ name: String, in directory: Descriptor) throws -> Descriptor {
         let place = try Descriptor(in: directory, name: name, Self.flags)
-        guard try Self.status(of: place).st_mode & S_IFMT != S_IFLNK else {
+        guard try place.status().st_mode & S_IFMT != S_IFLNK else {
             throw OperationError("\(place.path ?? name) was replaced by a symlink")
         }
         return place
@@ -78,7 +78,7 @@ struct SubPath {
             missing.removeFirst()
         }
         var place = try Self.open(Self.realPath(present), below: root)
-        let mode = try Self.status(of: Descriptor(path: root, Self.flags)).st_mode & 0o7777
+        let mode = try Descriptor(path: root, Self.flags).status().st_mode & 0o7777
         for name in missing {
             guard mkdirat(place.number, String(name), mode) == 0 else {
                 throw SyscallError(call: "mkdirat", object: "\(place.path ?? present)/\(name)", errno: Glibc.errno)
@@ -94,13 +94,5 @@ struct SubPath {
         }
         defer { free(text) }
         return String(cString: text)
-    }
-
-    private static func status(of place: Descriptor) throws(SyscallError) -> stat {
-        var status = stat()
-        guard fstat(place.number, &status) == 0 else {
-            throw SyscallError(call: "fstat", object: place.path ?? "", errno: Glibc.errno)
-        }
-        return status
     }
 }

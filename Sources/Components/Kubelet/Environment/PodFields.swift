@@ -55,22 +55,7 @@ struct PodFields: Sendable {
 
     /// A line for each pair, with the value in quotes.
     private static func lines(_ pairs: [String: String]) -> String {
-        pairs.keys.sorted().map { key in "\(key)=\(Self.quoted(pairs[key] ?? ""))" }.joined(separator: "\n")
-    }
-
-    private static func quoted(_ text: String) -> String {
-        var result = "\""
-        for scalar in text.unicodeScalars {
-            switch scalar {
-            case "\"": result += "\\\""
-            case "\\": result += "\\\\"
-            case "\n": result += "\\n"
-            case "\r": result += "\\r"
-            case "\t": result += "\\t"
-            default: result.unicodeScalars.append(scalar)
-            }
-        }
-        return result + "\""
+        pairs.keys.sorted().map { key in "\(key)=\(GoSyntax.quoted(pairs[key] ?? ""))" }.joined(separator: "\n")
     }
 
     /// Returns a container's request or limit, in units of the divisor; nil for an unsupported resource.

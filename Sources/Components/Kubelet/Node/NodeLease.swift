@@ -119,11 +119,6 @@ final class NodeLease: Sendable {
     /// Returns an owner reference to the Node, so that the Lease is deleted with it.
     private func owner() async throws -> MetaV1.OwnerReference {
         let node: CoreV1.Node = try await self.client.get(name: self.nodeName)
-        return MetaV1.OwnerReference {
-            $0.apiVersion = "v1"
-            $0.kind = "Node"
-            $0.name = node.metadata.name
-            $0.uid = node.metadata.uid
-        }
+        return node.ownerReference
     }
 }

@@ -108,7 +108,7 @@ struct NodeReporter: Sendable {
     }
 
     private static func isReady(_ status: CoreV1.NodeStatus) -> Bool {
-        status.conditions.contains { $0.type == .ready && $0.status == .true }
+        status.isReady
     }
 
     /// Returns the events that announce a node's new status.

@@ -103,14 +103,7 @@ struct PluginRegistry: Sendable {
     /// Queries the plugin behind a socket, passes it to its handler, and notifies it of the result.
     private func register(_ path: String) async throws -> Answer {
         let http = try HTTPClient(endpoint: .unix(path: path), logger: self.logger)
-        let result: Result<Answer, any Error>
-        do {
-            result = .success(try await self.register(path, GRPCClient(http: http)))
-        } catch {
-            result = .failure(error)
-        }
-        await http.shutdown()
-        return try result.get()
+        return try await http.shuttingDown { try await self.register(path, GRPCClient(http: http)) }
     }
 
     private func register(_ path: String, _ rpc: GRPCClient) async throws -> Answer {

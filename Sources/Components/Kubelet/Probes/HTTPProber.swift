@@ -78,16 +78,12 @@ struct HTTPProber: Sendable {
             options: options,
             logger: self.logger
         )
-        do {
+        return try await client.shuttingDown {
             let answer = try await client.execute(request.head, timeout: timeout)
             let isRedirection = [301, 302, 303, 307, 308].contains(answer.status)
             let location = isRedirection ? answer.headers.first("location") : nil
             let body = await Self.beginning(of: answer.body)
-            await client.shutdown()
             return Response(status: answer.status, location: location, body: body)
-        } catch {
-            await client.shutdown()
-            throw error
         }
     }
 

@@ -63,15 +63,9 @@ enum StaticPodManifest {
         mirror.metadata.uid = ""
         mirror.metadata.annotations[CoreV1.Pod.mirrorAnnotation] =
             pod.metadata.annotations[StaticPod.hashAnnotation] ?? ""
-        mirror.metadata.ownerReferences = [
-            MetaV1.OwnerReference {
-                $0.apiVersion = "v1"
-                $0.kind = "Node"
-                $0.name = node.metadata.name
-                $0.uid = node.metadata.uid
-                $0.controller = true
-            }
-        ]
+        var owner = node.ownerReference
+        owner.controller = true
+        mirror.metadata.ownerReferences = [owner]
         return mirror
     }
 

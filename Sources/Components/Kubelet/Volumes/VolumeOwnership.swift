@@ -28,7 +28,7 @@ struct VolumeOwnership: Sendable {
     /// - Parameter isInUse: true if another pod has the volume, whose files must then stay as they are.
     @discardableResult func apply(to path: String, isInUse: Bool = false) throws(SyscallError) -> Outcome {
         let root = try Descriptor(path: path, Self.flags)
-        let status = try Self.status(root)
+        let status = try root.status()
         if isInUse { return status.st_gid == self.group ? .done : .inUse(wanted: self.group, found: status.st_gid) }
         guard self.isDue(forRoot: status) else { return .done }
         var refusal: SyscallError?
@@ -47,7 +47,7 @@ struct VolumeOwnership: Sendable {
 
     /// Changes a directory after its content, so that a correct root means that the whole volume is correct.
     private func walk(_ place: Descriptor, depth: Int, refusal: inout SyscallError?) throws(SyscallError) {
-        let status = try Self.status(place)
+        let status = try place.status()
         let kind = status.st_mode & S_IFMT
         for name in kind == S_IFDIR ? try FileName.all(in: place) : [] {
             guard depth < Self.depthMax else {
@@ -84,14 +84,6 @@ struct VolumeOwnership: Sendable {
         // A new volume has the group 0 without having been given to it.
         case .once: return self.group == 0 && status.st_mode & S_ISGID == 0
         }
-    }
-
-    private static func status(_ place: Descriptor) throws(SyscallError) -> stat {
-        var status = stat()
-        guard fstat(place.number, &status) == 0 else {
-            throw SyscallError(call: "fstat", object: place.path ?? "", errno: Glibc.errno)
-        }
-        return status
     }
 }
 

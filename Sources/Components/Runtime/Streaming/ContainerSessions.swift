@@ -91,7 +91,9 @@ struct ContainerSessions: Sendable {
         do {
             try await process.create(description, paths)
             try await Self.start(process)
-            let inputs = Task { await Self.feed(process, through: paths.input, from: streams) }
+            let inputs = Task {
+                await Self.feed(process, through: paths.input, from: streams) { await process.closeInput() }
+            }
             defer { inputs.cancel() }
             let status = try await Self.wait(process, draining: pumps, timeout: timeout)
             await process.delete()
@@ -144,7 +146,13 @@ struct ContainerSessions: Sendable {
     }
 
     /// Forwards the client's stdin and terminal sizes to the process, until the client's streams end.
-    private static func feed(_ process: AddedProcess, through path: String, from streams: RemoteStreams) async {
+    /// - Parameter inputDidEnd: called when the client's stdin has ended, unless the task was cancelled.
+    private static func feed(
+        _ process: AddedProcess,
+        through path: String,
+        from streams: RemoteStreams,
+        inputDidEnd: @escaping @Sendable () async -> Void
+    ) async {
         await withTaskGroup(of: Void.self) { group in
             if let resize = streams.resize {
                 group.addTask {
@@ -156,7 +164,7 @@ struct ContainerSessions: Sendable {
             if let input = streams.input {
                 group.addTask {
                     await Self.copy(input, toPipe: path)
-                    if !Task.isCancelled { await process.closeInput() }
+                    if !Task.isCancelled { await inputDidEnd() }
                 }
             }
         }
@@ -226,24 +234,12 @@ struct ContainerSessions: Sendable {
         detach: @escaping @Sendable () -> Void
     ) async {
         let config = record.config
-        await withTaskGroup(of: Void.self) { group in
-            if let resize = streams.resize {
-                group.addTask {
-                    await TerminalSize.forEach(in: resize) { size in
-                        await process.resize(columns: size.width, rows: size.height)
-                    }
-                }
-            }
-            if let input = streams.input {
-                group.addTask {
-                    await Self.copy(input, toPipe: self.context.paths.inputPipe(record.id))
-                    guard config.stdin, !Task.isCancelled else { return }
-                    // With `stdinOnce`, the container's stdin closes when the first client's does.
-                    if config.stdinOnce, !config.tty { return await process.closeInput() }
-                    try? await self.context.clock.sleep(for: Self.lingerTime)
-                    detach()
-                }
-            }
+        await Self.feed(process, through: self.context.paths.inputPipe(record.id), from: streams) {
+            guard config.stdin else { return }
+            // With `stdinOnce`, the container's stdin closes when the first client's does.
+            if config.stdinOnce, !config.tty { return await process.closeInput() }
+            try? await self.context.clock.sleep(for: Self.lingerTime)
+            detach()
         }
     }
 }

@@ -34,7 +34,7 @@ extension GRPCStatus {
         guard code != .ok else { return nil }
         self.init(
             code,
-            GRPCPercentEncoding.decode(trailers.first("grpc-message") ?? ""),
+            PercentEncoding.decode(trailers.first("grpc-message")?[...] ?? ""),
             details: trailers.first("grpc-status-details-bin").flatMap(Base64.decodeUnpadded)
         )
     }

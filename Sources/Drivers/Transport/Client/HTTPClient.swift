@@ -46,6 +46,18 @@ package final class HTTPClient: Sendable {
         ExchangeLease(self.pool.makeExchange(), of: self.pool)
     }
 
+    /// Runs `body`, and then shuts the client down, also if `body` throws.
+    package func shuttingDown<Value>(after body: () async throws -> Value) async rethrows -> Value {
+        do {
+            let value = try await body()
+            await self.shutdown()
+            return value
+        } catch {
+            await self.shutdown()
+            throw error
+        }
+    }
+
     /// Closes all connections and fails what is in flight.
     package func shutdown() async {
         await self.pool.shutdown()

@@ -22,9 +22,7 @@ package enum WebSocketUpgrade {
 
     /// The subprotocols that a client offers, in its order.
     package static func offered(_ headers: HTTPHeaders) -> [String] {
-        headers.all("sec-websocket-protocol").flatMap { $0.split(separator: ",") }.map { item in
-            String(item.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed())
-        }
+        headers.all("sec-websocket-protocol").flatMap { $0.split(separator: ",") }.map { String($0).trimmed }
     }
 
     /// The head of a 101 that agrees to WebSocket and a subprotocol ("": none).

@@ -150,9 +150,7 @@ package struct HTTPAPITransport: APITransport {
         let body = try await response.body.collect(upTo: 1 << 20)
         let bytes = Array(body.readableBytesView)
         if let status = try? MetaV1.Status(json: bytes), status.status == "Failure" { return StatusError(status) }
-        let text = String(decoding: bytes, as: UTF8.self)
-        let trimmed = text.drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed()
-        return ClientError(.cannotUpgrade, String(trimmed))
+        return ClientError(.cannotUpgrade, String(decoding: bytes, as: UTF8.self).trimmed)
     }
 
     /// Closes all connections.

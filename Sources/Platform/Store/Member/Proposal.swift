@@ -1,6 +1,5 @@
 internal import MVCC
 internal import Raft
-internal import Synchronization
 
 /// A command on its way through the log, with the callback that waits for its result.
 ///
@@ -22,7 +21,7 @@ final class Proposal: Sendable {
     let term: Term?
     /// True while the proposal is still needed; checked before each attempt. If false, it is dropped.
     let isWanted: @Sendable () -> Bool
-    private let waiting: Mutex<(@Sendable (Answer) -> Void)?>
+    private let waiting: PendingAnswer<CommandResult>
 
     /// The size of the ID that precedes the command in the log.
     private static let prefixBytes = 8
@@ -45,26 +44,14 @@ final class Proposal: Sendable {
         self.data = command.encoded(behind: prefix)
         self.term = term
         self.isWanted = isWanted
-        self.waiting = Mutex(respond)
-    }
-
-    deinit {
-        self.respond(.failure(StoreError(.stopped, EtcdText.stopped)))
+        self.waiting = PendingAnswer(respond)
     }
 
     /// Removes the callback, so that it is never called.
-    func withdraw() {
-        self.waiting.withLock { $0 = nil }
-    }
+    func withdraw() { self.waiting.withdraw() }
 
     /// Answers; only the first answer counts.
-    func respond(_ answer: Answer) {
-        let waiting = self.waiting.withLock { waiting in
-            defer { waiting = nil }
-            return waiting
-        }
-        waiting?(answer)
-    }
+    func respond(_ answer: Answer) { self.waiting.respond(answer) }
 
     /// Returns the proposal ID in an entry's data; 0 if there is none.
     static func id(in data: [UInt8]) -> UInt64 {

@@ -75,13 +75,8 @@ extension TableRows {
         return [
             last, .string(type), .string(reason),
             .string(object.name.isEmpty ? kind : "\(kind)/\(object.name)"),
-            .string(object.fieldPath), .string(source), .string(Self.trimmed(message)), first, .count(count),
+            .string(object.fieldPath), .string(source), .string(message.trimmed), first, .count(count),
             name,
         ]
-    }
-
-    private static func trimmed(_ text: String) -> String {
-        let start = text.drop(while: \.isWhitespace)
-        return String(start.reversed().drop(while: \.isWhitespace).reversed())
     }
 }

@@ -112,7 +112,7 @@ package enum ObjectWarnings {
     }
 
     /// Returns a workload's pod template and its path.
-    private static func template(of object: Message) -> (CoreV1.PodTemplateSpec, FieldPath)? {
+    package static func template(of object: Message) -> (template: CoreV1.PodTemplateSpec, path: FieldPath)? {
         switch object.schema {
         case CoreV1.PodTemplate.schema: (CoreV1.PodTemplate(underlying: object).template, "template")
         case CoreV1.ReplicationController.schema:

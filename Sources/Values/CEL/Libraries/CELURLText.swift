@@ -3,22 +3,7 @@ internal import Core
 /// The encodings within a URL.
 enum CELURLText {
     /// Percent-encodes the bytes that are not allowed in a path.
-    static func escapedPath(_ path: String) -> String {
-        var text = ""
-        for byte in path.utf8 {
-            let scalar = Unicode.Scalar(byte)
-            if byte < 0x80, Self.isPlain(byte) || "!$&'()*+,;=:@/%[]".unicodeScalars.contains(scalar) {
-                text.unicodeScalars.append(scalar)
-            } else {
-                text += "%" + Hexadecimal.encode([byte]).uppercased()
-            }
-        }
-        return text
-    }
-
-    private static func isPlain(_ byte: UInt8) -> Bool {
-        RegexSet.words.contains(Unicode.Scalar(byte)) || [0x2D, 0x2E, 0x7E].contains(byte)
-    }
+    static func escapedPath(_ path: String) -> String { PercentEncoding.encode(path, keeping: "!$&'()*+,;=:@/%[]") }
 
     /// The parameters of a query, each with its values in their order; malformed ones are left out.
     static func query(_ text: String) -> CELMap {

@@ -100,7 +100,7 @@ package struct MessageJSONDecoder {
             for (index, element) in elements.enumerated() {
                 self.path.append(.index(index))
                 values.append(
-                    element.isNull ? Self.zero(kind) : try self.scalar(element, of: field, kind: kind, owner: owner)
+                    element.isNull ? kind.zero : try self.scalar(element, of: field, kind: kind, owner: owner)
                 )
                 self.path.removeLast()
             }
@@ -115,7 +115,7 @@ package struct MessageJSONDecoder {
                 guard !Self.hasNUL(member.key) else { throw self.misplacedNUL }
                 values[member.key] =
                     member.value.isNull
-                    ? Self.zero(kind) : try self.scalar(member.value, of: field, kind: kind, owner: owner)
+                    ? kind.zero : try self.scalar(member.value, of: field, kind: kind, owner: owner)
                 self.path.removeLast()
             }
             return values.isEmpty ? nil : .map(values)
@@ -295,18 +295,6 @@ package struct MessageJSONDecoder {
         let place =
             self.names.isEmpty ? "value" : "struct field \(owner.shortName).\(self.names.joined(separator: "."))"
         return JSONError(code: .type, message: "json: cannot unmarshal \(found) into Go \(place) of type \(type)")
-    }
-
-    private static func zero(_ kind: FieldSchema.Kind) -> Value {
-        switch kind {
-        case .bool: .bool(false)
-        case .int32, .int64, .enumeration: .int(0)
-        case .uint32, .uint64: .uint(0)
-        case .double, .float: .double(0)
-        case .string: .string("")
-        case .bytes: .bytes([])
-        case .message(let schema): .message(Message(schema))
-        }
     }
 
     private static func goName(_ kind: FieldSchema.Kind) -> String {

@@ -1,3 +1,5 @@
+internal import KubernetesAPI
+
 /// The user making a request.
 struct User: Hashable, Sendable {
     var name: String
@@ -12,6 +14,16 @@ struct User: Hashable, Sendable {
     static let credentialID = "authentication.kubernetes.io/credential-id"
     static let unauthenticatedGroup = "system:unauthenticated"
     static let authenticatedGroup = "system:authenticated"
+
+    /// The user as reviews show it.
+    var info: AuthenticationV1.UserInfo {
+        AuthenticationV1.UserInfo {
+            $0.username = self.name
+            $0.uid = self.uid
+            $0.groups = self.groups
+            $0.extra = self.extra.mapValues { values in AuthenticationV1.ExtraValue { $0.items = values } }
+        }
+    }
 
     /// The user of unauthenticated requests.
     static let anonymous = User(name: Self.anonymousName, groups: [Self.unauthenticatedGroup])

@@ -1,3 +1,4 @@
+internal import APIRules
 internal import KubernetesAPI
 
 /// The PodSecurity admission plugin: enforces, warns and audits at the levels in a namespace's labels (KEP-2579).
@@ -24,7 +25,9 @@ struct PodSecurityAdmission: AdmissionStep {
             guard attributes.subresource.isEmpty || attributes.subresource == "ephemeralcontainers" else { return }
             if let old = attributes.old?.as(CoreV1.Pod.self), !Self.matters(pod, old) { return }
             try await self.check(pod.metadata, spec: pod.spec, attributes: attributes, enforces: true)
-        } else if attributes.subresource.isEmpty, let template = Self.template(of: attributes.object) {
+        } else if attributes.subresource.isEmpty,
+            let template = ObjectWarnings.template(of: attributes.object)?.template
+        {
             try await self.check(template.metadata, spec: template.spec, attributes: attributes, enforces: false)
         }
     }
@@ -127,19 +130,5 @@ struct PodSecurityAdmission: AdmissionStep {
         }
         return marks(pod) != marks(old) || images(pod) != images(old)
             || pod.spec.ephemeralContainers != old.spec.ephemeralContainers
-    }
-
-    private static func template(of object: Message) -> CoreV1.PodTemplateSpec? {
-        switch object.schema {
-        case CoreV1.PodTemplate.schema: CoreV1.PodTemplate(underlying: object).template
-        case CoreV1.ReplicationController.schema: CoreV1.ReplicationController(underlying: object).spec.template
-        case AppsV1.ReplicaSet.schema: AppsV1.ReplicaSet(underlying: object).spec.template
-        case AppsV1.Deployment.schema: AppsV1.Deployment(underlying: object).spec.template
-        case AppsV1.StatefulSet.schema: AppsV1.StatefulSet(underlying: object).spec.template
-        case AppsV1.DaemonSet.schema: AppsV1.DaemonSet(underlying: object).spec.template
-        case BatchV1.Job.schema: BatchV1.Job(underlying: object).spec.template
-        case BatchV1.CronJob.schema: BatchV1.CronJob(underlying: object).spec.jobTemplate.spec.template
-        default: nil
-        }
     }
 }

@@ -27,7 +27,7 @@ struct WebhookHook: Hashable, Sendable {
         }
     }
 
-    private init(_ configuration: String, _ hook: AdmissionRegistrationV1.MutatingWebhook) {
+    private init(_ configuration: String, _ hook: some AdmissionWebhook) {
         self.configuration = configuration
         self.name = hook.name
         self.client = hook.clientConfig
@@ -41,23 +41,6 @@ struct WebhookHook: Hashable, Sendable {
         self.ignoresFailures = hook.failurePolicy == .ignore
         self.hasSideEffects = hook.sideEffects != .noneValue && hook.sideEffects != .noneOnDryRun
         self.isReinvoked = hook.reinvocationPolicy == .ifNeeded
-        self.timeoutSeconds = hook.timeoutSeconds ?? 10
-    }
-
-    private init(_ configuration: String, _ hook: AdmissionRegistrationV1.ValidatingWebhook) {
-        self.configuration = configuration
-        self.name = hook.name
-        self.client = hook.clientConfig
-        self.criteria = AdmissionCriteria(
-            rules: hook.rules.map { AdmissionCriteria.Rule(rule: $0) },
-            namespaceSelector: hook.namespaceSelector,
-            objectSelector: hook.objectSelector,
-            matchesEquivalents: hook.matchPolicy != .exact
-        )
-        self.conditions = hook.matchConditions
-        self.ignoresFailures = hook.failurePolicy == .ignore
-        self.hasSideEffects = hook.sideEffects != .noneValue && hook.sideEffects != .noneOnDryRun
-        self.isReinvoked = false
         self.timeoutSeconds = hook.timeoutSeconds ?? 10
     }
 }

@@ -76,7 +76,7 @@ struct CustomMetricsEndpoint: Sendable {
             return try await self.pods(of: request).map { .pod($0) }
         }
         let ready = try await self.stored.list(CoreV1.Node.self).filter { node in
-            node.status.conditions.contains { $0.type == .ready && $0.status == .true }
+            node.status.isReady
         }
         return ready.map { .ingress($0, origin: "\(kind):\(info.namespace):\(info.name):") }
     }

@@ -160,14 +160,7 @@ final class PodScraper: Sendable {
             options: options,
             logger: self.logger
         )
-        do {
-            let reading = try await Self.read(query, at: target.path, from: client).reading
-            await client.shutdown()
-            return reading
-        } catch {
-            await client.shutdown()
-            throw error
-        }
+        return try await client.shuttingDown { try await Self.read(query, at: target.path, from: client).reading }
     }
 
     private static func read(_ query: Query, at path: String, from client: HTTPClient) async throws -> (

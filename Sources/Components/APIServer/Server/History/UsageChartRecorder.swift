@@ -46,7 +46,7 @@ final class UsageChartRecorder: Sendable {
         let time = self.stored.clock.now()
         let names = Set(nodes.map(\.metadata.name))
         self.charts.withLock { $0 = $0.filter { names.contains($0.key) } }
-        let ready = nodes.filter { $0.status.conditions.contains { $0.type == .ready && $0.status == .true } }
+        let ready = nodes.filter { $0.status.isReady }
         await withTaskGroup(of: Void.self) { group in
             for (index, node) in ready.enumerated() {
                 if index >= Self.workersMax { await group.next() }

@@ -11,7 +11,7 @@ struct ReviewEndpoint: Sendable {
         case AuthenticationV1.SelfSubjectReview.schema:
             return AuthenticationV1.SelfSubjectReview {
                 $0.metadata.creationTimestamp = MetaV1.Time(request.time)
-                $0.status.userInfo = Self.info(request.user)
+                $0.status.userInfo = request.user.info
             }.underlying
         case AuthenticationV1.TokenReview.schema:
             return try await self.review(AuthenticationV1.TokenReview(underlying: message)).underlying
@@ -55,15 +55,6 @@ struct ReviewEndpoint: Sendable {
         }
     }
 
-    private static func info(_ user: User) -> AuthenticationV1.UserInfo {
-        AuthenticationV1.UserInfo {
-            $0.username = user.name
-            $0.uid = user.uid
-            $0.groups = user.groups
-            $0.extra = user.extra.mapValues { values in AuthenticationV1.ExtraValue { $0.items = values } }
-        }
-    }
-
     private func review(_ asked: AuthenticationV1.TokenReview) async throws -> AuthenticationV1.TokenReview {
         var review = asked
         review.status = AuthenticationV1.TokenReviewStatus()
@@ -74,7 +65,7 @@ struct ReviewEndpoint: Sendable {
         do {
             let found = try await self.tokens.verify(asked.spec.token, audiences: audiences)
             review.status.authenticated = true
-            review.status.user = Self.info(found.user)
+            review.status.user = found.user.info
             review.status.audiences = found.audiences
         } catch let error as StatusError where error.reason == .unauthorized {
             review.status.error = "invalid bearer token"

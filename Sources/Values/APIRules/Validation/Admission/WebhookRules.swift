@@ -3,74 +3,20 @@ internal import Wire
 
 /// Validation of admission webhook configurations.
 enum WebhookRules {
-    /// The validated fields common to mutating and validating webhooks.
-    private struct Hook {
-        var name: String
-        var rules: [AdmissionRegistrationV1.RuleWithOperations]
-        var failurePolicy: AdmissionRegistrationV1.FailurePolicy?
-        var matchPolicy: AdmissionRegistrationV1.MatchPolicy?
-        var sideEffects: AdmissionRegistrationV1.SideEffectClass?
-        var timeoutSeconds: Int32?
-        var selectors: [(String, MetaV1.LabelSelector?)]
-        var reinvocationPolicy: AdmissionRegistrationV1.ReinvocationPolicy?
-        var client: AdmissionRegistrationV1.WebhookClientConfig
-        var conditions: [AdmissionRegistrationV1.MatchCondition]
-        var versions: [String]
-    }
-
     private static let reviewVersions = ["v1", "v1beta1"]
 
     static func register(_ table: inout ValidationRules.Registration) {
-        table.always(AdmissionRegistrationV1.ValidatingWebhookConfiguration.self) { configuration in
-            Self.errors(
-                configuration.webhooks.map { hook in
-                    Hook(
-                        name: hook.name,
-                        rules: hook.rules,
-                        failurePolicy: hook.failurePolicy,
-                        matchPolicy: hook.matchPolicy,
-                        sideEffects: hook.sideEffects,
-                        timeoutSeconds: hook.timeoutSeconds,
-                        selectors: [
-                            ("namespaceSelector", hook.namespaceSelector), ("objectSelector", hook.objectSelector),
-                        ],
-                        client: hook.clientConfig,
-                        conditions: hook.matchConditions,
-                        versions: hook.admissionReviewVersions
-                    )
-                }
-            )
-        }
-        table.always(AdmissionRegistrationV1.MutatingWebhookConfiguration.self) { configuration in
-            Self.errors(
-                configuration.webhooks.map { hook in
-                    Hook(
-                        name: hook.name,
-                        rules: hook.rules,
-                        failurePolicy: hook.failurePolicy,
-                        matchPolicy: hook.matchPolicy,
-                        sideEffects: hook.sideEffects,
-                        timeoutSeconds: hook.timeoutSeconds,
-                        selectors: [
-                            ("namespaceSelector", hook.namespaceSelector), ("objectSelector", hook.objectSelector),
-                        ],
-                        reinvocationPolicy: hook.reinvocationPolicy,
-                        client: hook.clientConfig,
-                        conditions: hook.matchConditions,
-                        versions: hook.admissionReviewVersions
-                    )
-                }
-            )
-        }
+        table.always(AdmissionRegistrationV1.ValidatingWebhookConfiguration.self) { Self.errors($0.webhooks) }
+        table.always(AdmissionRegistrationV1.MutatingWebhookConfiguration.self) { Self.errors($0.webhooks) }
     }
 
-    private static func errors(_ hooks: [Hook]) -> [FieldError] {
+    private static func errors(_ hooks: [some AdmissionWebhook]) -> [FieldError] {
         var errors: [FieldError] = []
         var names: TextSet = []
         for (index, hook) in hooks.enumerated() {
             let path = FieldPath("webhooks").index(index)
             errors += Self.errors(hook, path)
-            errors += Self.versionErrors(hook.versions, path.child("admissionReviewVersions"))
+            errors += Self.versionErrors(hook.admissionReviewVersions, path.child("admissionReviewVersions"))
             if !hook.name.isEmpty, !names.insert(hook.name).inserted {
                 errors.append(.duplicate(path.child("name"), .string(hook.name)))
             }
@@ -78,7 +24,7 @@ enum WebhookRules {
         return errors
     }
 
-    private static func errors(_ hook: Hook, _ path: FieldPath) -> [FieldError] {
+    private static func errors(_ hook: some AdmissionWebhook, _ path: FieldPath) -> [FieldError] {
         var errors = Self.nameErrors(hook.name, path.child("name"))
         for (index, rule) in hook.rules.enumerated() {
             errors += MatchResourceRules.errors(rule, path.child("rules").index(index))
@@ -99,12 +45,13 @@ enum WebhookRules {
             let detail = "the timeout value must be between 1 and 30 seconds"
             errors.append(.invalid(path.child("timeoutSeconds"), .integer(timeout), detail))
         }
-        for (name, selector) in hook.selectors { errors += Check.selector(selector, path.child(name)) }
+        errors += Check.selector(hook.namespaceSelector, path.child("namespaceSelector"))
+        errors += Check.selector(hook.objectSelector, path.child("objectSelector"))
         supported("reinvocationPolicy", value: hook.reinvocationPolicy, values: [.ifNeeded, .never])
-        let service = hook.client.service.map { ($0.namespace, $0.name, $0.path, $0.port) }
-        errors += WebhookClientRules.errors(url: hook.client.url, service: service, path.child("clientConfig"))
+        let service = hook.clientConfig.service.map { ($0.namespace, $0.name, $0.path, $0.port) }
+        errors += WebhookClientRules.errors(url: hook.clientConfig.url, service: service, path.child("clientConfig"))
         return errors
-            + MatchConditionRules.errors(hook.conditions, hasParams: false, path.child("matchConditions"))
+            + MatchConditionRules.errors(hook.matchConditions, hasParams: false, path.child("matchConditions"))
     }
 
     private static func nameErrors(_ name: String, _ path: FieldPath) -> [FieldError] {
