@@ -41,7 +41,7 @@ import_program() {
 }
 import_programs() {
     for name in controller webhook cainjector; do
-        import_program "$(grep -om 1 "quay.io/jetstack/cert-manager-$name:[^\"]*" "$CERT_MANAGER/cert-manager.yaml")" \
+        import_program "$(grep -om 1 "[^\" ]*/jetstack/cert-manager-$name:[^\"]*" "$CERT_MANAGER/cert-manager.yaml")" \
             "$CERT_MANAGER/$name" || return
     done
     import_program martlet.local/operator:1 "$OPERATOR"

@@ -113,7 +113,7 @@ final class ImageScene {
         )
         let endpoint = try await self.serve(Door(server: ImageServer(store, logger: Self.logger)), tls: tls)
         return Node(
-            peer: ImagePeer(name: name, endpoint: endpoint, isControlPlane: isControlPlane),
+            peer: ImagePeer(name: name, endpoint: endpoint, isControlPlane: isControlPlane, isTrusted: isControlPlane),
             store: store,
             tls: TLSClientConfiguration(
                 trust: .authorities(pem: self.authority.certificatePEM),

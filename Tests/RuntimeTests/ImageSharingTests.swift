@@ -22,8 +22,12 @@ import Transport
     ])
     func theMostTrustedOfferWins(_ mode: ImageSharing, _ offers: String, _ expected: String) throws {
         let offers = offers.split(separator: " ").map { text in
-            var node = ImagePeer(name: "\(text)", endpoint: .unix(path: ""), isControlPlane: text.lowercased() < "t")
-            node.isTrusted = text.lowercased() < "w"
+            let node = ImagePeer(
+                name: "\(text)",
+                endpoint: .unix(path: ""),
+                isControlPlane: text.lowercased() < "t",
+                isTrusted: text.lowercased() < "w"
+            )
             let digest = ImageDigest(of: Array(text.utf8.dropFirst()))
             let name = SharedImageName(digest: digest, isOriginal: text.first?.isUppercase == true)
             return ImageSharing.Offer(node: node, name: name)

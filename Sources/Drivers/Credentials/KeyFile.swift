@@ -25,33 +25,38 @@ package enum KeyFile {
         mode: UInt32,
         owner: (user: UInt32, group: UInt32)? = nil
     ) throws(IdentityError) {
-        try Self.makeDirectory(Self.parent(of: path))
-        let temporary = "\(path).\(getpid()).tmp"
-        let descriptor = open(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, mode_t(mode))
-        guard descriptor >= 0 else {
-            guard errno == EACCES, let deputy = Deputy.current else { throw Self.failure("create", temporary) }
-            do {
-                try deputy.ask(.init(.replace, path, flags: 1, mode: mode, bytes: Array(text.utf8)))
-                return
-            } catch {
-                throw Self.failure("write", path, errno: error.errno)
-            }
-        }
-        do throws(IdentityError) {
-            defer { close(descriptor) }
-            // The mode given to open is cut by the umask; a key must have exactly what was asked for.
-            guard fchmod(descriptor, mode_t(mode)) == 0 else { throw Self.failure("change mode of", temporary) }
-            if let owner, fchown(descriptor, owner.user, owner.group) != 0 {
-                throw Self.failure("change owner of", temporary)
-            }
-            try Self.writeAll(Array(text.utf8), to: descriptor, path: temporary)
-            guard fsync(descriptor) == 0 else { throw Self.failure("sync", temporary) }
+        do throws(SyscallError) {
+            try Files.makeDirectories(Files.parent(path))
+            try Self.replace(path, with: Array(text.utf8), mode: mode, owner: owner)
         } catch {
-            unlink(temporary)
-            throw error
+            throw Self.failure(error.call, path, errno: error.errno)
         }
-        guard rename(temporary, path) == 0 else {
-            let error = Self.failure("rename", temporary)
+    }
+
+    /// Unlike `Files.replace`, it sets the exact mode and the owner, and follows no link that a user has planted.
+    private static func replace(
+        _ path: String,
+        with bytes: [UInt8],
+        mode: UInt32,
+        owner: (user: UInt32, group: UInt32)?
+    ) throws(SyscallError) {
+        let temporary = "\(path).\(getpid()).tmp"
+        let number = open(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, mode_t(mode))
+        guard number >= 0 else {
+            guard errno == EACCES, Deputy.current != nil else { throw SyscallError(call: "create", errno: errno) }
+            // That is refused as well, and then asks the deputy.
+            return try Files.replace(path, with: bytes, mode: mode)
+        }
+        let file = Descriptor(takingOwnership: number)
+        do throws(SyscallError) {
+            guard fchmod(number, mode_t(mode)) == 0 else { throw SyscallError(call: "change mode of", errno: errno) }
+            if let owner, fchown(number, owner.user, owner.group) != 0 {
+                throw SyscallError(call: "change owner of", errno: errno)
+            }
+            try file.writeAll(bytes)
+            try file.sync()
+            try Files.rename(temporary, to: path)
+        } catch {
             unlink(temporary)
             throw error
         }
@@ -71,30 +76,6 @@ package enum KeyFile {
             throw IdentityError(.file, "read \(path): not UTF-8 text")
         }
         return text
-    }
-
-    private static func writeAll(_ bytes: [UInt8], to descriptor: CInt, path: String) throws(IdentityError) {
-        var rest = bytes[...]
-        while !rest.isEmpty {
-            let count = rest.withUnsafeBytes { Glibc.write(descriptor, $0.baseAddress, $0.count) }
-            if count < 0 {
-                if errno == EINTR { continue }
-                throw Self.failure("write", path)
-            }
-            rest = rest.dropFirst(count)
-        }
-    }
-
-    static func parent(of path: String) -> String {
-        guard let slash = path.lastIndex(of: "/") else { return "." }
-        return slash == path.startIndex ? "/" : String(path[..<slash])
-    }
-
-    private static func makeDirectory(_ path: String) throws(IdentityError) {
-        if mkdir(path, 0o755) == 0 || errno == EEXIST { return }
-        guard errno == ENOENT, Self.parent(of: path) != path else { throw Self.failure("create directory", path) }
-        try Self.makeDirectory(Self.parent(of: path))
-        guard mkdir(path, 0o755) == 0 || errno == EEXIST else { throw Self.failure("create directory", path) }
     }
 
     private static func failure(_ operation: String, _ path: String, errno number: Int32 = errno) -> IdentityError {

@@ -1,3 +1,5 @@
+internal import Linux
+
 extension Kubeconfig {
     /// Reads and merges several files. The first cluster, user or context with a given name wins as a whole, and so
     /// does the first current context. Missing files are skipped. Relative paths are resolved against the directory of
@@ -7,7 +9,7 @@ extension Kubeconfig {
         for path in paths {
             guard let text = try KeyFile.read(path) else { continue }
             var file = try Kubeconfig(yaml: text)
-            file.resolvePaths(in: KeyFile.parent(of: path))
+            file.resolvePaths(in: Files.parent(path))
             self.merge(file)
         }
     }

@@ -5,13 +5,14 @@ internal import Linux
 /// The confinement of a server that reads strangers' bytes: a user of its own, no capabilities, `no_new_privs`, a
 /// seccomp filter, and Landlock rules that leave it the system's public files and its own directories.
 package struct ServerJail {
-    /// Libraries, time zones, CA certificates, and facts about the machine and the process.
+    /// Libraries, time zones, the settings of TLS, and facts about the machine and the process.
     private static let systemPaths = [
         "/usr", "/lib", "/lib64", "/nix/store", "/proc", "/sys", "/dev/urandom", "/etc/ld.so.cache", "/etc/localtime",
-        "/etc/ssl/certs", "/etc/ssl/ca-bundle.pem", "/etc/ssl/openssl.cnf", "/etc/pki/ca-trust", "/etc/crypto-policies",
+        "/etc/ssl/openssl.cnf", "/etc/pki/ca-trust", "/etc/crypto-policies",
     ]
+    private static let authorities = SystemAuthorities.directories + SystemAuthorities.bundles
     /// These are often links into other directories, to files that another program replaces.
-    private static let linkedFiles = ["/etc/resolv.conf", "/etc/hosts", "/etc/ssl/certs", "/etc/ssl/ca-bundle.pem"]
+    private static let linkedFiles = ["/etc/resolv.conf", "/etc/hosts"] + Self.authorities
 
     package let user: ServiceUser
     /// The only directories in which the server can write.
@@ -56,7 +57,8 @@ package struct ServerJail {
         let certificates = ["SSL_CERT_FILE", "SSL_CERT_DIR"].flatMap {
             CurrentProcess.environment($0)?.parts(":") ?? []
         }
-        for path in Self.systemPaths + resolver + certificates + (self.program.map(Self.files(of:)) ?? []) {
+        let programs = self.program.map(Self.files(of:)) ?? []
+        for path in [Self.systemPaths, Self.authorities, resolver, certificates, programs].joined() {
             martlet_jail_allow(rules, path, false, self.program != nil)
         }
         for path in self.directories + ["/dev/null"] { martlet_jail_allow(rules, path, true, false) }

@@ -21,7 +21,7 @@ struct AddressGrant {
         let former = self.service.status.conditions.first { $0.type == self.source.rawValue }
         let condition = self.condition(after: former, now: now)
         let ownership = StatusOwnership(self.service)
-        let conditions = [condition, ownership.condition(for: self.addresses, now: now)] + self.record(now: now)
+        let conditions = [condition, ownership.condition(for: self.addresses, now: now), self.record(now: now)]
         if !conditions.allSatisfy(updated.status.conditions.contains) {
             updated.status.conditions = ownership.withoutConditions.status.conditions + conditions
         }
@@ -32,17 +32,20 @@ struct AddressGrant {
     }
 
     /// Returns the condition that says which request the pool has answered, or which ports on the nodes are taken.
-    private func record(now: Instant) -> [MetaV1.Condition] {
-        let ports = self.addresses.isEmpty ? self.service.ownPorts : Array(self.service.spec.ports)
-        let message = self.requestDigest ?? ports.map(\.numberAndProtocol).joined(separator: " ")
+    private func record(now: Instant) -> MetaV1.Condition {
         let type = self.source == .pool ? AddressRequest.conditionType : CoreV1.Service.ownPortsCondition
         let former = self.service.status.conditions.first { $0.type == type }
         var record = former ?? MetaV1.Condition { $0.lastTransitionTime = MetaV1.Time(now) }
         record.type = type
         record.status = .true
         record.reason = "Answered"
-        record.message = message
-        return [record]
+        record.message = self.requestDigest ?? self.takenPorts
+        return record
+    }
+
+    private var takenPorts: String {
+        let ports = self.addresses.isEmpty ? self.service.ownPorts : Array(self.service.spec.ports)
+        return ports.map(\.numberAndProtocol).joined(separator: " ")
     }
 
     private func ingress(at address: IPAddress) -> CoreV1.LoadBalancerIngress {

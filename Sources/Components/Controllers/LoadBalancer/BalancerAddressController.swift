@@ -106,7 +106,7 @@ package struct BalancerAddressController: Controller {
 
     private func ingressPorts(in world: borrowing World) -> [String] {
         guard let key = self.ingressRecord else { return [] }
-        return world.get(CoreV1.ConfigMap.self, key)?.data["ports"]?.split(separator: ",").map(String.init) ?? []
+        return world.get(CoreV1.ConfigMap.self, key)?.ingressPorts ?? []
     }
 
     private func couldAssign(_ address: IPAddress, nodes: [BalancerNode]) -> Bool {

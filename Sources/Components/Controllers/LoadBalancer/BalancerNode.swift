@@ -16,7 +16,7 @@ struct BalancerNode: Equatable, Sendable {
 
     init(_ node: CoreV1.Node, chosen: [LabelSelector]) {
         self.name = node.metadata.name
-        self.isTrusted = NodeTrust(of: node) >= .traffic || chosen.contains { $0.matches(node.metadata.labels) }
+        self.isTrusted = NodeTrust(of: node, ingressNodes: chosen) >= .traffic
         self.isServing =
             !node.isExcludedFromLoadBalancers
             && node.status.isReady

@@ -50,7 +50,8 @@ package struct NamespaceController: Controller {
         let remaining = Self.objects(of: contents, in: key.name, world: world)
         guard remaining.isEmpty else {
             var result = self.wait(namespace, for: remaining, now: now)
-            if !result.writes.isEmpty { result.writes.insert(podRemoval, at: 0) }
+            let deletesMore = remaining.contains { _, objects in objects.contains { !$0.isDeleting } }
+            if deletesMore { result.writes.insert(podRemoval, at: 0) }
             return result
         }
         var finalized = namespace

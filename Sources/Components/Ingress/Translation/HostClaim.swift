@@ -19,7 +19,7 @@ struct HostClaim: Hashable, Sendable {
             $0.metadata.namespace = Self.configMapKey.namespace
             $0.metadata.name = Self.configMapKey.name
             $0.data = ["claims": claims.map(\.line).joined()]
-            $0.data["ports"] = ports.map { "\($0)/TCP" }.joined(separator: ",")
+            $0.ingressPorts = ports.map { "\($0)/TCP" }
         }
     }
 

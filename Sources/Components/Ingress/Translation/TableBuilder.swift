@@ -46,7 +46,7 @@ struct TableBuilder {
         self.checks.beginPass()
         self.table.settings = settings.proxy
         // Any other node could name the address of somebody's backend, to have it closed.
-        let nodes = world.list(CoreV1.Node.self).filter { settings.chooses($0) || NodeTrust(of: $0) >= .traffic }
+        let nodes = world.list(CoreV1.Node.self).filter { NodeTrust(of: $0, ingressNodes: settings.nodes) >= .traffic }
         let addresses = nodes.flatMap { $0.status.addresses.prefix(8) }
         self.table.nodeAddresses = addresses.compactMap { IPAddress($0.address)?.description }.sorted()
         self.owners = HostOwners(demand.hosts, after: memory.claims)

@@ -14,14 +14,18 @@ struct LogLineFilter {
     private var isAtLineStart = true
     /// The bytes that remain of `limitBytes`.
     private var bytesLeft: Int
+    /// The entries that remain of `tailLines`.
+    private var entriesLeft: Int
 
     init(_ options: LogOptions) {
         self.options = options
         self.bytesLeft = options.limitBytes ?? .max
+        // Without `follow`, lines that are written during the request must not lengthen the tail.
+        self.entriesLeft = options.follow ? .max : options.tailLines ?? .max
     }
 
-    /// True if `limitBytes` has been reached.
-    var isFull: Bool { self.bytesLeft == 0 }
+    /// True if `limitBytes` or the end of the tail has been reached.
+    var isFull: Bool { self.bytesLeft == 0 || self.entriesLeft == 0 }
 
     /// Consumes bytes of the log file, and returns the output for the client.
     mutating func feed(_ bytes: some Sequence<UInt8>) -> [UInt8] {
@@ -30,8 +34,9 @@ struct LogLineFilter {
         self.rest.append(contentsOf: bytes)
         var result: [UInt8] = []
         var start = self.rest.startIndex
-        while let end = self.rest[max(start, searched)...].firstIndex(of: UInt8(ascii: "\n")) {
+        while self.entriesLeft != 0, let end = self.rest[max(start, searched)...].firstIndex(of: UInt8(ascii: "\n")) {
             self.append(self.rest[start..<end], to: &result)
+            self.entriesLeft -= 1
             start = end + 1
         }
         self.rest.removeSubrange(..<start)

@@ -14,17 +14,10 @@ struct LogReader {
         var filter = LogLineFilter(self.options)
         var file = log
         if let lines = self.options.tailLines { try await file.seekToTail(lines: lines) }
-        // Without `follow`, lines that are written during the request must not lengthen the tail.
-        var linesLeft = self.options.follow ? nil : self.options.tailLines
-        while !Task.isCancelled, !filter.isFull, linesLeft != 0 {
+        while !Task.isCancelled, !filter.isFull {
             // This is checked before the read, so that the container's last output is not missed.
             let mayGrow = self.options.follow && self.isRunning()
-            var bytes = try await file.read()
-            if let left = linesLeft {
-                let ends = bytes.indices.filter { bytes[$0] == UInt8(ascii: "\n") }.prefix(left)
-                if ends.count == left, let last = ends.last { bytes.removeSubrange((last + 1)...) }
-                linesLeft = left - ends.count
-            }
+            let bytes = try await file.read()
             if !bytes.isEmpty {
                 let output = filter.feed(bytes)
                 if !output.isEmpty { try await write(output) }

@@ -5,20 +5,14 @@ internal import Synchronization
 /// The CAs that this machine trusts, from the places where Go looks for them. Unlike in Go, a CA that is added counts
 /// for new clients without a restart. State: `Mutex`.
 enum SystemCertificates {
-    /// The bundles of Debian, Fedora, openSUSE, OpenELEC, RHEL and Alpine. Only the first that exists is read.
-    private static let bundles = [
-        "/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem",
-        "/etc/pki/tls/cacert.pem", "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem", "/etc/ssl/cert.pem",
-    ]
-    private static let directories = ["/etc/ssl/certs", "/etc/pki/tls/certs"]
     private static let fileBytesMax = 16 << 20
     private static let loaded = Mutex<(versions: [FileStatus?], pool: CertificatePool)?>(nil)
 
     /// Returns the CAs, and reads them if their files have changed. `SSL_CERT_FILE` replaces the bundle, and
     /// `SSL_CERT_DIR` the directories.
     static func pool() -> CertificatePool {
-        let bundle = Self.variable("SSL_CERT_FILE") ?? Self.bundles.first(where: Files.exists) ?? ""
-        let directories = Self.variable("SSL_CERT_DIR")?.parts(":") ?? Self.directories
+        let bundle = Self.variable("SSL_CERT_FILE") ?? SystemAuthorities.bundles.first(where: Files.exists) ?? ""
+        let directories = Self.variable("SSL_CERT_DIR")?.parts(":") ?? SystemAuthorities.directories
         let versions = ([bundle] + directories).map { try? FileStatus(of: Descriptor(path: $0, .readOnly)) }
         return Self.loaded.withLock { loaded in
             if let loaded, loaded.versions == versions { return loaded.pool }

@@ -65,3 +65,11 @@ extension CoreV1.Node {
             || self.spec.taints.contains { $0.key == "ToBeDeletedByClusterAutoscaler" }
     }
 }
+
+extension CoreV1.ConfigMap {
+    /// The ports that the ingress records as its own, such as `80/TCP`. No load balancer gets them.
+    package var ingressPorts: [String] {
+        get { self.data["ports"]?.parts(",") ?? [] }
+        set { self.data["ports"] = newValue.joined(separator: ",") }
+    }
+}

@@ -17,9 +17,12 @@ package enum NodeTrust: Comparable, Sendable {
     package static let values: [String: NodeTrust] = ["": .full, "true": .full, Self.trafficValue: .traffic]
 
     /// Reads a Node's labels.
-    package init(of node: CoreV1.Node) {
+    /// - Parameter ingressNodes: the selectors by which an administrator has chosen nodes to serve ingress, and so
+    ///   has trusted them with traffic.
+    package init(of node: CoreV1.Node, ingressNodes: [LabelSelector] = []) {
         let labels = node.metadata.labels
         let granted = labels[Self.label].flatMap { Self.values[$0] } ?? .untrusted
-        self = labels[Self.controlPlaneLabel] == nil ? granted : .full
+        let chosen: NodeTrust = ingressNodes.contains { $0.matches(labels) } ? .traffic : .untrusted
+        self = labels[Self.controlPlaneLabel] == nil ? max(granted, chosen) : .full
     }
 }

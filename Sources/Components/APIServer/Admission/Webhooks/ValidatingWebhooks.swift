@@ -13,8 +13,10 @@ struct ValidatingWebhooks: AdmissionStep {
         guard !hooks.isEmpty else { return }
         let seen = attributes
         let refusals = try await withThrowingTaskGroup(of: (Int, StatusError?).self) { group in
+            var views: [AdmissionView] = []
             for (index, hook) in hooks.enumerated() {
-                guard let view = try await self.matcher.match(hook, seen) else { continue }
+                guard let view = try await self.matcher.match(hook, seen, known: views) else { continue }
+                views.append(view)
                 group.addTask {
                     do {
                         _ = try await self.dispatcher.ask(hook, seen, in: view)

@@ -79,7 +79,9 @@ struct AvailabilityCheck: Sendable {
         let failure = await withTaskGroup(of: String?.self) { group in
             for _ in 0..<Self.attempts { group.addTask { await self.failure(of: service) } }
             // None is cancelled after the first success, since the server would log an error for each.
-            return await group.reduce("") { last, failure in last == nil ? nil : failure }
+            var failures: [String] = []
+            for await case let failure? in group { failures.append(failure) }
+            return failures.count == Self.attempts ? failures.last : nil
         }
         return failure.map { Outcome(status: .false, reason: "FailedDiscoveryCheck", message: $0) } ?? .passed
     }

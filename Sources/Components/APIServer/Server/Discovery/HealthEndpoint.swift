@@ -59,7 +59,7 @@ struct HealthEndpoint: Sendable {
     func respond(_ request: ServerRequest) async throws -> ServerResponse? {
         let parts = request.info.path.split(separator: "/", maxSplits: 1)
         guard let first = parts.first, Self.roots.contains(String(first)) else { return nil }
-        let checks = await self.checks(String(first))
+        let checks = await self.checks(String(first), storeProblem: await self.storeProblem())
         if parts.count == 2 {
             guard let check = checks.first(where: { $0.name == parts[1] }) else { return nil }
             self.metrics.record(check.name, type: String(first), isGood: check.isGood)
@@ -93,8 +93,11 @@ struct HealthEndpoint: Sendable {
 
     /// Runs and records the checks that a kubelet would probe, since none probes this server.
     func probe() async {
+        let problem = await self.storeProblem()
         for root in ["livez", "readyz"] {
-            for check in await self.checks(root) { self.metrics.record(check.name, type: root, isGood: check.isGood) }
+            for check in await self.checks(root, storeProblem: problem) {
+                self.metrics.record(check.name, type: root, isGood: check.isGood)
+            }
         }
     }
 
@@ -116,10 +119,9 @@ struct HealthEndpoint: Sendable {
 
     private typealias Check = (name: String, isGood: Bool, failure: String)
 
-    private func checks(_ root: String) async -> [Check] {
+    private func checks(_ root: String, storeProblem problem: String?) async -> [Check] {
         let isReadiness = root == "readyz"
         let isStarved = await self.starvation.isStarved()
-        let problem = await self.storeProblem()
         var checks: [Check] = [("ping", !isStarved, "no thread is free to serve requests"), ("log", true, "")]
         // This server does not connect to itself, so it has no such certificate that could expire.
         if !isReadiness { checks.append(("loopback-serving-certificate", true, "")) }

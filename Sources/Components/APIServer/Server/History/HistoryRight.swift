@@ -31,7 +31,7 @@ package enum HistoryRight {
             return question.forbidden("nodes and join tokens may never read the past")
         }
         let decision = try await authorizer.decide(question)
-        let remedy = "an administrator can allow it by binding the ClusterRole martlet:history"
+        let remedy = "an administrator can allow it by binding the ClusterRole \(RBACV1.ClusterRole.historyName)"
         return decision.isAllowed ? nil : question.forbidden(decision.reason.isEmpty ? remedy : decision.reason)
     }
 }

@@ -10,10 +10,10 @@ package struct ImagePeer: Hashable, Sendable {
     /// True for a control plane, and for a worker that an administrator has vouched for.
     package var isTrusted: Bool
 
-    package init(name: String, endpoint: HTTPEndpoint, isControlPlane: Bool, isTrusted: Bool = false) {
+    package init(name: String, endpoint: HTTPEndpoint, isControlPlane: Bool, isTrusted: Bool) {
         self.name = name
         self.endpoint = endpoint
         self.isControlPlane = isControlPlane
-        self.isTrusted = isControlPlane || isTrusted
+        self.isTrusted = isTrusted
     }
 }
