@@ -11,9 +11,12 @@ extension APIServer {
         access: Access,
         allocation: ServiceAllocation,
         webhooks: AdmissionWebhooks?,
-        policies: AdmissionPolicies?,
-        makeSuffix: @escaping @Sendable () -> String
+        policies: AdmissionPolicies?
     ) throws -> AdmissionChain {
+        let makeSuffix: @Sendable () -> String = {
+            var generator = SystemRandomNumberGenerator()
+            return GeneratedName.suffix(using: &generator)
+        }
         let signers = SignerPermission(authorizer: access.authorizer)
         let podSecurity = PodSecurityAdmission(
             stored: stored,

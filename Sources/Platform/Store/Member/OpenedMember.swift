@@ -33,36 +33,16 @@ struct OpenedMember {
     ) throws {
         self.directory = try PosixDisk(path: configuration.dataDirectory)
         try self.directory.lock()
-        let settings = WriteAheadLog.Settings(segmentSize: configuration.segmentBytes)
-        let logDisk = try surroundings.logDisk ?? PosixDisk(path: "\(configuration.dataDirectory)/log")
-        let state = try StateOpening(
-            configuration: configuration,
-            directory: self.directory,
-            logDisk: logDisk,
-            logSettings: settings,
+        let recovered = try Self.recover(
+            self.directory,
+            configuration,
+            findings: findings,
+            surroundings: surroundings,
             logger: logger
-        ).open(trustsMemory: surroundings.trustsMemory)
-        self.state = state
-        if configuration.forcesNewCluster {
-            try ForcedCluster(
-                directory: self.directory,
-                logDisk: logDisk,
-                state: state,
-                settings: settings,
-                isSuccessor: !configuration.forcesAsEtcd
-            ).make()
-        }
-        let advice = RecoveryAdvice(configuration: configuration, state: state)
-        let isNew = try !MemberIdentity.isThere(in: self.directory) && state.view().numbers.applied.index == .zero
-        let (log, contents) = try advice.adding { try WriteAheadLog.open(logDisk, settings: settings, mayBegin: isNew) }
-        if contents.tornBytes > 0 {
-            logger.info("repaired a torn write in the WAL", metadata: ["store.log.bytes": "\(contents.tornBytes)"])
-        }
-        let directory = self.directory
-        try advice.adding { try ForcedCluster.adoptClusterID(from: contents, in: directory) }
-        self.identity = try advice.adding { try Self.identify(in: directory, state, log: contents, findings) }
-        try self.directory.sync()
-        let opened = try advice.adding { try LogAndState(log: log, contents: contents, state: state) }
+        )
+        let opened = recovered.opened
+        self.identity = recovered.identity
+        self.state = recovered.state
         for (id, record) in opened.memberRecords { try self.book.set(record, of: id) }
         self.hub = WatchHub(
             currentRevision: opened.numbers.currentRevision,
@@ -81,7 +61,7 @@ struct OpenedMember {
             status: self.status,
             log: self.logInbox
         )
-        state.damage.handle { logger.critical("database is damaged", metadata: ["error": "\($0)"]) }
+        self.state.damage.handle { logger.critical("database is damaged", metadata: ["error": "\($0)"]) }
         self.snapshots = try SnapshotFiles(directory: "\(configuration.dataDirectory)/snapshots", state: self.state)
         self.network = configuration.cluster.map { [identity, book, snapshots, logInbox] cluster in
             let context = Peer.Context(
@@ -123,7 +103,7 @@ struct OpenedMember {
         let requestTimeout = Duration.seconds(5) + max(election, .seconds(1)) * 2
         self.logThread = LogThread(
             node: try opened.makeNode(self.identity, electionTicks: electionTicks),
-            log: log,
+            log: recovered.log,
             appliedIndex: opened.numbers.applied.index,
             membershipChanges: MembershipChanges(book: self.book, requestTimeout: requestTimeout),
             context: LogThread.Context(
@@ -142,6 +122,45 @@ struct OpenedMember {
                 logger: logger
             )
         )
+    }
+
+    /// Opens the state and the log, repairs what a crash has left, and checks that they belong together.
+    private static func recover(
+        _ directory: PosixDisk,
+        _ configuration: StoreMemberConfiguration,
+        findings: ClusterDirectory.Findings?,
+        surroundings: MemberSurroundings,
+        logger: Logger
+    ) throws -> (identity: MemberIdentity, state: StateFile, log: WriteAheadLog, opened: LogAndState) {
+        let settings = WriteAheadLog.Settings(segmentSize: configuration.segmentBytes)
+        let logDisk = try surroundings.logDisk ?? PosixDisk(path: "\(configuration.dataDirectory)/log")
+        let state = try StateOpening(
+            configuration: configuration,
+            directory: directory,
+            logDisk: logDisk,
+            logSettings: settings,
+            logger: logger
+        ).open(trustsMemory: surroundings.trustsMemory)
+        if configuration.forcesNewCluster {
+            try ForcedCluster(
+                directory: directory,
+                logDisk: logDisk,
+                state: state,
+                settings: settings,
+                isSuccessor: !configuration.forcesAsEtcd
+            ).make()
+        }
+        let advice = RecoveryAdvice(configuration: configuration, state: state)
+        let isNew = try !MemberIdentity.isThere(in: directory) && state.view().numbers.applied.index == .zero
+        let (log, contents) = try advice.adding { try WriteAheadLog.open(logDisk, settings: settings, mayBegin: isNew) }
+        if contents.tornBytes > 0 {
+            logger.info("repaired a torn write in the WAL", metadata: ["store.log.bytes": "\(contents.tornBytes)"])
+        }
+        try advice.adding { try ForcedCluster.adoptClusterID(from: contents, in: directory) }
+        let identity = try advice.adding { try Self.identify(in: directory, state, log: contents, findings) }
+        try directory.sync()
+        let opened = try advice.adding { try LogAndState(log: log, contents: contents, state: state) }
+        return (identity, state, log, opened)
     }
 
     /// Reads the member's identity, or creates it. A new member is recorded in the state's membership before its

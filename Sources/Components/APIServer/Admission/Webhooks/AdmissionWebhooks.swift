@@ -7,9 +7,8 @@ struct AdmissionWebhooks: Sendable {
 
     /// Nil when the configurations of webhooks are not served.
     init?(
-        stored: StoredObjects,
-        watchCaches: WatchCaches,
-        servers: RemoteServers,
+        _ stored: StoredObjects,
+        _ watchCaches: WatchCaches,
         authorizer: any Authorizer,
         makeUID: @escaping @Sendable () -> String
     ) {
@@ -17,7 +16,7 @@ struct AdmissionWebhooks: Sendable {
             let validating = stored.of(AdmissionRegistrationV1.ValidatingWebhookConfiguration.self)
         else { return nil }
         let matcher = WebhookMatcher(matcher: AdmissionMatcher(stored: stored), authorizer: authorizer)
-        let dispatcher = WebhookDispatcher(stored: stored, servers: servers, makeUID: makeUID)
+        let dispatcher = WebhookDispatcher(stored: stored, servers: stored.servers, makeUID: makeUID)
         self.mutating = MutatingWebhooks(
             configurations: ObjectMirror(mutating, watchCaches),
             matcher: matcher,

@@ -22,40 +22,57 @@ final class APIRouter: Sendable {
     let openAPI: OpenAPIEndpoint
     let metrics: MetricsEndpoint
 
-    init(
-        gate: StartGate,
-        authenticator: Authenticator,
-        impersonation: Impersonation,
-        authorizer: any Authorizer,
-        audit: AuditTrail?,
-        flow: FlowController?,
-        counts: ObjectCounts,
-        aggregated: AggregatedEndpoint?,
-        customMetrics: CustomMetricsEndpoint,
-        resources: ResourceEndpoint,
-        history: HistoryEndpoint,
-        discovery: DiscoveryEndpoint,
-        health: HealthEndpoint,
-        issuer: IssuerEndpoint,
-        openAPI: OpenAPIEndpoint,
-        metrics: MetricsEndpoint
-    ) {
-        self.gate = gate
-        self.authenticator = authenticator
-        self.impersonation = impersonation
+    /// Makes the endpoints.
+    /// - Parameter requests: the counts of requests, which `/metrics` shows.
+    init(_ parts: ServerParts, requests: RequestMetrics) {
+        let configuration = parts.configuration
+        let stored = parts.stored
+        let authorizer = parts.access.authorizer
+        let services = parts.aggregator?.services
+        self.gate = parts.gate
+        self.authenticator = parts.access.authenticator
+        self.impersonation = Impersonation(
+            authorizer: authorizer,
+            features: configuration.features,
+            metrics: parts.registry
+        )
         self.authorizer = authorizer
-        self.audit = audit
-        self.flow = flow
-        self.counts = counts
-        self.aggregated = aggregated
-        self.customMetrics = customMetrics
-        self.resources = resources
-        self.history = history
-        self.discovery = discovery
-        self.health = health
-        self.issuer = issuer
-        self.openAPI = openAPI
-        self.metrics = metrics
+        self.audit = parts.audit
+        self.flow = parts.flow
+        self.counts = parts.counts
+        self.aggregated = parts.aggregator?.endpoint
+        let scraper = PodScraper(kubelets: parts.kubelets, clock: stored.clock, logger: parts.logger)
+        self.customMetrics = CustomMetricsEndpoint(stored: stored, services: services, scraper: scraper)
+        self.resources = ResourceEndpoint(service: parts.service, subresources: SubresourceRouter(parts))
+        self.history = HistoryEndpoint(
+            history: parts.history,
+            charts: UsageChartEndpoint(recorder: parts.charts, stored: stored),
+            resources: self.resources,
+            authorizer: authorizer
+        )
+        self.discovery = DiscoveryEndpoint(catalog: stored.catalog, services: services, version: ServerVersion())
+        self.health = HealthEndpoint(
+            store: stored.store,
+            gate: parts.gate,
+            shutdown: parts.shutdown,
+            encryption: parts.encryption,
+            components: configuration.componentHealth
+        )
+        self.issuer = IssuerEndpoint(
+            key: configuration.serviceAccountKey,
+            issuer: configuration.serviceAccountIssuer,
+            keysURL: configuration.serviceAccountKeysURL ?? configuration.serviceAccountIssuer + IssuerEndpoint.keysPath
+        )
+        self.openAPI = OpenAPIEndpoint(catalog: stored.catalog, services: services, version: ServerVersion())
+        self.metrics = MetricsEndpoint(
+            registry: parts.registry,
+            requests: requests,
+            counts: parts.counts,
+            flow: parts.flow,
+            audit: parts.audit,
+            files: parts.files,
+            pages: ComponentPages(name: "apiserver", paths: DiscoveryDocuments.diagnosticPaths, clock: stored.clock)
+        )
     }
 
     func respond(_ request: ServerRequest, peer: PeerIdentity, on connection: AcceptedConnection?) async

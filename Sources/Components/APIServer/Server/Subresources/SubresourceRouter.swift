@@ -12,24 +12,29 @@ final class SubresourceRouter: Sendable {
     let components: ComponentStatusEndpoint
     let metrics: ResourceMetricsEndpoint
 
-    init(
-        service: ResourceService,
-        tokens: TokenEndpoint,
-        reviews: ReviewEndpoint,
-        logs: PodLogEndpoint,
-        streams: PodStreamEndpoint,
-        proxies: ProxyEndpoint,
-        components: ComponentStatusEndpoint,
-        metrics: ResourceMetricsEndpoint
-    ) {
-        self.service = service
-        self.tokens = tokens
-        self.reviews = reviews
-        self.logs = logs
-        self.streams = streams
-        self.proxies = proxies
-        self.components = components
-        self.metrics = metrics
+    init(_ parts: ServerParts) {
+        let configuration = parts.configuration
+        let stored = parts.stored
+        let admission = parts.service.admission
+        self.service = parts.service
+        self.tokens = TokenEndpoint(
+            service: parts.service,
+            key: configuration.serviceAccountKey,
+            issuer: configuration.serviceAccountIssuer,
+            audiences: configuration.ownAudiences
+        )
+        self.reviews = ReviewEndpoint(authorizer: parts.access.authorizer, tokens: parts.access.authenticator.tokens)
+        self.logs = PodLogEndpoint(stored: stored, kubelets: parts.kubelets)
+        self.streams = PodStreamEndpoint(stored: stored, admission: admission, kubelets: parts.kubelets)
+        self.proxies = ProxyEndpoint(
+            stored: stored,
+            admission: admission,
+            kubelets: parts.kubelets,
+            logger: parts.logger
+        )
+        let health = configuration.runsControlLoops ? configuration.componentHealth : nil
+        self.components = ComponentStatusEndpoint(servers: stored.servers, store: stored.store, health: health)
+        self.metrics = ResourceMetricsEndpoint(stored: stored, collector: parts.usage, clock: stored.clock)
     }
 
     /// Resources that are not stored: reviews, bindings, the health of components, and what nodes and pods use. Nil
