@@ -29,6 +29,17 @@ struct ObjectStoreTests {
         #expect(again == nil)
     }
 
+    /// The names of Roles and of their subjects may be any text.
+    @Test func equivalentNamesAndIndexValuesStayApart() {
+        let twins = ["Kate", "\u{212A}ate"]
+        var store = ObjectStore(indexes: [.nodeName])
+        for name in twins { _ = store.upsert(self.pod(name, node: name)) }
+        #expect(store.count == 2)
+        for name in twins {
+            #expect(store.keys(by: "nodeName", name).map { Array($0.name.utf8) } == [Array(name.utf8)])
+        }
+    }
+
     @Test func aLargeStoreKeepsWhatSiblingsHaveInCommonOnce() {
         func replica(_ number: Int, node: String) -> Message {
             var pod = CoreV1.Pod(underlying: self.pod("replica-\(number)", node: node, namespace: "web"))

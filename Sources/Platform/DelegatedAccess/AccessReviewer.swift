@@ -33,7 +33,7 @@ package final class AccessReviewer: Sendable {
     }
 
     private struct State {
-        var tokens = ReviewCache<String, AuthenticationV1.UserInfo>()
+        var tokens = ReviewCache<TextKey, AuthenticationV1.UserInfo>()
         var decisions = ReviewCache<Question, Bool>()
     }
 
@@ -79,13 +79,13 @@ package final class AccessReviewer: Sendable {
     package func user(bearing token: String) async -> AuthenticationV1.UserInfo? {
         guard let client = self.client else { return nil }
         let now = self.clock.steady()
-        if let known = self.state.withLock({ $0.tokens.answer(to: token, at: now) }) { return known }
+        if let known = self.state.withLock({ $0.tokens.answer(to: TextKey(token), at: now) }) { return known }
         do {
             let review = try await client.create(AuthenticationV1.TokenReview { $0.spec.token = token })
             // Refusals are not cached, because a token may just be too new for the API server's cache.
             guard review.status.authenticated else { return nil }
             let user = review.status.user
-            self.state.withLock { $0.tokens.keep(user, to: token, until: now + self.lifetimes.token) }
+            self.state.withLock { $0.tokens.keep(user, to: TextKey(token), until: now + self.lifetimes.token) }
             return user
         } catch {
             self.logger.error("TokenReview failed", metadata: [LogKey.error: "\(error)"])

@@ -28,7 +28,7 @@ struct SigningRequester: AdmissionStep {
             $0.spec.username = user.name
             $0.spec.uid = user.uid
             $0.spec.groups = user.groups
-            $0.spec.extra = user.extra.mapValues { values in CertificatesV1.ExtraValue { $0.items = values } }
+            $0.spec.extra = user.extra.dictionary { values in CertificatesV1.ExtraValue { $0.items = values } }
             $0.status = CertificatesV1.CertificateSigningRequestStatus()
         }
     }

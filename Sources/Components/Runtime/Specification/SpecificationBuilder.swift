@@ -103,7 +103,7 @@ struct SpecificationBuilder {
 
     private func environment(_ process: ImageConfiguration.Process) -> [String] {
         var names: [String] = []
-        var values: [String: String] = [:]
+        var values = TextMap<String>()
         func set(_ name: String, _ value: String) {
             if values[name] == nil { names.append(name) }
             values[name] = value

@@ -8,7 +8,7 @@ package struct ObjectStore: Sendable {
     private var tombstones = Tombstones()
     /// The object that was written last.
     private var latest: ObjectKey?
-    private var places: [String: TreeDictionary<String, TreeSet<ObjectKey>>] = [:]
+    private var places: [String: TreeDictionary<TextKey, TreeSet<ObjectKey>>] = [:]
     /// The type that the objects of a custom resource are decoded as.
     var customType: (any KubernetesObject.Type)?
     /// The resource that the objects were listed from; nil while the server does not serve it.
@@ -49,11 +49,11 @@ package struct ObjectStore: Sendable {
 
     /// The names of the objects that an index finds, in order.
     package func keys(by index: String, _ value: String) -> [ObjectKey] {
-        self.places[index]?[value]?.sorted() ?? []
+        self.places[index]?[TextKey(value)]?.sorted() ?? []
     }
 
     /// The number of objects with this index value.
-    package func count(by index: String, _ value: String) -> Int { self.places[index]?[value]?.count ?? 0 }
+    package func count(by index: String, _ value: String) -> Int { self.places[index]?[TextKey(value)]?.count ?? 0 }
 
     /// The objects that an index finds, in the order of their names.
     package func objects(by index: String, _ value: String) -> [Message] {
@@ -101,7 +101,8 @@ package struct ObjectStore: Sendable {
     /// own former version or else an object with the same owner.
     private func compacted(_ object: CachedObject, replacing old: CachedObject?) -> CachedObject {
         guard self.count >= Message.sharedCountMin else { return object }
-        let sibling = ObjectIndex.owner.values(object).first.flatMap { self.places[ObjectIndex.owner.name]?[$0]?.first }
+        let owner = ObjectIndex.owner.values(object).first
+        let sibling = owner.flatMap { self.places[ObjectIndex.owner.name]?[TextKey($0)]?.first }
         var object = object
         object.message = object.message.sharingStorage(with: self.latest.flatMap { self[$0] })
             .sharingStorage(with: old?.message ?? sibling.flatMap { self[$0] })
@@ -175,12 +176,12 @@ package struct ObjectStore: Sendable {
     private mutating func move(_ key: ObjectKey, in index: String, from old: [String], to new: [String]) {
         guard old != new else { return }
         for value in old {
-            self.places[index]?.updateValue(forKey: value) { keys in
+            self.places[index]?.updateValue(forKey: TextKey(value)) { keys in
                 keys?.remove(key)
                 if keys?.isEmpty == true { keys = nil }
             }
         }
-        for value in new { self.places[index, default: [:]][value, default: []].insert(key) }
+        for value in new { self.places[index, default: [:]][TextKey(value), default: []].insert(key) }
     }
 }
 

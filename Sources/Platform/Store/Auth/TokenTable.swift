@@ -13,7 +13,7 @@ struct TokenTable: Sendable {
     }
 
     private let timeToLive: Duration
-    private var entries: [String: Entry] = [:]
+    private var entries = TextMap<Entry>()
 
     init(timeToLive: Duration) {
         self.timeToLive = timeToLive
@@ -44,7 +44,7 @@ struct TokenTable: Sendable {
 
     /// Forgets the user's tokens.
     mutating func remove(user: String) {
-        self.entries = self.entries.filter { $0.value.user != user }
+        for (token, entry) in self.entries where entry.user == user { self.entries[token] = nil }
     }
 
     /// Forgets all tokens.
@@ -54,7 +54,7 @@ struct TokenTable: Sendable {
 
     private mutating func makeRoom(now: Duration) {
         guard self.entries.count >= Self.countMax else { return }
-        self.entries = self.entries.filter { $0.value.deadline > now }
+        for (token, entry) in self.entries where entry.deadline <= now { self.entries[token] = nil }
         guard self.entries.count >= Self.countMax else { return }
         if let first = self.entries.min(by: { ($0.value.deadline, $0.key) < ($1.value.deadline, $1.key) }) {
             self.entries[first.key] = nil

@@ -2,7 +2,7 @@
 @usableFromInline package struct TextKey: Hashable, Sendable {
     @usableFromInline let text: String
 
-    @inlinable init(_ text: String) { self.text = text }
+    @inlinable package init(_ text: String) { self.text = text }
 
     @usableFromInline package static func == (left: Self, right: Self) -> Bool { left.text == right.text }
     @usableFromInline package func hash(into hasher: inout Hasher) { hasher.combine(self.text) }

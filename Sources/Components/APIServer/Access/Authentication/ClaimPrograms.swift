@@ -119,8 +119,8 @@ struct ClaimPrograms: Sendable {
     }
 
     /// Returns the user's extra attributes, omitting those without values.
-    func extra(_ claims: JSONValue) throws -> [String: [String]] {
-        var extra: [String: [String]] = [:]
+    func extra(_ claims: JSONValue) throws -> TextMap<[String]> {
+        var extra = TextMap<[String]>()
         for (key, program) in self.extra {
             let values = try Self.texts(program, claims)
             if !values.isEmpty { extra[key] = values }

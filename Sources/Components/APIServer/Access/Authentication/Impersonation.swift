@@ -73,8 +73,8 @@ struct Impersonation: Sendable {
         )
     }
 
-    private static func extra(_ headers: HTTPHeaders) -> [String: [String]] {
-        var extra: [String: [String]] = [:]
+    private static func extra(_ headers: HTTPHeaders) -> TextMap<[String]> {
+        var extra = TextMap<[String]>()
         for (name, value) in headers where name.hasPrefix(Self.extraPrefix) {
             let key = PercentEncoding.decode(name.dropFirst(Self.extraPrefix.count))
             extra[key, default: []].append(value)

@@ -6,7 +6,7 @@ struct User: Hashable, Sendable {
     var uid = ""
     var groups: [String]
     /// Extra attributes from the authenticator, as in the `extra` field of reviews.
-    var extra: [String: [String]] = [:]
+    var extra = TextMap<[String]>()
 
     static let anonymousName = "system:anonymous"
     static let mastersGroup = "system:masters"
@@ -21,7 +21,7 @@ struct User: Hashable, Sendable {
             $0.username = self.name
             $0.uid = self.uid
             $0.groups = self.groups
-            $0.extra = self.extra.mapValues { values in AuthenticationV1.ExtraValue { $0.items = values } }
+            $0.extra = self.extra.dictionary { values in AuthenticationV1.ExtraValue { $0.items = values } }
         }
     }
 

@@ -33,7 +33,7 @@ struct WebhookTokens: TokenVerifier {
             name: status.user.username,
             uid: status.user.uid,
             groups: status.user.groups,
-            extra: status.user.extra.mapValues(\.items)
+            extra: TextMap(status.user.extra, \.items)
         )
         return Authentication(user: user, audiences: meant)
     }

@@ -57,7 +57,7 @@ struct WebhookAuthorizer: Authorizer {
             $0.spec.user = request.user.name
             $0.spec.uid = request.user.uid
             $0.spec.groups = request.user.groups
-            $0.spec.extra = request.user.extra.mapValues { values in AuthorizationV1.ExtraValue { $0.items = values } }
+            $0.spec.extra = request.user.extra.dictionary { values in AuthorizationV1.ExtraValue { $0.items = values } }
             if request.isResourceRequest {
                 $0.spec.resourceAttributes = AuthorizationV1.ResourceAttributes {
                     $0.verb = request.verb

@@ -89,7 +89,7 @@ struct ReviewEndpoint: Sendable {
             name: spec.user,
             uid: spec.uid,
             groups: spec.groups,
-            extra: spec.extra.mapValues(\.items)
+            extra: TextMap(spec.extra, \.items)
         )
         return try await self.decide(
             user,
