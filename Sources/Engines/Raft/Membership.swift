@@ -68,6 +68,7 @@ package struct Membership: Hashable, Sendable {
     /// Returns the next configuration on the way to `target`: `target`, or a joint one if more than one voter changes.
     func step(to target: Membership) -> Membership {
         let changed = Set(self.voters).symmetricDifference(target.voters)
+        // With one voter more or less, every old majority overlaps every new one (dissertation §4.1).
         guard changed.count > 1 else { return target }
         return Membership(voters: target.voters, learners: target.learners, outgoing: self.voters)
     }

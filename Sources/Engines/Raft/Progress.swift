@@ -60,6 +60,7 @@ struct Progress: Sendable {
             self.mode = .probing(isPaused: true)
         case .replicating:
             guard let last = entries.last else { return }
+            // Pipelining: the next message assumes that this one arrives (dissertation §10.2.2).
             self.nextIndex = last.index.next
             let message = Message(lastIndex: last.index, weight: entries.reduce(0) { $0 + $1.weight })
             self.inFlight.append(message)
@@ -90,10 +91,12 @@ struct Progress: Sendable {
     mutating func didReject(previousIndex: LogIndex, hintIndex: LogIndex) {
         switch self.mode {
         case .replicating:
+            // The follower has since accepted that entry, so the rejection was overtaken.
             guard previousIndex > self.matchIndex else { return }
             self.startProbing()
         case .probing:
             guard self.nextIndex.previous == previousIndex else { return }
+            // The hint skips many entries in one round trip, where the paper goes back by one (Raft §5.3).
             let next = max(self.matchIndex.next, min(previousIndex, hintIndex.next))
             self.startProbing()
             self.nextIndex = next

@@ -75,6 +75,7 @@ struct RaftLog: Sendable {
     /// Appends a leader's entries that follow a matching entry, dropping any conflicting entries (Raft §5.3). Returns
     /// the entries that were new.
     mutating func merge(_ incoming: [LogEntry]) throws(RaftError) -> ArraySlice<LogEntry> {
+        // Only a conflict truncates the log. A late or repeated message must not remove the entries that followed it.
         guard let firstNew = incoming.firstIndex(where: { self.term(at: $0.index) != $0.term }) else { return [] }
         let start = incoming[firstNew].index
         precondition(start <= self.lastIndex.next, "entry \(start) merged after \(self.lastIndex)")

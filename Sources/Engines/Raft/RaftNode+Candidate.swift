@@ -1,5 +1,7 @@
 extension RaftNode {
     mutating func becomePreCandidate() {
+        // The term stays as it is, so a member that was cut off cannot depose the leader on its return (dissertation
+        // §9.6).
         self.role = .preCandidate
         self.leader = nil
         self.resetElectionTimer()
@@ -21,6 +23,7 @@ extension RaftNode {
     private mutating func startBallot(isTrial: Bool, isForced: Bool = false) {
         self.votes = [:]
         self.askForVotes(isTrial: isTrial, isForced: isForced)
+        // For a sole voter, its own vote decides the ballot at once.
         self.didVote(self.id, granted: true, isTrial: isTrial)
     }
 

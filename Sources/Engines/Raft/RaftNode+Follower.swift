@@ -52,6 +52,7 @@ extension RaftNode {
             self.adoptMembership(of: added)
         }
         let matchIndex = previous.index.advanced(by: entries.count)
+        // Entries beyond `matchIndex` may be left from a former leader, so they are not committed (Raft figure 2).
         _ = self.log.commit(to: min(commitIndex, matchIndex))
         self.send(.appendAccepted(matchIndex: matchIndex), to: leader)
     }

@@ -15,6 +15,8 @@ extension RaftNode {
             matchIndex: self.log.durableIndex,
             now: self.now
         )
+        // Entries of earlier terms are committed only with one of this term (Raft §5.4.2). An empty entry does that
+        // without waiting for a client (Raft §8).
         self.leadershipIndex = self.appendOwn(.leadership, []).index
     }
 
@@ -22,6 +24,7 @@ extension RaftNode {
         if let transfer = self.transfer, self.now >= transfer.deadline { self.transfer = nil }
         if self.electionElapsed >= self.settings.electionTicks {
             self.electionElapsed = 0
+            // Check-quorum: a leader that is cut off steps down, so its clients try elsewhere (dissertation §6.2).
             guard self.membership.isQuorum(Set(self.membership.voting.filter(self.isActive))) else {
                 self.becomeFollower(term: self.term, leader: nil)
                 return
@@ -95,6 +98,8 @@ extension RaftNode {
         self.require(.leader)
         for peer in self.peers {
             let known = self.progress[peer]?.matchIndex ?? .zero
+            // Unlike in the paper, a heartbeat does not check that the logs match. Beyond `known`, the follower may
+            // have other entries, which it must not commit.
             let commitIndex = min(known, self.log.commitIndex)
             self.send(.heartbeat(commitIndex: commitIndex, round: self.reads.round), to: peer)
         }
@@ -138,6 +143,7 @@ extension RaftNode {
         guard let progress = self.progress[peer], progress.mayReceive(self.settings) else { return false }
         let previousIndex = progress.nextIndex.previous
         guard let previousTerm = self.log.term(at: previousIndex) else {
+            // The entries that the follower needs were compacted (Raft §7).
             self.progress[peer]?.waitForSnapshot(nil)
             self.pending.snapshotsWanted.append(peer)
             return false

@@ -28,6 +28,7 @@ extension RaftNode {
             self.log.term(at: self.commitIndex) == self.term,
             "read index \(self.commitIndex) is no entry of term \(self.term)"
         )
+        // Nobody can have replaced a sole voter, so it needs no confirmation.
         guard !self.membership.isSoleVoter(self.id) else {
             self.answer(ReadQueue.Confirmed(request: request, index: self.log.commitIndex))
             return

@@ -76,6 +76,7 @@ extension RaftNode {
     private mutating func answerStale(_ message: RaftMessage) {
         switch message.body {
         case .append, .heartbeat, .snapshot:
+            // Only the term of this answer matters: it makes the former leader step down (Raft §5.1).
             self.send(.appendRejected(previousIndex: .zero, hintIndex: .zero), to: message.from)
         case .voteRequest(_, _, isTrial: true, _):
             self.send(.voteResponse(granted: false, isTrial: true), to: message.from)
@@ -90,13 +91,18 @@ extension RaftNode {
     }
 
     private mutating func answerVote(_ message: RaftMessage, lastIndex: LogIndex, lastTerm: Term, isTrial: Bool) {
+        // There is one vote in a term, which a repeated request gets again (Raft §5.2). A pre-vote for a later term
+        // binds nobody, so any number may be granted.
         let isFree = self.vote == message.from || (self.vote == nil && self.leader == nil)
         let mayVote = isTrial ? message.term > self.term || isFree : isFree
+        // The winner then has every committed entry, since it was elected by a majority (Raft §5.4.1).
         let granted = mayVote && self.log.isUpToDate(lastIndex: lastIndex, lastTerm: lastTerm)
         if granted && !isTrial {
             self.vote = message.from
             self.resetElectionTimer()
         }
+        // A granted pre-vote names the proposed term, by which the candidate knows its ballot. A refusal names this
+        // term, so that a candidate that is behind catches up.
         let term = granted ? message.term : self.term
         self.send(.voteResponse(granted: granted, isTrial: isTrial), to: message.from, term: term)
     }

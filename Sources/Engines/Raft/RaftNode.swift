@@ -68,6 +68,7 @@ package struct RaftNode: Sendable {
     ) throws(RaftError) {
         self.settings = settings
         self.memberships = [(appliedIndex, membership)]
+        // The log may hold a later term than the hard state. A vote counts only in the term in which it was cast.
         self.term = max(hardState.term, entries.last?.term ?? base.term)
         self.vote = hardState.term == self.term ? hardState.vote : nil
         self.log = try RaftLog(base: base, entries: entries, appliedIndex: appliedIndex)
@@ -150,6 +151,7 @@ package struct RaftNode: Sendable {
         let state = HardState(term: self.term, vote: self.vote, commitIndex: self.log.commitIndex)
         self.checkInvariants()
         if state != self.persistedHardState { ready.hardState = state }
+        // A new commit index alone needs no sync, since a restarted member learns it again (dissertation §3.8).
         ready.mustSync =
             !ready.entries.isEmpty || ready.snapshot != nil || state.term != self.persistedHardState.term
             || state.vote != self.persistedHardState.vote
@@ -160,8 +162,11 @@ package struct RaftNode: Sendable {
     /// Reports that the caller has done all work in `ready`, and that what it had to persist is durable.
     package mutating func advance(_ ready: Ready) {
         if let state = ready.hardState { self.persistedHardState = state }
+        // Entries that a new leader has replaced since `ready` was made say nothing about the present log.
         guard let last = ready.entries.last, self.log.term(at: last.index) == last.term else { return }
         self.log.didPersist(through: last.index)
+        // The leader writes in parallel with its followers, so it counts towards a quorum only now (dissertation
+        // §10.2.1).
         if self.role == .leader { self.didAdvance(self.id, to: last.index) }
     }
 

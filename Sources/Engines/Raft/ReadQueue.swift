@@ -30,6 +30,7 @@ struct ReadQueue: Sendable {
 
     /// Adds a read at the commit index `index`. Returns true if the caller must start a round for it.
     mutating func add(_ request: Request, index: LogIndex) -> Bool {
+        // The round under way began before this read, so a new leader may have been elected in between.
         self.next.append(Confirmed(request: request, index: index))
         return !self.isUnderway
     }
