@@ -176,11 +176,5 @@ struct DaemonPlan {
         )
     }
 
-    private func delete(_ pod: CoreV1.Pod) -> Write {
-        let message = "Deleted pod: \(pod.metadata.name)"
-        return .delete(
-            pod,
-            onSuccess: EventNote(object: self.set, type: .normal, reason: "SuccessfulDelete", message: message)
-        )
-    }
+    private func delete(_ pod: CoreV1.Pod) -> Write { .delete(pod, of: self.set) }
 }

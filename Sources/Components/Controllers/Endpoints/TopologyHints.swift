@@ -16,11 +16,10 @@ enum TopologyHints {
 
         init(_ node: CoreV1.Node) {
             let labels = node.metadata.labels
-            let isReady = node.status.isReady
             let isWorker = ["control-plane", "master"].allSatisfy { labels["node-role.kubernetes.io/\($0)"] == nil }
             self.zone = labels[TopologyHints.zoneLabel]
             let processors = node.status.allocatable["cpu"]?.amount
-            self.milliCPU = isReady && isWorker ? processors?.milliValue ?? 0 : nil
+            self.milliCPU = node.status.isReady && isWorker ? processors?.milliValue ?? 0 : nil
         }
     }
 

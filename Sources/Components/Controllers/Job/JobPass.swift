@@ -177,13 +177,8 @@ struct JobPass {
     }
 
     private mutating func delete(_ pods: [CoreV1.Pod]) {
-        self.deletions += pods.map { pod in
-            let message = "Deleted pod: \(pod.metadata.name)"
-            return .delete(
-                pod,
-                onSuccess: EventNote(object: self.job, type: .normal, reason: "SuccessfulDelete", message: message)
-            )
-        }
+        let job = self.job
+        self.deletions += pods.map { .delete($0, of: job) }
     }
 
     /// Makes a pod, for an index where the job has them.

@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesAPI
 
 /// The escaping of HAProxy's configuration. Every string of a routing table goes through one of these functions, so
 /// that no table, whoever wrote it, can add a word or a line.
@@ -60,10 +61,5 @@ enum HAProxyText {
         text.isEmpty ? "-m len 0" : "-m bin " + Hexadecimal.encode(text.utf8)
     }
 
-    private static func isPlain(_ byte: UInt8) -> Bool {
-        switch Unicode.Scalar(byte) {
-        case "a"..."z", "A"..."Z", "0"..."9", "-", "_", ".": true
-        default: false
-        }
-    }
+    private static func isPlain(_ byte: UInt8) -> Bool { NameRules.isAlphanumeric(byte) || "-_.".utf8.contains(byte) }
 }

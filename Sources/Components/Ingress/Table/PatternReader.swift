@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesAPI
 
 /// The parser of a `RoutingPattern`.
 struct PatternReader {
@@ -168,10 +169,5 @@ struct PatternReader {
         return byte
     }
 
-    private static func isOfWord(_ byte: UInt8) -> Bool {
-        switch Unicode.Scalar(byte) {
-        case "a"..."z", "A"..."Z", "0"..."9", "_": true
-        default: false
-        }
-    }
+    private static func isOfWord(_ byte: UInt8) -> Bool { NameRules.isAlphanumeric(byte) || byte == UInt8(ascii: "_") }
 }

@@ -51,7 +51,7 @@ extension PodMachine {
         // The DisruptionTarget condition is added when the pod has terminated, not while it is terminating.
         if isOver, let failure, failure.isDisruption {
             previous.conditions.removeAll { $0.type == .disruptionTarget }
-            var condition = PodConditions.disrupted(failure.reason.message, at: wall)
+            var condition = CoreV1.PodCondition(disruption: "TerminationByKubelet", failure.reason.message, at: wall)
             condition.observedGeneration = self.observedGeneration
             previous.conditions.append(condition)
         }

@@ -12,17 +12,6 @@ struct PodConditions {
         .podResizeInProgress, .allContainersRestarting,
     ]
 
-    /// Returns the `DisruptionTarget` condition for a pod that the kubelet terminates.
-    static func disrupted(_ message: String, at moment: Instant) -> CoreV1.PodCondition {
-        CoreV1.PodCondition {
-            $0.type = .disruptionTarget
-            $0.status = .true
-            $0.reason = "TerminationByKubelet"
-            $0.message = message
-            $0.lastTransitionTime = MetaV1.Time(moment)
-        }
-    }
-
     /// True if the kubelet alone owns this condition type.
     static func isOwn(_ type: CoreV1.PodConditionType) -> Bool { Self.owned.contains(type) }
 

@@ -15,14 +15,9 @@ enum PreemptionCondition {
 
     /// The change of a pod's status that sets it.
     static func patch(_ victim: CoreV1.Pod, schedulerName: String, now: Instant) -> JSONValue {
-        let condition = CoreV1.PodCondition {
-            $0.type = .disruptionTarget
-            $0.status = .true
-            $0.observedGeneration = victim.metadata.generation
-            $0.reason = self.reason
-            $0.message = "\(schedulerName): preempting to accommodate a higher priority pod"
-            $0.lastTransitionTime = MetaV1.Time(now)
-        }
+        let message = "\(schedulerName): preempting to accommodate a higher priority pod"
+        var condition = CoreV1.PodCondition(disruption: self.reason, message, at: now)
+        condition.observedGeneration = victim.metadata.generation
         return [
             "metadata": ["uid": .string(victim.metadata.uid)],
             "status": ["conditions": .array([condition.underlying.jsonValue])],

@@ -126,7 +126,7 @@ struct RuleChecker {
     ) {
         var text = rule.message.isEmpty ? "failed rule: \(rule.text)" : rule.message
         if let program = rule.messageProgram, case .success(.string(let made)) = self.evaluate(program, variables) {
-            let message = SchemaRule.trimmed(made)
+            let message = made.trimmed
             if (1...Self.messageBytesMax).contains(message.utf8.count), !message.contains("\n") { text = message }
         }
         let path = place.appending(rule.fieldPath)

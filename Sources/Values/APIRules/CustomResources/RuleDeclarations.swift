@@ -18,18 +18,18 @@ enum RuleDeclarations {
     /// Validates what needs no compilation.
     private static func fieldErrors(_ json: JSONValue, at path: FieldPath, schema: StructuralSchema) -> [FieldError] {
         func text(_ name: String) -> String { json[name]?.string ?? "" }
-        func isBlank(_ name: String) -> Bool { !text(name).isEmpty && SchemaRule.trimmed(text(name)).isEmpty }
+        func isBlank(_ name: String) -> Bool { !text(name).isEmpty && text(name).trimmed.isEmpty }
         func hasBreak(_ text: String) -> Bool { text.unicodeScalars.contains { $0 == "\n" || $0 == "\r" } }
         var errors: [FieldError] = []
         func refuse(_ name: String, _ detail: String) {
             errors.append(.invalid(path.child(name), text(name), detail))
         }
-        let rule = SchemaRule.trimmed(text("rule"))
+        let rule = text("rule").trimmed
         if rule.isEmpty {
             errors.append(.required(path.child("rule"), "rule is not specified"))
         } else if isBlank("message") {
             refuse("message", "must be non-empty if specified")
-        } else if hasBreak(SchemaRule.trimmed(text("message"))) {
+        } else if hasBreak(text("message").trimmed) {
             refuse("message", "must not contain line breaks")
         } else if hasBreak(rule), text("message").isEmpty {
             errors.append(.required(path.child("message"), "message must be specified if rule contains line breaks"))
@@ -79,13 +79,5 @@ enum RuleDeclarations {
             errors.append(.invalid(path.child("optionalOldSelf"), .bool(isOptional), detail))
         }
         return errors
-    }
-}
-
-extension SchemaRule {
-    /// Returns a text without its leading and trailing white space.
-    static func trimmed(_ text: String) -> String {
-        let rest = text.unicodeScalars.drop(while: \.properties.isWhitespace)
-        return rest.lastIndex { !$0.properties.isWhitespace }.map { String(rest[...$0]) } ?? ""
     }
 }

@@ -28,8 +28,8 @@ struct SchemaRule: Sendable {
     init?(_ json: JSONValue, _ scope: Scope) {
         guard let text = json["rule"]?.string, !text.isEmpty else { return nil }
         let program = Result { () throws(CELCompileError) in try Self.compile(text, json: json, scope: scope) }
-        self.text = Self.trimmed(text)
-        self.message = Self.trimmed(json["message"]?.string ?? "")
+        self.text = text.trimmed
+        self.message = json["message"]?.string?.trimmed ?? ""
         self.reason = Self.reasons[json["reason"]?.string ?? ""] ?? .invalid
         self.fieldPath = Self.path(json["fieldPath"]?.string ?? "", in: scope.schema) ?? ""
         self.isOldOptional = json["optionalOldSelf"]?.bool ?? false

@@ -76,12 +76,12 @@ struct PolicyEvaluation: Sendable {
         if let program = validation.message,
             case .success(.string(let text)) = try await run.value(program)
         {
-            let message = text.withoutOuterBlanks
+            let message = text.trimmed
             let isShown = !message.isEmpty && message.utf8.count <= Self.messageMax && !message.contains("\n")
             if isShown { return message }
         }
-        let fixed = validation.source.message.withoutOuterBlanks
-        return fixed.isEmpty ? "failed expression: \(validation.source.expression.withoutOuterBlanks)" : fixed
+        let fixed = validation.source.message.trimmed
+        return fixed.isEmpty ? "failed expression: \(validation.source.expression.trimmed)" : fixed
     }
 
     private func note(
@@ -93,7 +93,7 @@ struct PolicyEvaluation: Sendable {
         case .failure(let fault):
             if !self.policy.ignoresFailures { outcome.annotationFaults.append(fault.text) }
         case .success(.string(let text)):
-            let value = text.withoutOuterBlanks
+            let value = text.trimmed
             if !value.isEmpty { outcome.annotations.append((annotation.key, value)) }
         case .success(.null): break
         case .success(let value):
@@ -102,13 +102,5 @@ struct PolicyEvaluation: Sendable {
                     + "Return type must be either string or null."
             )
         }
-    }
-}
-
-extension String {
-    /// The string without leading and trailing white space.
-    fileprivate var withoutOuterBlanks: String {
-        let start = self.drop(while: \.isWhitespace)
-        return start.lastIndex { !$0.isWhitespace }.map { String(start[...$0]) } ?? ""
     }
 }
