@@ -9,7 +9,7 @@ RUN_PACKAGES := crun runc containernetworking-plugins nftables iptables iproute2
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
     libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 busybox-static $(RUN_PACKAGES)
 PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
-    openssl python3-venv shellcheck dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs
+    openssl python3-venv shellcheck lua-check dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
@@ -159,8 +159,8 @@ hot-symbols: release ## Record anew which functions a cluster runs; due when `ma
 	$(SUDO) Tests/Benchmarks/hot-symbols.py .build/release/martlet > .build/hot-symbols.new
 	gzip -9n < .build/hot-symbols.new > $(HOT_SYMBOLS)
 
-lint: ## Hold the sources against .swift-format, and the shell scripts against shellcheck.
-	$(call install,shellcheck python3)
+lint: ## Hold the sources against .swift-format, the shell scripts against shellcheck, and Lua against luacheck.
+	$(call install,shellcheck lua-check python3)
 	@Tests/Harness/lint.py '$(MARTLET_CACHE)'
 
 format: ## Format the sources in place.

@@ -49,12 +49,14 @@ func systemLibrary(_ name: String, pkgConfig: String, apt: String) -> Target {
     .systemLibrary(name: name, path: "Sources/C/\(name)", pkgConfig: pkgConfig, providers: [.apt([apt])])
 }
 
+/// The folders whose files are compiled into CEmbedded.
+let embedded = ["Dashboard": ["Web"], "Ingress": ["Lua"]]
+
 func library(_ layer: Layer, _ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     let size = SwiftSetting.unsafeFlags(["-Osize"], .when(configuration: .release))
     let settings = strict + (optimizedForSize.contains(name) ? [size] : [])
     let path = "Sources/\(layer.rawValue)/\(name)"
-    // The dashboard's pages are compiled into CDashboard.
-    let excluded = readme(name) + (name == "Dashboard" ? ["Web"] : [])
+    let excluded = readme(name) + embedded[name, default: []]
     return .target(name: name, dependencies: dependencies, path: path, exclude: excluded, swiftSettings: settings)
 }
 
@@ -175,7 +177,7 @@ let package = Package(
         .target(name: "CCommit", path: "Sources/C/CCommit"),
         .target(name: "CDeviceFilter", path: "Sources/C/CDeviceFilter"),
         .target(name: "CJail", path: "Sources/C/CJail"),
-        .target(name: "CDashboard", path: "Sources/C/CDashboard"),
+        .target(name: "CEmbedded", path: "Sources/C/CEmbedded"),
         .target(name: "CTOML", path: "Sources/C/CTOML", linkerSettings: [.linkedLibrary("tomlplusplus")]),
         // Layer 1: values
         library(.values, "Core", []),
@@ -313,7 +315,7 @@ let package = Package(
             "Ingress",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient",
-                "ControllerRuntime", nio, nioPosix, "Logs", logging, "Jail",
+                "ControllerRuntime", nio, nioPosix, "Logs", logging, "Jail", "CEmbedded",
             ]
         ),
         library(
@@ -325,7 +327,7 @@ let package = Package(
             .components,
             "Dashboard",
             [
-                "CDashboard", "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient",
+                "CEmbedded", "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient",
                 "Logs", nio, crypto,
                 logging,
             ]

@@ -1,5 +1,5 @@
 #!/usr/bin/python3 -B
-"""`make lint`: runs swift-format on the Swift files, and shellcheck on the scripts and on the transcripts' commands.
+"""`make lint`: runs swift-format on Swift, luacheck on Lua, and shellcheck on the scripts and the transcripts' commands.
 
 Usage: lint.py CACHE. That directory remembers the files that have passed, so that only changed ones are read again.
 """
@@ -14,6 +14,8 @@ from transcript import FOLDER, FormatError, Transcript
 REMEMBERED_MAX = 20_000
 EXTRACTED = pathlib.Path(".build/transcripts")
 SHELL_RULES = FOLDER.parent / ".shellcheckrc"
+# HAProxy runs Lua 5.3, and adds two globals.
+LUACHECK = ["luacheck", "--no-config", "--std=lua53", "--read-globals", "core", "filter", "--quiet"]
 
 
 def find(*patterns):
@@ -70,6 +72,7 @@ swift_files = [pathlib.Path("Package.swift"), *find("*.swift")]
 verdicts = [
     lint(["shellcheck", "--external-sources", "--source-path=SCRIPTDIR"], find(".shellcheckrc") + sourced, scripts),
     lint(["swift-format", "lint", "--strict", "--parallel"], [pathlib.Path(".swift-format")], swift_files),
+    lint(LUACHECK, [], find("*.lua")),
 ]
 if not verdicts[0]:
     print(f"If a file in {EXTRACTED} is named above, see the same lines of the transcript in {FOLDER}.")

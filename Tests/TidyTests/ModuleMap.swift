@@ -14,7 +14,7 @@ enum ModuleMap {
             "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CRPCMessages",
             "CLinux", "CTOML",
             "CDeviceFilter", "CJail",
-            "CCommit", "CCrash", "CSystemd", "CDashboard",
+            "CCommit", "CCrash", "CSystemd", "CEmbedded",
         ],
         ["Core", "Documents", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages", "Certificates"],

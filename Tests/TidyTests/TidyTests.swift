@@ -34,11 +34,17 @@ struct TidyTests {
     @Test func allFilesOfTheDashboardAreCompiledIn() throws {
         let web = Repository.path("Sources/Components/Dashboard/Web")
         let files = try FileManager.default.subpathsOfDirectory(atPath: web).filter { $0.contains(".") }
-        let table = try String(
-            contentsOf: Repository.root.appending(path: "Sources/C/CDashboard/files.c"),
-            encoding: .utf8
-        )
+        let table = try String(contentsOfFile: Repository.path("Sources/C/CEmbedded/dashboard.c"), encoding: .utf8)
         let listed = table.matches(of: /\{"([^"]+)".*\n#embed ".*?\/Web\/\1"/).map { String($0.1) }
+        #expect(listed == files.sorted())
+    }
+
+    @Test func allLuaScriptsAreCompiledIn() throws {
+        let files = try FileManager.default.contentsOfDirectory(
+            atPath: Repository.path("Sources/Components/Ingress/Lua")
+        )
+        let table = try String(contentsOfFile: Repository.path("Sources/C/CEmbedded/ingress.c"), encoding: .utf8)
+        let listed = table.matches(of: /martlet_(\w+)_lua .*\n#embed ".*?\/Lua\/\1\.lua"/).map { "\($0.1).lua" }
         #expect(listed == files.sorted())
     }
 

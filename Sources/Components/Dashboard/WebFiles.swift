@@ -1,4 +1,4 @@
-internal import CDashboard
+internal import CEmbedded
 internal import Core
 internal import KubernetesAPI
 internal import Linux

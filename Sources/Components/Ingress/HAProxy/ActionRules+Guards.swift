@@ -58,7 +58,7 @@ extension ActionRules {
 
     private mutating func addBasic(realm: String, name: String, secrets: TableSecrets) {
         let list = "users-" + HashName.sha256(name).prefix(32)
-        self.files[RequestScript.file] = RequestScript.text
+        self.files[LuaScript.request.file] = LuaScript.request.text
         self.files["\(list).map"] = secrets.passwords[name]?.map ?? ""
         self.sections["userlist \(list)"] = secrets.passwords[name]?.users ?? []
         self.request("set-var(txn.hash) http_auth_user,base64,map_str(\(list).map)")
@@ -101,7 +101,7 @@ extension ActionRules {
             self.request("del-header '^\(spellings)$' -m reg")
             self.request("set-header \(name) %[var(txn.copied\(number))] if { var(txn.copied\(number)) -m found }")
         }
-        for cookie in (1...RequestScript.cookiesMax).map({ "var(txn.cookie\($0))" }) {
+        for cookie in (1...LuaScript.cookiesMax).map({ "var(txn.cookie\($0))" }) {
             let condition = "{ \(cookie) -m found }" + (check.alwaysSetsCookies ? "" : " { status lt 400 }")
             self.response("add-header set-cookie %[\(cookie)] if \(condition)")
         }

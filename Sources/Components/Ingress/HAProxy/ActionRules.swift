@@ -100,9 +100,9 @@ struct ActionRules {
         )
     }
 
-    /// Returns the action that describes a subrequest to `RequestScript`.
+    /// Returns the action that describes a subrequest to `request.lua`.
     mutating func describeSubrequest(_ line: String, headers: [RequestTemplate.Header]) -> String {
-        self.files[RequestScript.file] = RequestScript.text
+        self.files[LuaScript.request.file] = LuaScript.request.text
         let fields = headers.map { #"\n\#(HAProxyText.name($0.name).lowercased()):\#(self.format($0.value))"# }
         return "set-var-fmt(txn.subrequest) " + line + fields.joined()
     }

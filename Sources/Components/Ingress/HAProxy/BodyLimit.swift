@@ -3,7 +3,6 @@
 /// A body without `Content-Length` must be counted while it passes, for which HAProxy needs a Lua filter. A filter
 /// doubles the cost of every request of its backend, so such requests go to a copy of the backend that has it.
 enum BodyLimit {
-    static let scriptFile = "body.lua"
     /// The map from the names of backends to those of their counting copies.
     static let mapFile = "counting.map"
 
@@ -32,27 +31,4 @@ enum BodyLimit {
             "return status 411 if \(Self.isUnsizedStream) METH_GET { req.body_size gt 0 }",
         ]
     }
-
-    static let script = """
-        local Limit = {id = "body limit", flags = filter.FLT_CFG_FL_HTX}
-        Limit.__index = Limit
-        function Limit.new() return setmetatable({}, Limit) end
-
-        function Limit:http_headers(txn, message)
-            if message:is_resp() then return end
-            -- HAProxy counts the end of a chunked body as one byte.
-            self.room = txn:get_var("txn.body_max") + 1
-            filter.register_data_filter(self, message.channel)
-        end
-
-        function Limit:http_payload(txn, message)
-            self.room = self.room - message:input()
-            if self.room >= 0 then return end
-            txn:set_var("txn.too_large", 1)
-            return filter.ERROR
-        end
-
-        core.register_filter("limit_body", Limit, function(class) return class end)
-
-        """
 }

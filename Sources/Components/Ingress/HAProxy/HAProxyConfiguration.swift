@@ -42,8 +42,8 @@ struct HAProxyConfiguration: Sendable {
                 [
                     "bind \(Self.innerAddress("mirror"))",
                     "http-request set-var(txn.host) req.fhdr(host),field(1,:)",
-                    "http-request set-var(txn.route) req.fhdr(\(MirrorScript.header))",
-                    "http-request del-header \(MirrorScript.header)", "use_backend %[var(txn.route)]",
+                    "http-request set-var(txn.route) req.fhdr(\(LuaScript.backendHeader))",
+                    "http-request del-header \(LuaScript.backendHeader)", "use_backend %[var(txn.route)]",
                 ]
             )
         }
@@ -72,7 +72,7 @@ struct HAProxyConfiguration: Sendable {
     private var directory: String { HAProxyText.literal(self.host.directory).replacing("%%", with: "%") }
 
     private var scripts: [String] {
-        [MirrorScript.file, RequestScript.file, BodyLimit.scriptFile].filter { self.files[$0] != nil }
+        LuaScript.all.map(\.file).filter { self.files[$0] != nil }
     }
 
     private var global: String {
@@ -228,7 +228,7 @@ struct HAProxyConfiguration: Sendable {
         self.files.merge(rules.files) { old, _ in old }
         self.sharedSections.merge(rules.sections) { old, _ in old }
         let section = BackendSection(name: name, action: action, rules: rules) { mirrored in
-            self.files[MirrorScript.file] = MirrorScript.text
+            self.files[LuaScript.mirror.file] = LuaScript.mirror.text
             return "\(Self.innerAddress("mirror")) \(self.backend(for: RoutingAction(target: .service(mirrored))))"
         }
         self.backends.append(section)
@@ -236,7 +236,7 @@ struct HAProxyConfiguration: Sendable {
             let copy = section.countingCopy
             self.backends.append(copy)
             self.files[BodyLimit.mapFile, default: ""] += "\(name) \(copy.name)\n"
-            self.files[BodyLimit.scriptFile] = BodyLimit.script
+            self.files[LuaScript.body.file] = LuaScript.body.text
         }
         return name
     }

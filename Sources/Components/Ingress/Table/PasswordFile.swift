@@ -1,6 +1,6 @@
 /// The users of HTTP basic authentication, in the format of `htpasswd`.
 struct PasswordFile {
-    /// The hashes that `crypt(3)` does not know, and that `RequestScript` checks.
+    /// The hashes that `crypt(3)` does not know, and that `request.lua` checks.
     private static let ownSchemes = ["$apr1$", "{SHA}", "{PLAIN}"]
 
     /// The users whose hashes can be checked.

@@ -1,5 +1,5 @@
 // The dashboard's pages, compiled into the program. TidyTests holds this list against the folder.
-#include "martlet_dashboard.h"
+#include "martlet_embedded.h"
 
 #include <string.h>
 
