@@ -61,6 +61,9 @@ struct LiveClientTests {
         #expect(dynamic.kind == "Deployment" && dynamic["spec", "replicas"] == 3)
         dynamic["spec", "paused"] = true
         #expect(try await deployments.update(dynamic)["spec", "paused"] == true)
+        var resumed = AppsV1.Deployment(metadata: part.metadata)
+        resumed.setExplicitly(\.spec.paused, to: false)
+        #expect(try await !client.apply(resumed, fieldManager: "third", force: true).spec.paused)
         try await deployments.delete(name: "web", DeleteOptions(propagation: .background))
 
         let pod = try await client.create(CoreV1.Pod(metadata: .init(name: "web"), spec: whole.spec.template.spec))

@@ -123,8 +123,8 @@ public struct Write: Hashable, Sendable {
     /// The controller wins all conflicts. If the object has a controlling owner, the write fails rather than take over
     /// a watched object of that name which has none or another.
     ///
-    /// In a built-in kind, a field that is not optional counts as left out while it is false, zero or empty. Enforce
-    /// such a value with ``patch(_:merging:subresource:)``.
+    /// To set a field of a built-in kind that is not optional to false, zero or an empty string, use
+    /// `setExplicitly(_:to:)`: a plain assignment of those values leaves it out.
     ///
     /// - Parameters:
     ///   - object: A new value with just the fields that the controller cares about, not one that was read.

@@ -136,8 +136,15 @@ extension KubernetesClient {
 
     /// Creates or changes an object by server-side apply.
     ///
-    /// A field of a built-in kind that is not optional, such as a Deployment's `paused`, is not sent while it is false,
-    /// zero or empty. To enforce such a value against another manager, use a merge patch or a `DynamicObject`.
+    /// Only the fields that are set are sent. To set a field of a built-in kind that is not optional to false, zero or
+    /// an empty string, use `setExplicitly(_:to:)`: a plain assignment of those values unsets it.
+    ///
+    /// ```swift
+    /// var web = AppsV1.Deployment(metadata: .init(name: "web"))
+    /// web.spec.replicas = 3
+    /// web.setExplicitly(\.spec.paused, to: false)
+    /// try await client.apply(web, fieldManager: "scaler", force: true)
+    /// ```
     /// - Parameters:
     ///   - object: A new value with only the fields that the caller cares about. Fields that the same manager has
     ///     applied before and now leaves out are removed.
