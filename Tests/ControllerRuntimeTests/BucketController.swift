@@ -59,7 +59,7 @@ struct BucketController: Controller {
             return Reconciliation([write])
         }
         result.conclusion = { failure in
-            failure.map { .patch(bucket, merging: ["status": ["problem": .string($0)]], subresource: "status") }
+            failure.map { .patch(bucket, merging: ["status": ["problem": .string("\($0)")]], subresource: "status") }
         }
         // No watch reports a change in the cloud.
         result.requeue(at: now + .seconds(600))

@@ -57,6 +57,7 @@ struct InMemoryClusterTests {
         )
         #expect(try cluster.list(CoreV1.Service.self).map(\.metadata.ownerReferences.count) == [0])
         #expect(cluster.events.last?.message == #"services "website-a" exists, and does not belong to this owner"#)
+        #expect(cluster.failures.last?.code == .writeFailed && cluster.failures.last?.cause is StatusError)
     }
 
     @Test func writesWithoutANameOrANamespaceAreRefused() async {
@@ -82,6 +83,7 @@ struct InMemoryClusterTests {
         await cloud.setDown(true)
         try await cluster.perform(.delete(self.bucket))
         #expect(try cluster.list(Bucket.self).map(\.status?.problem) == ["Outage()"])
+        #expect(cluster.failures.last?.code == .workFailed && cluster.failures.last?.cause is Cloud.Outage)
         await cloud.setDown(false)
         try await cluster.advance(by: .seconds(1))
         #expect(try cluster.list(Bucket.self).isEmpty)

@@ -171,7 +171,7 @@ struct Simulation {
         self.events += result.events.map { "\($0.reason): \($0.message)" }
         for write in result.writes {
             guard let name = self.carryOut(write.action) else {
-                if let write = result.conclusion?("refused") { _ = self.carryOut(write.action) }
+                if let write = result.conclusion?(ReconcileError("refused")) { _ = self.carryOut(write.action) }
                 return
             }
             if let event = write.onSuccess {

@@ -39,7 +39,9 @@ struct StorageMigrationTests {
             try #require(requests.count <= answers.count)
             result = decide(requests.map { _ in answers.removeFirst() })
         }
-        guard case .updateStatus(let object) = result.writes.first?.action else { return (paths, result.failure) }
+        guard case .updateStatus(let object) = result.writes.first?.action else {
+            return (paths, result.failure?.description)
+        }
         return (paths, Migration(underlying: object).status.conditions.last?.type)
     }
 

@@ -133,7 +133,7 @@ final class ControllerRunner<C: Controller>: Sendable {
 
     /// The time for which a key may fail without a line in the log. Stale caches and waiting are part of normal work.
     private func logDelay(for error: any Error, _ decision: Reconciliation) -> Duration {
-        if let wait = error as? WriteExecutor.NotYet, wait.description != decision.failure { return .seconds(300) }
+        if error is WriteExecutor.NotYet { return .seconds(300) }
         guard let status = error as? StatusError else { return .seconds(5) }
         let creates = decision.writes.contains {
             switch $0.action {
@@ -228,10 +228,11 @@ final class ControllerRunner<C: Controller>: Sendable {
     private func execute(_ decision: Reconciliation) async throws {
         do {
             for write in decision.writes { try await self.execute(write) }
-            if let failure = decision.failure { throw WriteExecutor.NotYet(description: failure) }
+            if let failure = decision.failure { throw failure }
         } catch {
             // Try to report the failure in the status, but throw the original error even if that write fails.
-            if !Task.isCancelled, let write = decision.conclusion?("\(error)") { try? await self.execute(write) }
+            let failure = error as? ReconcileError ?? ReconcileError(.writeFailed, cause: error)
+            if !Task.isCancelled, let write = decision.conclusion?(failure) { try? await self.execute(write) }
             throw error
         }
         if let write = decision.conclusion?(nil) { try await self.execute(write) }

@@ -45,7 +45,8 @@ extension Reconciliation {
             let outcome = try await effect.perform(client: client, clock: clock)
             next = work.run { effect.decide(outcome) }
         } catch {
-            next = Reconciliation(failure: "\(error)")
+            next = Reconciliation()
+            next.failure = ReconcileError(.workFailed, cause: error)
         }
         if next.failure == nil {
             next.writes = next.writes + self.writes

@@ -14,8 +14,10 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
 
     /// The events that the controller has recorded, in order.
     public private(set) var events: [EventNote] = []
-    /// The failures and warnings that an operator would have logged, in order.
-    public private(set) var failures: [String] = []
+    /// The failures after which an operator would have retried, in order.
+    public private(set) var failures: [ReconcileError] = []
+    /// The warnings that an operator would have logged, in order.
+    public private(set) var warnings: [String] = []
 
     private let controller: Tested
     private var store: MemoryStore
@@ -110,7 +112,7 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
         var decision = self.controller.withTurn { self.controller.reconcile(key, self.world, now: self.now) }
         while true {
             self.events += decision.events
-            if let warning = decision.warning { self.failures.append(warning) }
+            if let warning = decision.warning { self.warnings.append(warning) }
             guard case .effect(let effect) = decision.inquiry else { return decision }
             let client = KubernetesClient(transport: NoServer())
             let work = GuardedWork(Tested.name, key: "\(key)")
@@ -119,18 +121,18 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
     }
 
     /// Returns the reason for a retry, if there is one.
-    private mutating func carryOut(_ decision: Reconciliation) -> String? {
+    private mutating func carryOut(_ decision: Reconciliation) -> ReconcileError? {
         let failure = self.attempt(decision.writes) ?? decision.failure
         let last = decision.conclusion?(failure).flatMap { self.attempt([$0]) }
         return failure ?? last
     }
 
-    private mutating func attempt(_ writes: [Write]) -> String? {
+    private mutating func attempt(_ writes: [Write]) -> ReconcileError? {
         do {
             for write in writes { try self.execute(write, as: Tested.name) }
             return nil
         } catch {
-            return "\(error)"
+            return ReconcileError(.writeFailed, cause: error)
         }
     }
 

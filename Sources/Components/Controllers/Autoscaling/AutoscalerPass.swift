@@ -192,7 +192,7 @@ struct AutoscalerPass: Sendable {
         result.conclusion = { failure in
             if failure == nil, let replicas = self.rescaling?.replicas { didRescale(replicas - self.current) }
             var autoscaler = self.autoscaler
-            autoscaler.status = self.finalStatus(failure: failure)
+            autoscaler.status = self.finalStatus(failure: failure?.description)
             return autoscaler.status == self.autoscaler.status ? nil : .updateStatus(autoscaler).tolerating(.notFound)
         }
         return result

@@ -70,7 +70,9 @@ package struct CertificateApprovalController: Controller {
             let allowed = zip(pending, questions).filter { granted.contains($1) }.map(\.0)
             let decisions = Self.decide(allowed, name: name, node: node, claim: claims.first, now: now)
             var result = Reconciliation(decisions + releases)
-            if allowed.count < pending.count { result.failure = "SubjectAccessReview denied a request for \(name)" }
+            if allowed.count < pending.count {
+                result.failure = ReconcileError("SubjectAccessReview denied a request for \(name)")
+            }
             return result
         }
     }

@@ -102,7 +102,9 @@ package struct DeploymentController: Controller {
         let needsStatusUpdate = updated.status != rollout.deployment.status && !changesObject
         step.result.conclusion = { [updated, created = step.created] failure in
             guard let failure else { return needsStatusUpdate ? .updateStatus(updated).tolerating(.notFound) : nil }
-            guard let created, let status = rollout.status(withoutSet: created, failure, now: now) else { return nil }
+            guard let created, let status = rollout.status(withoutSet: created, "\(failure)", now: now) else {
+                return nil
+            }
             var failed = rollout.deployment
             failed.status = status
             return .updateStatus(failed).tolerating(.notFound)

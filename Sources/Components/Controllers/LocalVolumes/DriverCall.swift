@@ -37,7 +37,7 @@ extension Reconciliation {
     init(failing object: CoreV1.ObjectReference, reason: String, _ message: String) {
         self.init()
         self.events = [EventNote(object: object, type: .warning, reason: reason, message: message)]
-        self.failure = message
+        self.failure = ReconcileError(message)
     }
 
     /// A reconciliation that is repeated shortly, because the driver is still working or a cache is behind.

@@ -129,7 +129,8 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
         let isShort = active.count < owner.replicas
         result.conclusion = { [status] failure in
             var updated = owner
-            updated.replicaStatus = status.noting(failure, isShort ? "FailedCreate" : "FailedDelete", now: now)
+            let reason = isShort ? "FailedCreate" : "FailedDelete"
+            updated.replicaStatus = status.noting(failure?.description, reason, now: now)
             return updated.replicaStatus == owner.replicaStatus ? nil : .updateStatus(updated).tolerating(.notFound)
         }
         // Pods become available by time alone, so no event would trigger the next pass.
