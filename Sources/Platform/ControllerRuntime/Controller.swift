@@ -14,7 +14,7 @@ public protocol Controller: Sendable {
 
     /// The kinds that the controller reads, and the keys that their changes affect.
     ///
-    /// A kind that no controller watches looks empty. The controller starts once all of its kinds are served.
+    /// Reading any other kind fails the reconcile. The controller starts once all of its kinds are served.
     var watches: [Watch<Key>] { get }
 
     /// Returns the actions that bring one key up to date.

@@ -13,6 +13,8 @@ final class ControllerRunner<C: Controller>: Sendable {
     private let controller: C
     /// The scopes whose objects an `ObjectKey` stands for.
     private let scopes: [InformerScope]
+    /// The scopes that the controller may read; nil if its reads are not checked.
+    private let readable: [InformerScope]?
     private let informers: SharedInformers
     private let executor: WriteExecutor
     private let recorder: EventRecorder
@@ -29,6 +31,7 @@ final class ControllerRunner<C: Controller>: Sendable {
         _ controller: C,
         namespace: String? = nil,
         awaitsAccount: Bool = false,
+        checksReads: Bool = false,
         client: KubernetesClient,
         informers: SharedInformers,
         recorder: EventRecorder,
@@ -44,6 +47,7 @@ final class ControllerRunner<C: Controller>: Sendable {
         self.awaitsAccount = awaitsAccount
         self.loop = ReconcileLoop(clock: clock)
         let watches = controller.watches
+        self.readable = checksReads ? watches.compactMap { $0.scope() } : nil
         let reconciled = watches.filter { $0.role == .reconciled }
         self.scopes = (reconciled.isEmpty ? Array(watches.prefix(1)) : reconciled).compactMap {
             $0.scope(in: namespace)
@@ -52,7 +56,12 @@ final class ControllerRunner<C: Controller>: Sendable {
             let handler: SharedInformers.CustomHandler = { [unowned self] resource, change in
                 guard let work = change.latest.map({ GuardedWork(C.name, on: $0) }) else { return }
                 guard change.new == nil || !work.isSkipped else { return }
-                let keys = self.informers.withWorld { world in work.run { watch.keys(resource, change, world) } }
+                let check = self.readable.map(ReadCheck.init)
+                let world = self.informers.world.checked(by: check)
+                let keys = work.run { watch.keys(resource, change, world) }
+                if let failure = ReconcileError(check) {
+                    self.logger.failed(to: "find the keys of a change", cause: failure, logAfter: .zero)
+                }
                 self.enqueue(keys)
             }
             guard let scope = watch.scope(in: namespace) else {
@@ -134,6 +143,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     /// The time for which a key may fail without a line in the log. Stale caches and waiting are part of normal work.
     private func logDelay(for error: any Error, _ decision: Reconciliation) -> Duration {
         if error is WriteExecutor.NotYet { return .seconds(300) }
+        if (error as? ReconcileError)?.code == .unwatchedKind { return .zero }
         guard let status = error as? StatusError else { return .seconds(5) }
         let creates = decision.writes.contains {
             switch $0.action {
@@ -151,6 +161,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     /// Reconciles a key on a snapshot of the informers' caches, outside their lock.
     func decide(_ key: C.Key, now: Instant) async -> Reconciliation {
         let controller = self.controller
+        let check = self.readable.map(ReadCheck.init)
         var work = GuardedWork(C.name, key: "")
         var decision = controller.withTurn {
             self.informers.withWorld { world in
@@ -163,11 +174,11 @@ final class ControllerRunner<C: Controller>: Sendable {
                 if let refusal = self.refusal(of: key, in: world) { return refusal }
                 return work.run {
                     work.passFailPoint()
-                    return controller.reconcile(key, world, now: now)
+                    return controller.reconcile(key, world.checked(by: check), now: now)
                 }
             }
         }
-        while let inquiry = decision.inquiry {
+        while let inquiry = decision.inquiry, check?.unwatchedKind == nil {
             self.report(decision, on: key)
             switch inquiry {
             case .api(let requests, let decide):
@@ -177,6 +188,10 @@ final class ControllerRunner<C: Controller>: Sendable {
                 let client = self.executor.client
                 decision = await decision.resumed(after: effect, client: client, clock: self.clock, as: work)
             }
+        }
+        if let failure = ReconcileError(check) {
+            decision = Reconciliation()
+            decision.failure = failure
         }
         return decision
     }

@@ -44,6 +44,8 @@ public struct Operator: Service {
     package var clientOfController: @Sendable (_ name: String) -> KubernetesClient? = { _ in nil }
     /// Returns the `name` label of a controller's `workqueue_` metrics.
     package var queueOfController: @Sendable (_ name: String) -> String = { $0 }
+    /// True to fail a reconcile that reads a kind which its controller does not watch.
+    package var checksReads = true
     /// Called when the controllers are cancelled.
     var willStop: @Sendable () -> Void = {}
 
@@ -164,6 +166,7 @@ public struct Operator: Service {
             controller,
             namespace: self.watchedNamespace,
             awaitsAccount: account != nil,
+            checksReads: self.checksReads,
             client: client,
             informers: informers,
             recorder: recorder,

@@ -18,6 +18,8 @@ public struct ReconcileError: Error, Sendable, CustomStringConvertible {
         case workFailed
         /// The controller has given a reason of its own, or its work has taken too long.
         case unfinished
+        /// The controller has read a kind that is not among its ``Controller/watches``, so its decision was discarded.
+        case unwatchedKind
     }
 
     /// The kind.
@@ -39,5 +41,13 @@ public struct ReconcileError: Error, Sendable, CustomStringConvertible {
         self.code = code
         self.description = "\(cause)"
         self.cause = cause
+    }
+
+    /// Returns nil unless the check has noticed a read of a kind that is not watched.
+    package init?(_ check: ReadCheck?) {
+        guard let kind = check?.unwatchedKind else { return nil }
+        self.code = .unwatchedKind
+        self.description = "the controller reads the kind \(kind) without watching it: add .reading to its watches"
+        self.cause = nil
     }
 }

@@ -56,8 +56,9 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
 
     /// Makes writes as a user or another controller would, and then lets the controller work until it comes to rest.
     ///
-    /// - Throws: `StatusError` if one of these writes fails, and ``TestClusterError`` if the controller reconciles
-    ///   one key 100 times without coming to rest. The controller's own failures go to ``failures``.
+    /// - Throws: `StatusError` if one of these writes fails, `ReconcileError` if the controller reads a kind that it
+    ///   does not watch, and ``TestClusterError`` if it reconciles one key 100 times without coming to rest. The
+    ///   controller's other failures go to ``failures``.
     public mutating func perform(_ writes: Write...) async throws {
         for write in writes { try self.execute(write, as: "") }
         try await self.settle()
@@ -65,7 +66,7 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
 
     /// Moves the time in one jump, and lets the controller work on the requeues and retries that are then due.
     ///
-    /// - Throws: ``TestClusterError`` if the controller does not come to rest.
+    /// - Throws: The errors that ``perform(_:)`` throws for the controller.
     public mutating func advance(by duration: Duration) async throws {
         self.store.now = self.now + duration
         try await self.settle()
@@ -73,6 +74,8 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
 
     private mutating func settle() async throws {
         var counts: [Tested.Key: Int] = [:]
+        let check = ReadCheck(watched: self.controller.watches.compactMap { $0.scope() })
+        self.world = self.world.checked(by: check)
         try self.deliverChanges()
         while case .key(let key) = self.queue.next(now: self.now) {
             defer { self.queue.finish(key, now: self.now) }
@@ -80,7 +83,8 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
             guard counts[key, default: 0] <= Self.reconcilesMax else {
                 throw TestClusterError("\(Tested.name) does not come to rest: each reconcile of \(key) causes another")
             }
-            let decision = await self.decide(key)
+            let decision = await self.decide(key, checkedBy: check)
+            if let failure = ReconcileError(check) { throw failure }
             if let failure = self.carryOut(decision) {
                 self.failures.append(failure)
                 self.queue.addRateLimited(key, now: self.now)
@@ -90,6 +94,7 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
             if let moment = decision.requeueAt { self.queue.add(key, at: moment) }
             try self.deliverChanges()
         }
+        if let failure = ReconcileError(check) { throw failure }
     }
 
     private mutating func deliverChanges() throws {
@@ -108,9 +113,9 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
         }
     }
 
-    private mutating func decide(_ key: Tested.Key) async -> Reconciliation {
+    private mutating func decide(_ key: Tested.Key, checkedBy check: ReadCheck) async -> Reconciliation {
         var decision = self.controller.withTurn { self.controller.reconcile(key, self.world, now: self.now) }
-        while true {
+        while check.unwatchedKind == nil {
             self.events += decision.events
             if let warning = decision.warning { self.warnings.append(warning) }
             guard case .effect(let effect) = decision.inquiry else { return decision }
@@ -118,6 +123,7 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
             let work = GuardedWork(Tested.name, key: "\(key)")
             decision = await decision.resumed(after: effect, client: client, clock: SystemWallClock(), as: work)
         }
+        return decision
     }
 
     /// Returns the reason for a retry, if there is one.

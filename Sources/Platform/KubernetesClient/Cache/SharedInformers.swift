@@ -116,7 +116,7 @@ public final class SharedInformers: Sendable {
     }
 
     /// A snapshot of all caches. Taking one copies no objects.
-    public var world: World { self.state.withLock { $0.world } }
+    package var world: World { self.state.withLock { $0.world } }
 
     /// Calls `body` with a snapshot of all caches. It runs outside the lock and does not see later changes.
     package func withWorld<R: Sendable>(_ body: (borrowing World) -> R) -> R {

@@ -2,17 +2,26 @@ internal import HashTreeCollections
 
 /// A snapshot of all informer caches of a process, from which controllers decide. A copy does not change.
 ///
-/// A world holds only the types that are watched; reading another type finds nothing. Objects that do not fit
-/// their type are left out, and ``undecodable(_:)`` names them.
+/// A controller may read only the types that it watches. If it reads another, its reconcile fails, and none of the
+/// writes that it returns are made. Objects that do not fit their type are left out, and ``undecodable(_:)`` names
+/// them.
 public struct World: Sendable {
     private var stores = TreeDictionary<InformerScope, ObjectStore>()
     /// The resources that CRDs add, sorted by CRD name.
     package private(set) var customResources: [DefinedResource] = []
     /// The custom resources whose first list has not finished yet.
     package internal(set) var unlisted: Set<GroupVersionResource> = []
+    private var readCheck: ReadCheck?
 
     /// Creates an empty world, which a test can fill with ``insert(_:indexes:)``.
     public init() {}
+
+    /// Returns a copy that reports its typed reads to `check`.
+    package func checked(by check: ReadCheck?) -> World {
+        var world = self
+        world.readCheck = check
+        return world
+    }
 
     /// The store of a scope.
     package subscript(scope: InformerScope) -> ObjectStore {
@@ -34,26 +43,28 @@ public struct World: Sendable {
 
     /// Returns the object with a name; nil if there is none.
     public func get<T: KubernetesObject>(_ type: T.Type = T.self, _ key: ObjectKey) -> T? {
-        let scope = InformerScope(type)
+        let scope = self.scope(reading: type)
         if let store = self.stores[scope] { return store.cached(key)?.value(as: type) }
         return self.parts(of: scope).compactMap { $0.cached(key) }.first?.value(as: type)
     }
 
     /// Returns all objects of a type, or those of a namespace, in the order of their keys.
     public func list<T: KubernetesObject>(_ type: T.Type = T.self, namespace: String? = nil) -> [T] {
-        self.select(from: InformerScope(type)) { $0.cached(namespace: namespace) }.compactMap { $0.value(as: type) }
+        self.select(from: self.scope(reading: type)) { $0.cached(namespace: namespace) }.compactMap {
+            $0.value(as: type)
+        }
     }
 
     /// Returns the objects that an index finds by a value, in the order of their keys.
     ///
     /// Unless the type is watched with this index, the call looks at all of its objects.
     public func list<T: KubernetesObject>(_ type: T.Type = T.self, by index: ObjectIndex, _ value: String) -> [T] {
-        self.select(from: InformerScope(type)) { $0.cached(by: index, value) }.compactMap { $0.value(as: type) }
+        self.select(from: self.scope(reading: type)) { $0.cached(by: index, value) }.compactMap { $0.value(as: type) }
     }
 
     /// Returns the metadata and the flaw of each object that exists, but does not fit its type.
     public func undecodable<T: KubernetesObject>(_ type: T.Type) -> [ObjectCodingError] {
-        self.select(from: InformerScope(type)) { $0.cached(namespace: nil) }.compactMap(\.error)
+        self.select(from: self.scope(reading: type)) { $0.cached(namespace: nil) }.compactMap(\.error)
     }
 
     /// The flaw of an object that exists, but does not fit the type of its scope.
@@ -63,7 +74,7 @@ public struct World: Sendable {
 
     /// Returns the resource that a type's objects come from; nil while its CustomResourceDefinition is not installed.
     public func servedResource<T: KubernetesObject>(of type: T.Type) -> GroupVersionResource? {
-        self.parts(of: InformerScope(type)).compactMap(\.servedResource).first
+        self.parts(of: self.scope(reading: type)).compactMap(\.servedResource).first
     }
 
     /// Adds or replaces an object in this copy of the world, as a test does. A replacement that has a resource version
@@ -93,6 +104,11 @@ public struct World: Sendable {
     mutating func forget(_ scope: InformerScope) {
         self.stores[scope] = nil
         self.unlisted.remove(scope.resource)
+    }
+
+    private func scope<T: KubernetesObject>(reading type: T.Type) -> InformerScope {
+        self.readCheck?.noteRead(of: type)
+        return InformerScope(type)
     }
 
     /// Selects objects from the store of a whole resource, or else from those of its parts, which may overlap.
