@@ -85,7 +85,11 @@ enum ResponseReader {
         var slice = TimeSlice()
         reader.allowsStandIns = allowsStandIns
         while let chunk = try await body.next() {
-            try reader.append(chunk)
+            do {
+                try reader.append(chunk)
+            } catch let error as WireError {
+                throw ClientError(.malformedResponse, "read \(error.message)")
+            }
             try await slice.yieldIfUsedUp()
         }
         return try reader.finish()

@@ -29,8 +29,15 @@ public struct DynamicObject: APIObject, Hashable {
     }
 
     /// Returns the objects of a YAML or JSON text, in which `---` separates documents.
-    public static func all(inYAML text: String) throws -> [DynamicObject] {
-        try YAMLReader.documents(Array(text.utf8)).filter { !$0.isNull }.map { try DynamicObject(json: $0) }
+    /// - Throws: ``JSONError`` if the text is neither YAML nor JSON, or a document is not an object with a kind.
+    public static func all(inYAML text: String) throws(JSONError) -> [DynamicObject] {
+        let documents: [JSONValue]
+        do {
+            documents = try YAMLReader.documents(Array(text.utf8))
+        } catch {
+            throw JSONError(code: .syntax, message: error.message)
+        }
+        return try documents.filter { !$0.isNull }.map(DynamicObject.init(json:))
     }
 
     public func encoded() -> Message { self.object.underlying }
