@@ -8,7 +8,7 @@ extension ClientConfiguration {
     ///   - kubeconfig: The path of a kubeconfig. If it is nil, the files in `KUBECONFIG` are merged. Without that
     ///     variable, `~/.kube/config` is read, or else `/etc/martlet/admin.kubeconfig` if it is readable.
     ///   - context: The name of a context; nil for the current one.
-    /// - Throws: ``ClientError`` if no cluster is configured, or a file cannot be used.
+    /// - Throws: ``ClientError`` if no cluster is configured, the context's user is missing, or a file cannot be used.
     public init(kubeconfig: String? = nil, context: String? = nil) throws {
         let advice =
             kubeconfig.map { "\($0) has no current context with a server" }
@@ -55,6 +55,10 @@ extension ClientConfiguration {
     private init(_ profile: ClientProfile, advice: String) throws {
         guard !profile.server.isEmpty else {
             throw ClientError(.invalidConfiguration, "no cluster is configured: \(advice)")
+        }
+        if let user = profile.missingUser {
+            let problem = "the context \"\(profile.name)\" names the user \"\(user)\", which the kubeconfig lacks"
+            throw ClientError(.invalidConfiguration, "\(problem): add that user, or remove it from the context")
         }
         self = try profile.connect(runsPlugin: false).configuration
         self.profile = profile

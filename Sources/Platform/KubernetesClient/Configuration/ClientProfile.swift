@@ -11,6 +11,8 @@ package struct ClientProfile: Sendable {
     package var cluster: JSONValue = [:]
     package var user: JSONValue = [:]
     package var namespace = "default"
+    /// The user that the context names, if the kubeconfig has no such entry. kubectl is anonymous then.
+    private(set) var missingUser: String?
     /// The name of the context, or else the server's URL.
     package var name = ""
     package var requestTimeout: Duration? = .seconds(60)
@@ -47,6 +49,9 @@ package struct ClientProfile: Sendable {
         }
         self.cluster = try entry(.cluster, chosen: cluster?.nonEmpty)
         self.user = try entry(.user, chosen: user?.nonEmpty)
+        if let named = context["user"]?.plainText.nonEmpty, !chain.names(of: .user).contains(named) {
+            self.missingUser = named
+        }
         self.namespace = context["namespace"]?.plainText.nonEmpty ?? "default"
         if let server { self.cluster[at: "server"] = .string(server) }
         if name.isEmpty, self.server.isEmpty, server == nil { self.useServiceAccount() }
