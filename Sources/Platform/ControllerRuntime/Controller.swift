@@ -2,6 +2,20 @@
 ///
 /// A controller only decides. An ``Operator`` calls ``reconcile(_:_:now:)`` when a watched object changes, carries out
 /// the writes that it returns, and calls it again with backoff if one of them fails.
+///
+/// ```swift
+/// struct Labeler: Controller {
+///     static let name = "labeler"
+///     let watches: [Watch<ObjectKey>] = [.objects(CoreV1.Pod.self)]
+///
+///     func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+///         guard var pod = world.get(CoreV1.Pod.self, key) else { return Reconciliation() }
+///         guard pod.metadata.labels["team"] == nil else { return Reconciliation() }
+///         pod.metadata.labels["team"] = key.namespace
+///         return Reconciliation([.update(pod)])
+///     }
+/// }
+/// ```
 public protocol Controller: Sendable {
     /// The unit of work, usually the namespace and name of an object.
     associatedtype Key: Hashable & Comparable & Sendable = ObjectKey

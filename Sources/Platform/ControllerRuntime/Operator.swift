@@ -6,6 +6,14 @@ internal import Transport
 /// Runs controllers on shared informers, with leader election, health checks and metrics.
 ///
 /// Call ``main()`` if the operator is the whole program, or add it to a `ServiceGroup` beside your other services.
+///
+/// ```swift
+/// func run(_ controller: some Controller) async {
+///     var labels = Operator(name: "labels", controllers: [controller])
+///     labels.watchedNamespace = "shop"
+///     await labels.main()
+/// }
+/// ```
 public struct Operator: Service {
     /// The name of the operator's Lease, and of the objects that deploy it. It must be a DNS label.
     public var name: String

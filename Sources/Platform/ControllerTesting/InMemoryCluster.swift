@@ -3,6 +3,15 @@
 /// It models resource versions and conflicts, generations, the status subresource, finalizers and the deletion of
 /// dependents. It neither validates nor defaults objects, checks no permissions, and replaces whole lists in an apply.
 /// Use ``TestAPIServer`` for those.
+///
+/// ```swift
+/// func check(_ controller: some Controller) async throws {
+///     var cluster = InMemoryCluster(running: controller)
+///     try await cluster.perform(.create(CoreV1.Pod(metadata: .init(name: "web", namespace: "shop"))))
+///     try await cluster.advance(by: .seconds(60))
+///     print(try cluster.list(CoreV1.Pod.self), cluster.failures)
+/// }
+/// ```
 public struct InMemoryCluster<Tested: Controller>: Sendable {
     private struct NoServer: APITransport {
         func send(_ request: APIRequest) async throws -> APIResponse {

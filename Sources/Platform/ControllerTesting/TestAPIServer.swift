@@ -6,6 +6,13 @@ internal import Synchronization
 ///
 /// It validates, defaults and authorizes as a cluster does. There are no nodes and none of Kubernetes' controllers, so
 /// no pod runs, and no dependent is garbage collected.
+///
+/// ```swift
+/// try await TestAPIServer.run { server in
+///     let created = try await server.client.create(CoreV1.Secret(metadata: .init(name: "token")))
+///     print(created.type)
+/// }
+/// ```
 public struct TestAPIServer: Sendable {
     /// Counts the ports that were tried, so that tests which run side by side never choose the same one.
     private static let portsTried = Atomic(Int.random(in: 0..<20_000))

@@ -5,6 +5,14 @@ internal import Synchronization
 /// Ask for each ``informer(_:namespace:labelSelector:fieldSelector:indexes:)`` first, then call ``run()`` in a task of
 /// its own, and ``waitForSync()`` before the first read. Any thread may use the informers. Their handlers run outside
 /// of any lock, in the order of their type's changes.
+///
+/// ```swift
+/// let informers = SharedInformers(client: client)
+/// let nodes = try informers.informer(CoreV1.Node.self)
+/// async let _ = informers.run()
+/// await informers.waitForSync()
+/// print(nodes.list().map(\.metadata.name))
+/// ```
 public final class SharedInformers: Sendable {
     /// A callback for every change to the objects of a scope.
     package typealias Handler = @Sendable (ObjectChange) -> Void

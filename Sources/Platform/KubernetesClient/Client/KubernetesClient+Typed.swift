@@ -30,6 +30,12 @@ extension KubernetesClient {
     }
 
     /// Reports the existing objects and then every change, across lost connections and restarts of the server.
+    ///
+    /// ```swift
+    /// for try await event in client.watch(CoreV1.Pod.self, labelSelector: "app=web") {
+    ///     print(event.type, event.object.metadata.name)
+    /// }
+    /// ```
     /// - Parameters:
     ///   - type: The type of the objects.
     ///   - namespace: The namespace to watch; nil for all namespaces.
@@ -94,6 +100,10 @@ extension KubernetesClient {
 
     /// Changes some fields of an object, or of a subresource of the same kind such as `status`. The object is in the
     /// client's ``namespace`` if none is given.
+    ///
+    /// ```swift
+    /// try await client.patch(CoreV1.Node.self, name: "node-1", .merge(["spec": ["unschedulable": true]]))
+    /// ```
     /// - Returns: The object as the server has stored it.
     @discardableResult
     public func patch<T: KubernetesObject>(

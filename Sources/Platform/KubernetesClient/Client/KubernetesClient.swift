@@ -7,6 +7,13 @@ internal import NIOCore
 ///
 /// A call throws `StatusError` if the server refuses it, `ObjectCodingError` if an object does not fit its type, and
 /// ``ClientError`` if there is no answer.
+///
+/// ```swift
+/// let client = try KubernetesClient()
+/// for pod in try await client.list(CoreV1.Pod.self, namespace: "default").items {
+///     print(pod.metadata.name, pod.status.phase)
+/// }
+/// ```
 public struct KubernetesClient: Sendable {
     /// The transport that sends the requests.
     package let transport: any APITransport

@@ -2,6 +2,11 @@
 ///
 /// Get one from ``KubernetesClient/KubernetesClient/resource(named:)``. Its calls work as those of
 /// ``KubernetesClient/KubernetesClient`` with the same names do.
+///
+/// ```swift
+/// let certificates = try await client.resource(named: "certificates.cert-manager.io")
+/// print(try await certificates.get(name: "shop")["status", "notAfter"]?.string ?? "not issued")
+/// ```
 public struct ResourceClient<Object: APIObject>: Sendable {
     let client: KubernetesClient
     /// The group, version and plural name of the resource.

@@ -6,6 +6,10 @@ internal import Logs
 /// The candidates share a Lease, as those of client-go do, and need the rights to get, create and update it. The leader
 /// renews it every 2 seconds, and stops its work after 10 seconds without success. Others take over after 15 seconds,
 /// or within 2 seconds if the leader's work has ended.
+///
+/// ```swift
+/// try await LeaderElector(client: client, name: "mailer").run { print("This replica leads.") }
+/// ```
 public struct LeaderElector: Sendable {
     /// The timeout for releasing the Lease, so that a hanging server cannot delay the process's exit for long.
     private static let releaseTimeout = Duration.seconds(1)

@@ -7,6 +7,17 @@
 /// `metadata`, so change that value rather than replacing it. An element of an array is recognized by its `name`, `id`,
 /// `key` or `type`, so that with another one it is a new element. One without such a key is recognized by its place and
 /// its other fields, so that replacing it in place counts as changing it.
+///
+/// ```swift
+/// struct Greeting: CustomResource {
+///     static let group = "example.com"
+///
+///     struct Spec: Codable { var text: String }
+///     var metadata: MetaV1.ObjectMeta
+///     var spec: Spec
+/// }
+/// print(try Greeting.definition().yaml())
+/// ```
 public protocol CustomResource: KubernetesObject, Codable {
     /// The API group, which is a domain name: `example.com`.
     static var group: String { get }
