@@ -7,7 +7,7 @@ internal import KubernetesClient
 struct ApplyCommand: ChangingCommand {
     static let configuration = CommandConfiguration(
         commandName: "apply",
-        abstract: "Apply a configuration to a resource by file name or stdin."
+        abstract: "Create or update objects, so that they match their manifests."
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions

@@ -15,7 +15,7 @@ struct ApplyOptions: ParsableArguments {
 
     @Flag(help: "Use server-side apply.") var serverSide = false
     @Flag(help: "With --server-side: take fields over from other managers.") var forceConflicts = false
-    @Option(name: [.customShort("l"), .long], help: "Selector (label query) of the objects to apply and to prune.")
+    @Option(name: [.customShort("l"), .long], help: "A label selector for the objects to apply and to prune.")
     var selector = ""
     @Flag(help: "Delete the objects that were applied before, and that the files no longer have.") var prune = false
     @Flag(help: "With --prune: consider all objects instead of those of a selector.") var all = false

@@ -5,7 +5,7 @@ internal import Documents
 struct AnnotateCommand: MetadataCommand {
     static let configuration = CommandConfiguration(
         commandName: "annotate",
-        abstract: "Update the annotations on a resource."
+        abstract: "Set, remove or list the annotations of objects."
     )
     static let noun = "annotation"
 

@@ -7,7 +7,7 @@ internal import Linux
 struct AttachCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "attach",
-        abstract: "Attach to a process that is already running inside an existing container."
+        abstract: "Connect your terminal to the main process of a container."
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions

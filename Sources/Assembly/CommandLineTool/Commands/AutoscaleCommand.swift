@@ -8,7 +8,7 @@ internal import Wire
 struct AutoscaleCommand: ChangingCommand {
     static let configuration = CommandConfiguration(
         commandName: "autoscale",
-        abstract: "Create a HorizontalPodAutoscaler for a deployment, replica set, or stateful set."
+        abstract: "Give a workload a HorizontalPodAutoscaler, which scales it with its load."
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
@@ -16,8 +16,8 @@ struct AutoscaleCommand: ChangingCommand {
     @OptionGroup var printing: PrintOptions
     @OptionGroup var files: ManifestOptions
     @Argument(help: "TYPE NAME or TYPE/NAME") var targets: [String] = []
-    @Option(name: .long, help: "The lower limit for the number of pods; by default the server's.") var min: Int32?
-    @Option(name: .long, help: "The upper limit for the number of pods.") var max: Int32
+    @Option(name: .long, help: "The fewest replicas to keep; by default the server decides.") var min: Int32?
+    @Option(name: .long, help: "The most replicas to run.") var max: Int32
     @Option(name: .long, help: "The target average CPU: 70% of the requests, or an amount (500m).") var cpu: String?
     @Option(name: .long, help: "The target average memory: 60%, or an amount (200Mi).") var memory: String?
     @Option(name: .long, help: .hidden) var cpuPercent: Int32?

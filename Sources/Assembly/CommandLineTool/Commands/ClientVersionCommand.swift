@@ -6,7 +6,7 @@ internal import KubernetesClient
 struct ClientVersionCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "version",
-        abstract: "Print the client and server version information."
+        abstract: "Print the versions of this program and of the API server."
     )
 
     enum Format: String, CaseIterable, ExpressibleByArgument { case json, yaml }

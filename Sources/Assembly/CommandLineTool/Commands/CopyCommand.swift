@@ -11,7 +11,7 @@ internal import Synchronization
 struct CopyCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "cp",
-        abstract: "Copy files and directories to and from containers."
+        abstract: "Transfer a file or a directory between this machine and a container."
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions

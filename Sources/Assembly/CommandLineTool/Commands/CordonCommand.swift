@@ -7,7 +7,7 @@ internal import Wire
 /// The nodes that `cordon`, `uncordon` and `drain` work on.
 struct NodeArguments: ParsableArguments {
     @Argument(help: "NODE ...") var names: [String] = []
-    @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
+    @Option(name: [.customShort("l"), .long], help: "A label selector, such as app=web.") var selector = ""
     @Option(help: "Change nothing, and only report.") var dryRun = ChangeOptions.DryRun.off
 
     /// Marks the nodes, and returns their names.
@@ -48,7 +48,7 @@ struct NodeArguments: ParsableArguments {
 
 /// `mctl cordon NODE`.
 struct CordonCommand: SessionCommand {
-    static let configuration = CommandConfiguration(commandName: "cordon", abstract: "Mark node as unschedulable.")
+    static let configuration = CommandConfiguration(commandName: "cordon", abstract: "Keep new pods off nodes.")
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var nodes: NodeArguments
@@ -60,7 +60,7 @@ struct CordonCommand: SessionCommand {
 
 /// `mctl uncordon NODE`.
 struct UncordonCommand: SessionCommand {
-    static let configuration = CommandConfiguration(commandName: "uncordon", abstract: "Mark node as schedulable.")
+    static let configuration = CommandConfiguration(commandName: "uncordon", abstract: "Let nodes take pods again.")
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var nodes: NodeArguments

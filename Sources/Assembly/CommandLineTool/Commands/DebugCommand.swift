@@ -10,7 +10,7 @@ internal import Wire
 struct DebugCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "debug",
-        abstract: "Create debugging sessions for troubleshooting workloads and nodes."
+        abstract: "Start a container with your tools in a pod, in a copy of it, or on a node."
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions

@@ -8,7 +8,7 @@ internal import Wire
 struct DeleteCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "delete",
-        abstract: "Delete resources by file names, resources and names, or by resources and label selector."
+        abstract: "Delete the objects that you name, select, or list in files."
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
@@ -16,15 +16,15 @@ struct DeleteCommand: SessionCommand {
     @OptionGroup var selectors: SelectorOptions
     @Argument(help: "TYPE [NAME ...] or TYPE/NAME ...") var targets: [String] = []
     @Option(help: "Seconds given to terminate gracefully; negative: the default.") var gracePeriod: Int64 = -1
-    @Flag(help: "Signal the resources to shut down now.") var now = false
+    @Flag(help: "Shorten the grace period to one second.") var now = false
     @Flag(help: "Delete at once, without waiting for the kubelet.") var force = false
     @Flag(name: .shortAndLong, help: "List the resources, and ask before deleting them.") var interactive = false
-    @Flag(help: "Treat \"resource not found\" as a successful delete.") var ignoreNotFound = false
+    @Flag(help: "Succeed even if an object does not exist.") var ignoreNotFound = false
     @Option(help: "Cascading deletion mode: background, orphan or foreground.") var cascade = "background"
-    @Flag(inversion: .prefixedNo, help: "Wait for the resources to be gone.") var wait = true
+    @Flag(inversion: .prefixedNo, help: "Return only once the objects no longer exist.") var wait = true
     @Option(help: "Time limit of that wait; 0s for none.") var timeout = DurationArgument(seconds: 0)
     @Option(help: "Delete nothing, and only report.") var dryRun = ChangeOptions.DryRun.off
-    @Option(name: .shortAndLong, help: "Output mode: name, for shorter output.") var output: String?
+    @Option(name: .shortAndLong, help: "Give name to print only TYPE/NAME for each object.") var output: String?
 
     func run(_ session: Session) async throws {
         let options = try self.options()

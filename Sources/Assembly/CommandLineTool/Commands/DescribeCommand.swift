@@ -8,7 +8,7 @@ internal import KubernetesClient
 struct DescribeCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "describe",
-        abstract: "Show details of a specific resource or group of resources."
+        abstract: "Print a readable report on objects, with their events."
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions

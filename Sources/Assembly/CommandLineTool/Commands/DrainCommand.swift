@@ -9,18 +9,18 @@ internal import Wire
 struct DrainCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "drain",
-        abstract: "Drain node in preparation for maintenance."
+        abstract: "Cordon nodes and evict their pods."
     )
     private static let retrySeconds = 5
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var nodes: NodeArguments
-    @Flag(name: .long, help: "Continue even if there are pods that declare no controller.") var force = false
+    @Flag(name: .long, help: "Also evict pods that no controller will replace.") var force = false
     @Flag(name: .long, help: "Leave the pods of DaemonSets alone.") var ignoreDaemonsets = false
-    @Flag(name: .long, help: "Continue even if there are pods with emptyDir volumes.") var deleteEmptydirData = false
-    @Option(name: .long, help: "Seconds given to each pod to terminate gracefully; negative: its own.")
+    @Flag(help: "Also evict pods with emptyDir volumes, whose data is lost.") var deleteEmptydirData = false
+    @Option(name: .long, help: "The grace period in seconds; if negative, each pod keeps its own.")
     var gracePeriod: Int64 = -1
-    @Option(name: .long, help: "Selector (label query) of the pods to evict.") var podSelector = ""
+    @Option(name: .long, help: "A label selector for the pods to evict.") var podSelector = ""
     @Option(name: .long, help: "Time to wait for each node before giving up, as 5m; 0s for ever.") var timeout = "0s"
 
     /// A kind of pod that is evicted, or left, only if a flag says so.

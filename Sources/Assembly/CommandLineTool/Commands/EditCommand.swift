@@ -8,7 +8,7 @@ internal import Linux
 
 /// `mctl edit TYPE NAME`: each object in `$KUBE_EDITOR`, `$EDITOR` or vi.
 struct EditCommand: SessionCommand {
-    static let configuration = CommandConfiguration(commandName: "edit", abstract: "Edit a resource on the server.")
+    static let configuration = CommandConfiguration(commandName: "edit", abstract: "Change objects in your editor.")
 
     private static let notice = """
         # Please edit the object below. Lines beginning with a '#' will be ignored,

@@ -15,7 +15,7 @@ struct EventsCommand: SessionCommand {
     @Option(help: "The types to list: Normal, Warning or both.") var types: [String] = []
     @Flag(name: [.customShort("A"), .long], help: "List across all namespaces.") var allNamespaces = false
     @Flag(name: .shortAndLong, help: "After listing, watch for more.") var watch = false
-    @Flag(help: "Don't print headers.") var noHeaders = false
+    @Flag(help: "Leave out the column titles.") var noHeaders = false
 
     func run(_ session: Session) async throws {
         let types = self.types.splitAtCommas.map { $0.lowercased() }

@@ -4,10 +4,7 @@ internal import KubernetesClient
 
 /// `mctl exec (POD | TYPE/NAME) [-c CONTAINER] [-i] [-t] -- COMMAND [ARG …]`.
 struct ExecCommand: SessionCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "exec",
-        abstract: "Execute a command in a container."
-    )
+    static let configuration = CommandConfiguration(commandName: "exec", abstract: "Run a program inside a pod.")
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var files: ManifestOptions

@@ -6,7 +6,7 @@ internal import KubernetesClient
 
 /// `mctl get TYPE [NAME] [-o FORMAT] [-w] [-l SELECTOR] [-A]`.
 struct GetCommand: SessionCommand {
-    static let configuration = CommandConfiguration(commandName: "get", abstract: "Display one or many resources.")
+    static let configuration = CommandConfiguration(commandName: "get", abstract: "List or print objects.")
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var files: ManifestOptions
@@ -18,9 +18,9 @@ struct GetCommand: SessionCommand {
     @Flag(help: "In a watch, print the type of each change too.") var outputWatchEvents = false
     @Option(help: "JSONPath of the field to sort by, such as .metadata.name.") var sortBy: String?
     @Option(name: [.customShort("L"), .long], help: "Labels to show as columns.") var labelColumns: [String] = []
-    @Flag(help: "Show all labels as the last column.") var showLabels = false
+    @Flag(help: "Add a column with each object's labels.") var showLabels = false
     @Flag(help: "Show the kind of each object.") var showKind = false
-    @Flag(help: "Don't print headers.") var noHeaders = false
+    @Flag(help: "Leave out the column titles.") var noHeaders = false
     @Flag(help: "Return no error when an object is absent.") var ignoreNotFound = false
     @Option(help: "The subresource to get, such as status or scale.") var subresource: String?
     @Option(help: "Number of objects in each response to a list; 0 for all at once.") var chunkSize = 500

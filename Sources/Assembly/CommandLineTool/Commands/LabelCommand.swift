@@ -3,7 +3,7 @@ internal import Documents
 
 /// `mctl label TYPE NAME KEY=VALUE KEY-`.
 struct LabelCommand: MetadataCommand {
-    static let configuration = CommandConfiguration(commandName: "label", abstract: "Update the labels on a resource.")
+    static let configuration = CommandConfiguration(commandName: "label", abstract: "Set or remove labels.")
     static let noun = "label"
 
     @OptionGroup(title: "Connection") var global: GlobalOptions

@@ -7,7 +7,7 @@ internal import Linux
 
 /// `mctl patch TYPE NAME --type merge -p PATCH`.
 struct PatchCommand: ChangingCommand {
-    static let configuration = CommandConfiguration(commandName: "patch", abstract: "Update fields of a resource.")
+    static let configuration = CommandConfiguration(commandName: "patch", abstract: "Patch parts of objects.")
 
     enum Kind: String, CaseIterable, ExpressibleByArgument {
         case json, merge, strategic
@@ -20,7 +20,7 @@ struct PatchCommand: ChangingCommand {
     @OptionGroup var printing: PrintOptions
     @OptionGroup var files: ManifestOptions
     @Argument(help: "TYPE NAME or TYPE/NAME") var targets: [String] = []
-    @Option(name: .shortAndLong, help: "The patch to be applied to the resource, in JSON or YAML.") var patch = ""
+    @Option(name: .shortAndLong, help: "The text of the patch (JSON or YAML).") var patch = ""
     @Option(help: "A file with the patch.") var patchFile: String?
     @Option(help: "Patch type: json, merge or strategic.") var type = "strategic"
     @Option(help: "The subresource to patch, such as status or resize.") var subresource: String?

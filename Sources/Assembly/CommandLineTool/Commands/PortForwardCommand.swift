@@ -7,13 +7,13 @@ internal import Wire
 struct PortForwardCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "port-forward",
-        abstract: "Forward one or more local ports to a pod."
+        abstract: "Reach the ports of a pod through ports of this machine."
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var wait: PodWaitOptions
     @Argument(help: "POD or TYPE/NAME, and [LOCAL:]REMOTE ports") var arguments: [String] = []
-    @Option(name: .long, help: "Addresses to listen on, separated by commas: IP addresses or localhost.")
+    @Option(name: .long, help: "The local IP addresses to bind, or localhost, with commas between them.")
     var address: [String] = []
 
     func run(_ session: Session) async throws {

@@ -9,7 +9,7 @@ internal import Transport
 struct ProxyCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "proxy",
-        abstract: "Run a proxy to the Kubernetes API server."
+        abstract: "Serve the API on a local port, with your credentials."
     )
 
     private static let defaultPort = 8001

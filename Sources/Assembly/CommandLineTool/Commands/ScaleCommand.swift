@@ -7,7 +7,7 @@ internal import KubernetesClient
 struct ScaleCommand: ChangingCommand {
     static let configuration = CommandConfiguration(
         commandName: "scale",
-        abstract: "Set a new size for a deployment, replica set, or stateful set."
+        abstract: "Change the number of replicas of workloads."
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
@@ -16,7 +16,7 @@ struct ScaleCommand: ChangingCommand {
     @OptionGroup var files: ManifestOptions
     @OptionGroup var selectors: SelectorOptions
     @Argument(help: "TYPE NAME or TYPE/NAME") var targets: [String] = []
-    @Option(help: "The new desired number of replicas.") var replicas: Int32
+    @Option(help: "The number of pods to run.") var replicas: Int32
     @Option(help: "Scale only if the current size matches.") var currentReplicas: Int32?
     @Option(help: "Time to wait until that many replicas exist; 0s not to wait.") var timeout = DurationArgument(
         seconds: 0

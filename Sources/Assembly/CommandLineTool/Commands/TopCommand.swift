@@ -7,7 +7,7 @@ internal import KubernetesClient
 struct TopCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "top",
-        abstract: "Display resource (CPU/memory) usage.",
+        abstract: "Show how much CPU and memory is in use.",
         subcommands: [TopNodeCommand.self, TopPodCommand.self]
     )
 }
@@ -15,9 +15,9 @@ struct TopCommand: AsyncParsableCommand {
 /// The options shared by `top node` and `top pod`.
 struct TopOptions: ParsableArguments {
     @Argument(help: "NAME") var names: [String] = []
-    @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
+    @Option(name: [.customShort("l"), .long], help: "A label selector, such as app=web.") var selector = ""
     @Option(name: .long, help: "Sort by cpu or memory.") var sortBy = ""
-    @Flag(name: .long, help: "Don't print headers.") var noHeaders = false
+    @Flag(name: .long, help: "Leave out the column titles.") var noHeaders = false
     @Flag(name: .shortAndLong, help: "Keep the table up to date.") var watch = false
 
     /// Prints a table, and with `--watch` again whenever it changes. A terminal shows only the newest.

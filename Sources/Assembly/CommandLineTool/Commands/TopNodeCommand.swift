@@ -7,7 +7,7 @@ internal import Wire
 struct TopNodeCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
-        abstract: "Display resource (CPU/memory) usage of nodes.",
+        abstract: "Show how much CPU and memory each node uses.",
         aliases: ["nodes", "no"]
     )
 

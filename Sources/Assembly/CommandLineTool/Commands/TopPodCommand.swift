@@ -7,7 +7,7 @@ internal import KubernetesClient
 struct TopPodCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "pod",
-        abstract: "Display resource (CPU/memory) usage of pods.",
+        abstract: "Show how much CPU and memory each pod uses.",
         aliases: ["pods", "po"]
     )
     /// The time a pod may lack metrics before that is reported as an error.
@@ -15,10 +15,10 @@ struct TopPodCommand: SessionCommand {
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var options: TopOptions
-    @Option(name: .long, help: "Selector (field query).") var fieldSelector = ""
+    @Option(name: .long, help: "A field selector, such as metadata.name=web.") var fieldSelector = ""
     @Flag(name: [.customShort("A"), .long], help: "List across all namespaces.") var allNamespaces = false
-    @Flag(name: .long, help: "Print the usage of containers within pods.") var containers = false
-    @Flag(name: .long, help: "Print the sum of the usage.") var sum = false
+    @Flag(name: .long, help: "Give each container a row of its own.") var containers = false
+    @Flag(name: .long, help: "End the table with a row of totals.") var sum = false
 
     private var selection: ListOptions {
         ListOptions(labelSelector: self.options.selector, fieldSelector: self.fieldSelector)

@@ -84,7 +84,7 @@ struct ClientConfigCommand: AsyncParsableCommand {
         @OptionGroup(title: "Connection") var global: GlobalOptions
         @Argument(help: "The contexts to list; by default all.") var names: [String] = []
         @Option(name: .shortAndLong, help: "Output format: name.") var output: String?
-        @Flag(help: "Don't print headers.") var noHeaders = false
+        @Flag(help: "Leave out the column titles.") var noHeaders = false
 
         func run(_ chain: inout KubeconfigChain) throws -> String {
             let rows = try (self.names.isEmpty ? chain.names(of: .context) : self.names.sorted()).map { name in

@@ -5,8 +5,8 @@ internal import KubernetesClient
 
 /// The flags that every command takes.
 struct GlobalOptions: ParsableArguments {
-    @Option(help: "Path to the kubeconfig file.") var kubeconfig: String?
-    @Option(help: "The kubeconfig context to use.") var context: String?
+    @Option(help: "A kubeconfig to read instead of the usual ones.") var kubeconfig: String?
+    @Option(help: "A context of the kubeconfig to use instead of the current one.") var context: String?
     @Option(name: .shortAndLong, help: "The namespace of this request.") var namespace: String?
     @Option(help: "A cluster of the kubeconfig to use instead of the context's.") var cluster: String?
     /// This is a list, since commands that make role bindings take it for their subjects.

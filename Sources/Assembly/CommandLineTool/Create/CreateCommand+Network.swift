@@ -55,7 +55,7 @@ extension CreateCommand {
         @OptionGroup var changes: ChangeOptions
         @OptionGroup var printing: PrintOptions
         @OptionGroup var new: NewObjectOptions
-        @Option(help: "HOST/PATH=SERVICE:PORT[,tls[=SECRET]]. A path that ends with * is a prefix.") var rule:
+        @Option(help: "HOST/PATH=SERVICE:PORT, with * for a prefix; add ,tls or ,tls=SECRET for HTTPS.") var rule:
             [String] = []
         @Option(name: .customLong("class"), help: "The IngressClass.") var ingressClass: String?
         @Option(help: "SERVICE:PORT for the requests that no rule matches.") var defaultBackend: String?

@@ -23,7 +23,7 @@ struct CreateCommand: AsyncParsableCommand {
         @OptionGroup var changes: ChangeOptions
         @OptionGroup var printing: PrintOptions
         @OptionGroup var files: ManifestOptions
-        @Option(name: [.customShort("l"), .long], help: "Selector (label query) of the objects to create.")
+        @Option(name: [.customShort("l"), .long], help: "A label selector for the objects to create.")
         var selector = ""
         @Flag(help: "Record the manifest in the object, for a later apply.") var saveConfig = false
         @Option(help: "A path of the server to POST the file to.") var raw: String?

@@ -25,7 +25,7 @@ struct RunCommand: ChangingCommand {
     @Option(help: "The port that the container exposes.") var port: Int32?
     @Flag(help: "Also create a Service for that port.") var expose = false
     @Flag(help: "Run the container with all privileges.") var privileged = false
-    @Flag(name: [.customShort("i"), .long], help: "Attach, and pass stdin to the container.") var stdin = false
+    @Flag(name: [.customShort("i"), .long], help: "Attach, and send your input to the container.") var stdin = false
     @Flag(name: .shortAndLong, help: "Give the container a terminal.") var tty = false
     @Flag(inversion: .prefixedNo, help: "Attach to the container once it runs.") var attach: Bool?
     @Flag(help: "Keep the container's stdin open after detaching.") var leaveStdinOpen = false

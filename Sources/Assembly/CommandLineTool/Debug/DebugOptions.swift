@@ -10,7 +10,7 @@ struct DebugOptions: ParsableArguments {
     @Flag(name: .long, inversion: .prefixedNo, help: "Attach to the container; default: with -i.")
     var attach: Bool?
     @Option(name: [.short, .long], help: "The container's name.") var container = ""
-    @Option(name: .long, help: "Make a copy of the pod with this name.") var copyTo = ""
+    @Option(name: .long, help: "Leave the pod alone, and debug a copy that gets this name.") var copyTo = ""
     @Option(name: .long, help: "A file with a partial container that is merged into the new one.") var custom = ""
     @Option(name: .long, help: "Environment variables: NAME=VALUE, separated by commas.") var env: [String] = []
     @Option(name: .long, help: "The container's image.") var image = ""
@@ -21,9 +21,12 @@ struct DebugOptions: ParsableArguments {
     @Flag(name: .long, inversion: .prefixedNo, help: "Keep liveness probes in a copy.") var keepLiveness = false
     @Flag(name: .long, inversion: .prefixedNo, help: "Keep readiness probes in a copy.") var keepReadiness = false
     @Flag(name: .long, inversion: .prefixedNo, help: "Keep startup probes in a copy.") var keepStartup = false
-    @Option(name: .long, help: "Debug profile: legacy, general, baseline, netadmin, restricted or sysadmin.")
+    @Option(
+        name: .long,
+        help: "The container's privileges: restricted, baseline, general, netadmin, sysadmin or legacy."
+    )
     var profile = "general"
-    @Flag(name: [.short, .long], help: "Suppress informational messages.") var quiet = false
+    @Flag(name: [.short, .long], help: "Print nothing but the container's output.") var quiet = false
     @Flag(name: .long, help: "With --copy-to: delete the original.") var replace = false
     @Flag(name: .long, help: "With --copy-to: put the copy on the same node.") var sameNode = false
     @Option(name: .long, help: "With --copy-to: CONTAINER=IMAGE, separated by commas.") var setImage: [String] = []

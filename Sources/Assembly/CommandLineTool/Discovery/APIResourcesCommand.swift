@@ -21,7 +21,7 @@ struct APIResourcesCommand: SessionCommand {
     @Option(help: "List only the resources that have these verbs.") var verbs: [String] = []
     @Option(help: "List only the resources of these categories.") var categories: [String] = []
     @Option(help: "The column to sort by; by default the API group.") var sortBy: Order?
-    @Flag(help: "Don't print headers.") var noHeaders = false
+    @Flag(help: "Leave out the column titles.") var noHeaders = false
 
     func run(_ session: Session) async throws {
         func key(_ resource: ServedResource) -> String {

@@ -7,7 +7,7 @@ internal import KubernetesClient
 struct ClusterInfoCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "cluster-info",
-        abstract: "Print the addresses of the control plane and its services."
+        abstract: "Show the URLs of the API server and of the cluster's own Services."
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions

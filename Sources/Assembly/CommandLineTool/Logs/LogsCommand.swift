@@ -18,19 +18,19 @@ struct LogsCommand: SessionCommand {
     @OptionGroup var wait: PodWaitOptions
     @Argument(help: "POD or TYPE/NAME") var target: String?
     @Argument(help: "The container's name.") var containerArgument: String?
-    @Option(name: .shortAndLong, help: "Print the logs of this container.") var container: String?
-    @Option(name: [.customShort("l"), .long], help: "Selector (label query) of pods.") var selector = ""
-    @Flag(help: "Print the logs of all containers of each pod.") var allContainers = false
-    @Flag(help: "Print the logs of all pods of a workload.") var allPods = false
+    @Option(name: .shortAndLong, help: "The container whose log to read.") var container: String?
+    @Option(name: [.customShort("l"), .long], help: "A label selector for the pods.") var selector = ""
+    @Flag(help: "Include every container of each pod.") var allContainers = false
+    @Flag(help: "Include every pod of a workload.") var allPods = false
     @Flag(help: "Begin each line with its pod and container, as merged logs on a terminal do.") var prefix = false
     @Flag(help: "Succeed even if some of several logs cannot be read.") var ignoreErrors = false
     @Option(help: "Maximum number of logs to follow at a time.") var maxLogRequests = 100
     @Flag(name: .shortAndLong, help: "Stream the logs.") var follow = false
     @Flag(name: .shortAndLong, help: "The logs of the container's previous instance.") var previous = false
-    @Flag(help: "Include timestamps on each line.") var timestamps = false
+    @Flag(help: "Begin each line with the time at which it was written.") var timestamps = false
     @Option(help: "Number of recent lines of each log; -1 for all. By default all, or 10 with a selector.") var tail:
         Int?
-    @Option(help: "Only logs newer than a duration such as 5s, 2m or 3h.") var since: DurationArgument?
+    @Option(help: "Go back only this far, such as 10m.") var since: DurationArgument?
     @Option(help: "Only logs after a time (RFC 3339).") var sinceTime: String?
     @Option(help: "Maximum bytes of a single log.") var limitBytes: Int?
 

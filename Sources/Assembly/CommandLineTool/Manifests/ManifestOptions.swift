@@ -12,7 +12,7 @@ struct ManifestOptions: ParsableArguments {
     )
     var filenames: [String] = []
 
-    @Flag(name: [.customShort("R"), .long], help: "Process the directory recursively.")
+    @Flag(name: [.customShort("R"), .long], help: "Read the subdirectories too.")
     var recursive = false
 
     @Option(name: .shortAndLong, help: "A directory to build with the installed kustomize.")

@@ -7,7 +7,7 @@ struct PrintOptions: ParsableArguments {
         help: "Output format: wide, yaml, json, name, jsonpath=…, go-template=… or custom-columns=…."
     ) var output: String?
     @Option(help: "The template for -o go-template or jsonpath.") var template: String?
-    @Flag(help: "Keep managedFields when printing objects in JSON or YAML.") var showManagedFields = false
+    @Flag(help: "Print metadata.managedFields too, which is otherwise left out.") var showManagedFields = false
 
     func printer(default format: String? = nil) throws -> ObjectPrinter {
         var printer = ObjectPrinter(

@@ -3,7 +3,7 @@ internal import Core
 
 /// `--pod-running-timeout`.
 struct PodWaitOptions: ParsableArguments {
-    @Option(name: .long, help: "Timeout for at least one pod to be running, such as 5s, 2m or 3h.")
+    @Option(name: .long, help: "Time to wait for a running pod, such as 30s.")
     var podRunningTimeout = "1m0s"
 
     /// - Throws: `CommandError` for what is no duration greater than zero.

@@ -4,8 +4,8 @@ internal import KubernetesClient
 
 /// The flags that choose objects without naming them.
 struct SelectorOptions: ParsableArguments {
-    @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
-    @Option(help: "Selector (field query).") var fieldSelector = ""
+    @Option(name: [.customShort("l"), .long], help: "A label selector, such as app=web.") var selector = ""
+    @Option(help: "A field selector, such as metadata.name=web.") var fieldSelector = ""
     @Flag(help: "Select all objects of the type in the namespace.") var all = false
     @Flag(name: [.customShort("A"), .long], help: "Select from all namespaces.") var allNamespaces = false
 }

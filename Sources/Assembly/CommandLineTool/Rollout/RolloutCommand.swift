@@ -4,7 +4,7 @@ internal import ArgumentParser
 struct RolloutCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rollout",
-        abstract: "Manage the rollout of one or many resources.",
+        abstract: "Follow, pause, restart or undo the rollouts of workloads.",
         subcommands: [
             RolloutStatusCommand.self, RolloutHistoryCommand.self, RolloutUndoCommand.self, RolloutPauseCommand.self,
             RolloutResumeCommand.self, RolloutRestartCommand.self,

@@ -4,7 +4,7 @@ internal import KubernetesClient
 
 /// Lists the revisions of a workload, or shows the pod template of one.
 struct RolloutHistoryCommand: SessionCommand {
-    static let configuration = CommandConfiguration(commandName: "history", abstract: "View rollout history.")
+    static let configuration = CommandConfiguration(commandName: "history", abstract: "List past revisions.")
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets

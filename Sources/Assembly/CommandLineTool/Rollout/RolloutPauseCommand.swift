@@ -6,7 +6,7 @@ internal import KubernetesClient
 internal import Wire
 
 struct RolloutPauseCommand: SessionCommand {
-    static let configuration = CommandConfiguration(commandName: "pause", abstract: "Mark the resource as paused.")
+    static let configuration = CommandConfiguration(commandName: "pause", abstract: "Hold back new rollouts.")
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets
@@ -24,7 +24,7 @@ struct RolloutPauseCommand: SessionCommand {
 }
 
 struct RolloutResumeCommand: SessionCommand {
-    static let configuration = CommandConfiguration(commandName: "resume", abstract: "Resume a paused resource.")
+    static let configuration = CommandConfiguration(commandName: "resume", abstract: "Let paused rollouts go on.")
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets
@@ -42,7 +42,7 @@ struct RolloutResumeCommand: SessionCommand {
 }
 
 struct RolloutRestartCommand: SessionCommand {
-    static let configuration = CommandConfiguration(commandName: "restart", abstract: "Restart a resource.")
+    static let configuration = CommandConfiguration(commandName: "restart", abstract: "Roll out fresh pods.")
 
     static let annotation = "kubectl.kubernetes.io/restartedAt"
 

@@ -6,7 +6,7 @@ internal import Wire
 
 /// Prints a rollout's progress and, with `--watch` (the default), follows it until it is done.
 struct RolloutStatusCommand: SessionCommand {
-    static let configuration = CommandConfiguration(commandName: "status", abstract: "Show the status of the rollout.")
+    static let configuration = CommandConfiguration(commandName: "status", abstract: "Follow a rollout's progress.")
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets

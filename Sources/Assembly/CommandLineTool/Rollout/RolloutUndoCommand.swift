@@ -6,7 +6,7 @@ internal import Wire
 
 /// Gives a workload the pod template of an earlier revision again.
 struct RolloutUndoCommand: SessionCommand {
-    static let configuration = CommandConfiguration(commandName: "undo", abstract: "Undo a previous rollout.")
+    static let configuration = CommandConfiguration(commandName: "undo", abstract: "Return to an earlier revision.")
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets

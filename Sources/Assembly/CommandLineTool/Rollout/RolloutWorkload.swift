@@ -33,7 +33,7 @@ struct RolloutWorkload {
 /// The arguments of all rollout commands: objects by type and name; a type alone means all its objects.
 struct RolloutTargets: ParsableArguments {
     @Argument(help: "TYPE [NAME ...] or TYPE/NAME ...") var arguments: [String] = []
-    @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
+    @Option(name: [.customShort("l"), .long], help: "A label selector, such as app=web.") var selector = ""
 
     /// Runs `body` for each object, and reports all failures at the end.
     func forEach(_ session: Session, _ body: (RolloutWorkload) async throws -> Void) async throws {
