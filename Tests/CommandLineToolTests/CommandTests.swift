@@ -172,5 +172,6 @@ struct CommandTests {
         let message = "error: name cannot be provided when a selector is specified"
         #expect(try await self.run(DeleteCommand.self, "cm", "a", "-l", "b=c") == message)
         #expect(try await self.run(GetCommand.self, "cm", "a", "-l", "b=c") == message)
+        #expect(try await self.run(RolloutRestartCommand.self, "cm", "a", "-l", "b=c") == message)
     }
 }

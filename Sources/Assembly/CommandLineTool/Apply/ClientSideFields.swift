@@ -11,14 +11,16 @@ struct ClientSideFields {
     /// Returns true if there were such fields. A failure is only a warning, since the next apply tries again.
     func takeOver(_ object: Manifest) async -> Bool {
         guard Self.managers(of: object).contains(where: Self.isClientSide) else { return false }
-        var failures: [any Error] = []
-        for attempt in 0..<Self.attemptsMax where failures.count == attempt {
-            await failures.collect { try await self.rewriteManagers(of: self.keepingAnnotation(of: object)) }
+        for attempt in 1...Self.attemptsMax {
+            do {
+                try await self.rewriteManagers(of: self.keepingAnnotation(of: object))
+                return true
+            } catch {
+                guard attempt == Self.attemptsMax else { continue }
+                let warning = "Warning: client-side apply still owns fields of \(object.title): \(error)\n"
+                self.writer.session.terminal.writeError(warning)
+            }
         }
-        guard failures.count == Self.attemptsMax, let failure = failures.last else { return true }
-        self.writer.session.terminal.writeError(
-            "Warning: client-side apply still owns fields of \(object.title): \(failure)\n"
-        )
         return false
     }
 

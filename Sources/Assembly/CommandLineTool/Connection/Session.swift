@@ -12,6 +12,7 @@ struct Session: Sendable {
     /// The namespace that `--namespace` names, which a manifest must not contradict.
     var chosenNamespace: String?
     var terminal: any OutputStreams
+    var discovery = Discovery()
 
     var namespace: String { self.chosenNamespace ?? self.profile.namespace }
 }

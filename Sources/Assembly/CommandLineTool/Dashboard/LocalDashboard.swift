@@ -42,6 +42,8 @@ final class LocalDashboard: DashboardBackend {
     func why(_ arguments: [String], token: String) async throws -> [UInt8] {
         let command = try WhyCommand.parse(arguments)
         var session = self.session
+        // The dashboard runs for long, and custom resources may have been defined since the last question.
+        session.discovery = Session.Discovery()
         session.chosenNamespace = command.global.namespace ?? session.chosenNamespace
         do {
             return try await command.report(session).json(program: self.program).encoded

@@ -45,10 +45,11 @@ struct HistoryCommand: SessionCommand {
         var selection = ObjectSelection(arguments: self.targets, selectors: self.selectors, listsByDefault: true)
         var survey = try await Survey(&selection, session)
         let queries = try await selection.queries(session, failures: &failures)
+        let end = self.revision ?? .max
         var changes: [PastChange] = []
         for query in queries {
             do {
-                changes += try await session.changes(query, since: start, count: self.limit + 1) { change in
+                changes += try await session.changes(query, since: start, until: end, count: self.limit + 1) { change in
                     self.revision.map { $0 == change.revision }
                         ?? ((self.showStatus || change.isNotable) && survey?.includes(change.subject) != false)
                 }

@@ -71,15 +71,18 @@ struct PastChange: Sendable {
 
 extension Session {
     /// Returns the newest changes that a filter accepts, with the oldest first.
-    /// - Parameter since: the revision after which to look; by default all that the history has.
+    /// - Parameters:
+    ///   - since: the revision after which to look; by default all that the history has.
+    ///   - until: the last revision to look at.
     func changes(
         _ query: ObjectSelection.Query,
         since: Int64 = 0,
+        until: Int64 = .max,
         count: Int,
         where isWanted: (PastChange) -> Bool
     ) async throws -> [PastChange] {
         var found = [PastChange]()
-        var until = Int64.max
+        var until = until
         while true {
             var request = query.request
             request.query += [

@@ -1,5 +1,6 @@
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Synchronization
 
 extension ServedResources {
     /// The built-in resources, which suffice for commands on pods and need no discovery request.
@@ -22,6 +23,16 @@ extension ServedResources {
 }
 
 extension Session {
-    /// Asks the server what it serves.
-    func discover() async throws -> ServedResources { ServedResources(resources: try await self.client.discover()) }
+    /// The server's resources, once they are known. Copies of a session share them.
+    final class Discovery: Sendable {
+        fileprivate let served = Mutex<ServedResources?>(nil)
+    }
+
+    /// Returns the resources that the server serves. Only the first call asks it.
+    func discover() async throws -> ServedResources {
+        if let known = self.discovery.served.withLock({ $0 }) { return known }
+        let served = ServedResources(resources: try await self.client.discover())
+        self.discovery.served.withLock { $0 = served }
+        return served
+    }
 }

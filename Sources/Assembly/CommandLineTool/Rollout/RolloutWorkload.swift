@@ -38,33 +38,13 @@ struct RolloutTargets: ParsableArguments {
     /// Runs `body` for each object, and reports all failures at the end.
     func forEach(_ session: Session, _ body: (RolloutWorkload) async throws -> Void) async throws {
         guard !self.arguments.isEmpty else { throw CommandError("required resource not specified") }
-        var failures: [any Error] = []
-        for reference in try ResourceReference.parse(self.arguments, in: try await session.discover()) {
-            let resource = reference.resource
-            var objects: [Message] = []
-            if reference.names.isEmpty {
-                objects = try await session.client.list(
-                    resource.groupVersionResource,
-                    namespace: resource.isNamespaced ? session.namespace : nil,
-                    ListOptions(labelSelector: self.selector)
-                ).items
-            }
-            for name in reference.names {
-                do {
-                    objects.append(try await session.get(resource, name))
-                } catch {
-                    failures.append(error)
-                }
-            }
-            for object in objects {
-                do {
-                    try await body(RolloutWorkload(resource: resource, object: object))
-                } catch {
-                    failures.append(error)
-                }
-            }
+        var selectors = try SelectorOptions.parse([])
+        selectors.selector = self.selector
+        let selection = ObjectSelection(arguments: self.arguments, selectors: selectors, listsByDefault: true)
+        try await selection.forEach(session) { found in
+            let object = try Message(found.resource.schema ?? Unstructured.Object.schema, json: found.json.encoded)
+            try await body(RolloutWorkload(resource: found.resource, object: object))
         }
-        if !failures.isEmpty { throw CommandFailures(failures) }
     }
 }
 
