@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Wire
 
 /// `mctl auth can-i | whoami`.
 struct AuthCommand: AsyncParsableCommand {
@@ -12,13 +13,10 @@ struct AuthCommand: AsyncParsableCommand {
     )
 
     /// Creates a review, whose answer is in the status of the result.
-    fileprivate static func review(_ kind: String, group: String, spec: JSONValue?, _ session: Session) async throws
+    fileprivate static func create<Review: BuiltInObject>(_ review: Review, _ session: Session) async throws
         -> JSONValue
     {
-        let resource = GroupVersionResource(group: group + ".k8s.io", version: "v1", resource: kind.lowercased() + "s")
-        var review: JSONValue = ["apiVersion": .string(resource.group + "/v1"), "kind": .string(kind)]
-        review[at: "spec"] = spec
-        return try await session.send(review, APIRequest(.create, resource))
+        try await session.send(review.underlying.jsonValue, APIRequest(.create, Review.resource))
     }
 
     struct CanI: SessionCommand {
@@ -40,26 +38,18 @@ struct AuthCommand: AsyncParsableCommand {
                 throw CommandError.usage("give either a verb and a resource, or --list", of: "auth can-i")
             }
             guard !self.list else { return try await self.printRules(session) }
-            let review = try await AuthCommand.review(
-                "SelfSubjectAccessReview",
-                group: "authorization",
-                spec: self.attributes(session),
-                session
-            )
-            let isAllowed = review[at: "status.allowed"] == true
-            let denial = ["no", review.text("status.reason"), review.text("status.evaluationError")].filter {
-                !$0.isEmpty
-            }
-            if !self.quiet { session.terminal.write(lines: [isAllowed ? "yes" : denial.joined(separator: " - ")]) }
-            guard isAllowed else { throw ExitCode.failure }
+            var review = AuthorizationV1.SelfSubjectAccessReview(spec: try await self.attributes(session))
+            review = .init(viewing: try await AuthCommand.create(review, session))
+            let status = review.status
+            let denial = ["no", status.reason, status.evaluationError].filter { !$0.isEmpty }.joined(separator: " - ")
+            if !self.quiet { session.terminal.write(lines: [status.allowed ? "yes" : denial]) }
+            guard status.allowed else { throw ExitCode.failure }
         }
 
-        private func attributes(_ session: Session) async throws -> JSONValue {
-            let verb = JSONValue.string(self.arguments[0])
+        private func attributes(_ session: Session) async throws -> AuthorizationV1.SelfSubjectAccessReviewSpec {
+            let verb = self.arguments[0]
             let target = self.arguments[1]
-            guard !target.hasPrefix("/") else {
-                return ["nonResourceAttributes": ["verb": verb, "path": .string(target)]]
-            }
+            guard !target.hasPrefix("/") else { return .init(nonResourceAttributes: .init(path: target, verb: verb)) }
             let (type, name) = target.cut(at: "/")
             let served = try await session.discover()
             let resource = try? served.resource(named: type)
@@ -71,31 +61,26 @@ struct AuthCommand: AsyncParsableCommand {
             } else if resource == nil, !["*", "users", "groups"].contains(type) {
                 session.terminal.writeError("Warning: the server doesn't have a resource type '\(type)'\n\n")
             }
-            return [
-                "resourceAttributes": [
-                    "verb": verb, "namespace": .string(self.allNamespaces ? "" : session.namespace),
-                    "group": .string(resource?.group ?? ""),
-                    "resource": .string(resource?.plural ?? type), "subresource": .string(self.subresource),
-                    "name": .string(name ?? ""),
-                ]
-            ]
+            let attributes = AuthorizationV1.ResourceAttributes(
+                namespace: self.allNamespaces ? "" : session.namespace,
+                verb: verb,
+                group: resource?.group ?? "",
+                resource: resource?.plural ?? type,
+                subresource: self.subresource,
+                name: name ?? ""
+            )
+            return .init(resourceAttributes: attributes)
         }
 
         private func printRules(_ session: Session) async throws {
-            let review = try await AuthCommand.review(
-                "SelfSubjectRulesReview",
-                group: "authorization",
-                spec: ["namespace": .string(session.namespace)],
-                session
-            )
-            if review[at: "status.incomplete"] == true {
-                session.terminal.writeError(
-                    "Warning: the list may be incomplete: \(review.text("status.evaluationError"))\n"
-                )
+            var review = AuthorizationV1.SelfSubjectRulesReview(spec: .init(namespace: session.namespace))
+            review = .init(viewing: try await AuthCommand.create(review, session))
+            if review.status.incomplete {
+                session.terminal.writeError("Warning: the list may be incomplete: \(review.status.evaluationError)\n")
             }
-            let rules = try (review.list("status.resourceRules") + review.list("status.nonResourceRules")).map {
-                try RBACV1.PolicyRule(json: $0.encoded)
-            }
+            // A PolicyRule has the fields of both sorts of rules.
+            let found = review.status.resourceRules.map(\.underlying) + review.status.nonResourceRules.map(\.underlying)
+            let rules = found.map { RBACV1.PolicyRule(viewing: $0.jsonValue) }
             session.terminal.write(
                 TabWriter.table.format(
                     rows: (self.noHeaders ? [] : [AccessDescription.titles]) + AccessDescription.rows(rules)
@@ -114,21 +99,16 @@ struct AuthCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             var printer = try self.printing.printer()
-            let review = try await AuthCommand.review(
-                "SelfSubjectReview",
-                group: "authentication",
-                spec: .none,
-                session
-            )
+            let review = try await AuthCommand.create(AuthenticationV1.SelfSubjectReview(), session)
             guard printer.format.isTable else {
                 return session.terminal.write(try printer.text(review, keepsOrder: true))
             }
-            let user = review[at: "status.userInfo"] ?? .null
-            let rows = ["Username", "UID", "Groups"].compactMap { title in
-                user[title.lowercased()].map { [title, $0.plainText] }
-            }
-            let extras = user.members("extra").map { ["Extra: \($0.key)", $0.value.plainText] }
-            session.terminal.write(TabWriter.table.format(rows: [["ATTRIBUTE", "VALUE"]] + rows + extras))
+            let user = AuthenticationV1.SelfSubjectReview(viewing: review).status.userInfo
+            func list(_ items: [String]) -> String { "[\(items.joined(separator: " "))]" }
+            var rows = [["Username", user.username], ["UID", user.uid]].filter { !$0[1].isEmpty }
+            if !user.groups.isEmpty { rows.append(["Groups", list(user.groups)]) }
+            rows += user.extra.sorted { $0.key < $1.key }.map { ["Extra: \($0.key)", list($0.value.items)] }
+            session.terminal.write(TabWriter.table.format(rows: [["ATTRIBUTE", "VALUE"]] + rows))
         }
     }
 }

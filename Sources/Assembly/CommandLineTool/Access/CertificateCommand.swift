@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Documents
+internal import KubernetesAPI
 internal import KubernetesClient
 
 /// `mctl certificate approve | deny NAME`.
@@ -42,22 +42,23 @@ struct CertificateCommand: AsyncParsableCommand {
 extension ChangingCommand {
     fileprivate func decide(_ names: [String], type: String, verb: String, _ session: Session) async throws {
         var writer = try self.writer(session, manager: "kubectl")
-        let condition: JSONValue = [
-            "type": .string(type), "status": "True", "reason": .string("Kubectl" + verb),
-            "message": .string(
-                "This CSR was \(type.lowercased()) by \(MctlCommand.name) certificate \(verb.lowercased())."
-            ),
-        ]
+        let condition = CertificatesV1.CertificateSigningRequestCondition {
+            $0.type = CertificatesV1.RequestConditionType(rawValue: type)
+            $0.status = .true
+            $0.reason = "Kubectl" + verb
+            $0.message = "This CSR was \(type.lowercased()) by \(MctlCommand.name) certificate \(verb.lowercased())."
+        }
         try await ObjectSelection(arguments: names.map { $0.contains("/") ? $0 : "certificatesigningrequests/" + $0 })
             .forEach(session) { found in
                 var request = found
-                let conditions = request.json.list("status.conditions")
                 let opposite = type == "Approved" ? "Denied" : "Approved"
-                guard found.condition(opposite) == .null else {
+                guard found.condition(opposite) == nil else {
                     throw CommandError("certificate signing request \"\(found.name)\" is already \(opposite)")
                 }
-                if found.condition(type) == .null {
-                    request.json[at: "status.conditions"] = .array(conditions + [condition])
+                if found.condition(type) == nil {
+                    request.json.edit(as: CertificatesV1.CertificateSigningRequest.self) {
+                        $0.status.conditions.append(condition)
+                    }
                     request = try await writer.send(.update, request, subresource: "approval")
                 }
                 try writer.report(request, type.lowercased())

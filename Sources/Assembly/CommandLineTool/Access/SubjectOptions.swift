@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Documents
+internal import KubernetesAPI
 
 /// The subjects of a role binding, beside the users that `--user` names.
 struct SubjectOptions: ParsableArguments {
@@ -19,18 +19,16 @@ extension SubjectCommand {
         return options
     }
 
-    /// Returns a reference to something of RBAC's API group.
-    static func reference(_ kind: String, _ name: String) -> JSONValue {
-        ["apiGroup": "rbac.authorization.k8s.io", "kind": .string(kind), "name": .string(name)]
-    }
+    static var rbacGroup: String { RBACV1.Role.resource.group }
 
-    func subjects() throws -> [JSONValue] {
-        let accounts = try self.others.serviceaccount.map { text -> JSONValue in
+    func subjects() throws -> [RBACV1.Subject] {
+        let users = self.global.user.map { RBACV1.Subject(kind: "User", apiGroup: Self.rbacGroup, name: $0) }
+        let groups = self.others.group.map { RBACV1.Subject(kind: "Group", apiGroup: Self.rbacGroup, name: $0) }
+        let accounts = try self.others.serviceaccount.map { text in
             let parts = text.parts(":")
             guard parts.count == 2 else { throw CommandError("serviceaccount must be <namespace>:<name>") }
-            return ["kind": "ServiceAccount", "namespace": .string(parts[0]), "name": .string(parts[1])]
+            return RBACV1.Subject(kind: "ServiceAccount", name: parts[1], namespace: parts[0])
         }
-        return self.global.user.map { Self.reference("User", $0) }
-            + self.others.group.map { Self.reference("Group", $0) } + accounts
+        return users + groups + accounts
     }
 }

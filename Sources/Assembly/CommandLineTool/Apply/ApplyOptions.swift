@@ -102,7 +102,7 @@ extension Manifest {
             + "GroupVersionKind: \"\(self.resource.kindText)\"\nName: \"\(self.name)\", Namespace: "
             + "\"\(self.namespace ?? "")\"\nfrom server for: \"\(self.source)\""
         guard !self.name.isEmpty else {
-            let prefix = self.json.text("metadata.generateName")
+            let prefix = self.metadata.generateName
             throw CommandError(
                 prefix.isEmpty
                     ? "\(doing): resource name may not be empty" : "from \(prefix): cannot use generate name with apply"

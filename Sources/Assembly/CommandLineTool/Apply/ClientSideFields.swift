@@ -1,5 +1,6 @@
 internal import APIRules
 internal import Documents
+internal import KubernetesAPI
 internal import KubernetesClient
 
 /// Hands the fields that client-side apply owns to the manager of a server-side apply, which can then remove them.
@@ -48,7 +49,7 @@ struct ClientSideFields {
             }
         }
         let metadata: JSONValue = [
-            "managedFields": .array(entries), "resourceVersion": .string(object.json.text("metadata.resourceVersion")),
+            "managedFields": .array(entries), "resourceVersion": .string(object.metadata.resourceVersion),
         ]
         _ = try await self.writer.send(.patch(.merge), object, patch: ["metadata": metadata])
     }

@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
@@ -38,7 +37,7 @@ struct AutoscaleCommand: ChangingCommand {
             guard try await session.find(request) != nil else {
                 throw CommandError("cannot autoscale a \(target.resource.kind): it has no scale subresource")
             }
-            let autoscaler = AutoscalingV2.HorizontalPodAutoscaler {
+            var autoscaler = AutoscalingV2.HorizontalPodAutoscaler {
                 $0.metadata.name = self.name ?? target.name
                 $0.spec.scaleTargetRef.apiVersion = target.resource.groupVersionKind.apiVersion
                 $0.spec.scaleTargetRef.kind = target.resource.kind
@@ -47,12 +46,11 @@ struct AutoscaleCommand: ChangingCommand {
                 $0.spec.maxReplicas = self.max
                 $0.spec.metrics = metrics
             }
-            var object = try Manifest(JSONParser.parse(autoscaler.json()), source: "", .builtIn)
             if !writer.sendsNothing || self.global.namespace != nil {
-                object.json[at: "metadata.namespace"] = .string(target.namespace ?? session.namespace)
+                autoscaler.metadata.namespace = target.namespace ?? session.namespace
             }
             try writer.report(
-                try await writer.send(.create, object),
+                try await writer.send(.create, Manifest(autoscaler)),
                 writer.sendsNothing ? "created" : "autoscaled",
                 isTyped: true
             )

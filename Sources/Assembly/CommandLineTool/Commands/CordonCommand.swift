@@ -17,12 +17,8 @@ struct NodeArguments: ParsableArguments {
         let patch: JSONValue = ["spec": ["unschedulable": unschedulable ? true : .null]]
         var writer = ObjectWriter(session: session, manager: "kubectl", dryRun: self.dryRun)
         for node in nodes {
-            let name = node.metadata.name
             let isSo = node.spec.unschedulable == unschedulable
-            let object = Manifest(
-                resource: try ServedResources.builtIn.resource(named: "nodes"),
-                json: ["metadata": ["name": .string(name)]]
-            )
+            let object = Manifest(node)
             if !isSo { _ = try await writer.send(.patch(.merge), object, patch: patch) }
             try writer.report(object, "\(isSo ? "already " : "")\(unschedulable ? "" : "un")cordoned")
         }

@@ -109,13 +109,10 @@ struct DrainCommand: SessionCommand {
         let name = pod.metadata.name
         let uid = pod.metadata.uid
         // The UID precondition protects a StatefulSet's replacement pod, which has the same name on another node.
-        var options: JSONObject = ["preconditions": ["uid": .string(uid)]]
-        if seconds >= 0 { options["gracePeriodSeconds"] = .integer(seconds) }
-        if dryRun == .server { options["dryRun"] = ["All"] }
-        let eviction: JSONValue = [
-            "apiVersion": "policy/v1", "kind": "Eviction", "metadata": ["name": .string(name)],
-            "deleteOptions": .object(options),
-        ]
+        var options = MetaV1.DeleteOptions(preconditions: MetaV1.Preconditions(uid: uid))
+        if seconds >= 0 { options.gracePeriodSeconds = seconds }
+        if dryRun == .server { options.dryRun = ["All"] }
+        let eviction = PolicyV1.Eviction(metadata: .init(name: name), deleteOptions: options).underlying.jsonValue
         let resource = CoreV1.Pod.resource
         let request = APIRequest(.create, resource, namespace: namespace, name: name, subresource: "eviction")
         while true {

@@ -9,6 +9,9 @@ internal import KubernetesClient
 struct EventsCommand: SessionCommand {
     static let configuration = CommandConfiguration(commandName: "events", abstract: "List events, the newest last.")
 
+    /// An event, and its JSON as the server has sent it, which is what -o prints.
+    private typealias Entry = (event: CoreV1.Event, json: JSONValue)
+
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var printing: PrintOptions
     @Option(name: .customLong("for"), help: "TYPE/NAME of the object whose events to list.") var subject: String?
@@ -22,7 +25,10 @@ struct EventsCommand: SessionCommand {
         guard types.allSatisfy(["normal", "warning"].contains) else {
             throw CommandError("valid --types are Normal or Warning")
         }
-        func isWanted(_ event: JSONValue) -> Bool { types.isEmpty || types.contains(event.text("type").lowercased()) }
+        func wanted(among objects: [JSONValue]) -> [Entry] {
+            let entries = objects.map { Entry(event: CoreV1.Event(viewing: $0), json: $0) }
+            return entries.filter { types.isEmpty || types.contains($0.event.type.lowercased()) }
+        }
         let scope = InformerScope(
             CoreV1.Event.resource,
             namespace: self.allNamespaces ? nil : session.namespace,
@@ -32,16 +38,19 @@ struct EventsCommand: SessionCommand {
         request.query = [("fieldSelector", scope.fieldSelector)]
         let resource = try ServedResources.builtIn.resource(named: "events.v1.")
         let answer = try await session.client.json(request)
-        let events = resource.objects(in: answer).filter(isWanted).sorted { $0.lastSeen ?? 0 < $1.lastSeen ?? 0 }
+        let events = wanted(among: resource.objects(in: answer)).sorted {
+            $0.event.lastSeenSeconds < $1.event.lastSeenSeconds
+        }
         var printer = try self.printing.printer()
         printer.showsHeaders = !self.noHeaders
         printer.showsNamespace = self.allNamespaces
-        func show(_ events: [JSONValue]) throws {
-            guard !events.isEmpty else { return }
+        func show(_ entries: [Entry]) throws {
+            guard !entries.isEmpty else { return }
+            let events = entries.map(\.json)
             let list: JSONValue = ["kind": "EventList", "apiVersion": "v1", "metadata": [:], "items": .array(events)]
             session.terminal.write(
                 printer.format.isTable
-                    ? printer.text(Self.table(events), of: resource)
+                    ? printer.text(Self.table(entries), of: resource)
                     : try (self.watch ? events : [list]).map { try printer.text($0) }.joined()
             )
         }
@@ -54,7 +63,7 @@ struct EventsCommand: SessionCommand {
             from: answer.text("metadata.resourceVersion"),
             clock: SystemWallClock()
         ) {
-            try show($0.present.filter(isWanted))
+            try show(wanted(among: $0.present))
             return false
         }
     }
@@ -68,18 +77,17 @@ struct EventsCommand: SessionCommand {
             "involvedObject.kind=\(try await session.discover().resource(named: type).kind),involvedObject.name=\(name)"
     }
 
-    private static func table(_ events: [JSONValue]) -> ObjectTable {
+    private static func table(_ entries: [Entry]) -> ObjectTable {
         let now = SystemWallClock().now().secondsSinceEpoch
-        func age(_ time: Int64?) -> String { time.map { HumanDuration.text(.seconds(now - $0)) } ?? "<unknown>" }
-        let rows = events.map { event in
-            let first = age(event.time("eventTime") ?? event.time("firstTimestamp"))
-            let count = (event[at: "series.count"] ?? event["count"])?.integer ?? 1
+        func age(_ time: Int64) -> String { time == 0 ? "<unknown>" : HumanDuration.text(.seconds(now - time)) }
+        let rows = entries.map { event, json in
+            let first = age(event.firstSeenSeconds)
+            let count = event.occurrences
             let cells = [
-                count > 1 ? "\(age(event.lastSeen)) (x\(count) over \(first))" : first, event.text("type"),
-                event.text("reason"),
-                "\(event.text("involvedObject.kind"))/\(event.text("involvedObject.name"))", event.text("message"),
+                count > 1 ? "\(age(event.lastSeenSeconds)) (x\(count) over \(first))" : first, event.type, event.reason,
+                "\(event.involvedObject.kind)/\(event.involvedObject.name)", event.message,
             ]
-            return ObjectTable.Row(cells: cells.map(JSONValue.string), object: event)
+            return ObjectTable.Row(cells: cells.map(JSONValue.string), object: json)
         }
         return ObjectTable(
             columns: ["Last seen", "Type", "Reason", "Object", "Message"].map { .init(name: $0) },
@@ -88,12 +96,7 @@ struct EventsCommand: SessionCommand {
     }
 }
 
-extension JSONValue {
-    /// The time at a path, in seconds since the epoch.
-    func time(_ path: String) -> Int64? { TimeText.decode(self.text(path))?.seconds }
-
-    /// The time of an Event's last occurrence.
-    var lastSeen: Int64? {
-        self.time("series.lastObservedTime") ?? self.time("lastTimestamp") ?? self.time("eventTime")
-    }
+extension CoreV1.Event {
+    /// The time of its first occurrence in seconds since the epoch, in either of its forms; 0 if it has none.
+    var firstSeenSeconds: Int64 { self.eventTime.seconds > 0 ? self.eventTime.seconds : self.firstTimestamp.seconds }
 }

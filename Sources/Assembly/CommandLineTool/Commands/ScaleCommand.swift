@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Core
 internal import Documents
+internal import KubernetesAPI
 internal import KubernetesClient
 
 /// `mctl scale --replicas=3 deployment/web`.
@@ -33,20 +34,22 @@ struct ScaleCommand: ChangingCommand {
                 request.subresource = "scale"
                 var patch: JSONValue = ["spec": ["replicas": .integer(Int64(self.replicas))]]
                 if let expected = self.currentReplicas, expected >= 0 {
-                    let scale = try await session.client.json(request)
-                    let current = scale[at: "spec.replicas"]?.integer ?? 0
+                    let scale = AutoscalingV1.Scale(viewing: try await session.client.json(request))
+                    let current = scale.spec.replicas
                     guard current == expected else {
                         throw CommandError("Expected replicas to be \(expected), was \(current)")
                     }
                     // The resource version makes sure that the scale which was checked is the one that is changed.
-                    patch[at: "metadata.resourceVersion"] = scale[at: "metadata.resourceVersion"]
+                    patch[at: "metadata.resourceVersion"] = .string(scale.metadata.resourceVersion)
                 }
                 _ = try await writer.send(.patch(.merge), object, patch: patch, subresource: "scale")
                 if let limit = self.timeout.limit, writer.dryRun == .off {
                     let end: Void? = try await session.waiting(for: "\(object.title) to scale", limit: limit) {
                         [request, replicas] in
                         // The subresource cannot be watched.
-                        while try await session.client.json(request)[at: "status.replicas"]?.integer ?? 0 != replicas {
+                        while try await AutoscalingV1.Scale(viewing: session.client.json(request)).status.replicas
+                            != replicas
+                        {
                             try await SystemWallClock().sleep(for: .milliseconds(250))
                         }
                     }

@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Documents
+internal import KubernetesAPI
 internal import KubernetesClient
 
 /// `mctl taint node NAME KEY=VALUE:EFFECT KEY-`.
@@ -29,15 +29,13 @@ struct TaintCommand: ChangingCommand {
             guard node.resource.objectPrefix == "node" else {
                 throw CommandError("invalid resource type \(node.resource.kind), only node types are supported")
             }
-            var taints = node.json.list("spec.taints")
+            var taints = CoreV1.Node(viewing: node.json).spec.taints
             for taint in added + removed {
-                let others = taints.filter {
-                    $0["key"] != taint["key"] || (taint.has("effect") && $0["effect"] != taint["effect"])
-                }
-                let key = taint.text("key")
+                let key = taint.key
+                let others = taints.filter { $0.key != key || (!taint.effect.isEmpty && $0.effect != taint.effect) }
                 let exists = others.count < taints.count
                 if removed.contains(taint), !exists {
-                    throw CommandError("taint \"\(key)\(taint["effect"]?.string.map { ":" + $0 } ?? "")\" not found")
+                    throw CommandError("taint \"\(key)\(taint.effect.isEmpty ? "" : ":")\(taint.effect)\" not found")
                 }
                 if added.contains(taint), exists, !self.overwrite {
                     throw CommandError(
@@ -46,7 +44,9 @@ struct TaintCommand: ChangingCommand {
                 }
                 taints = others
             }
-            let result = try await writer.change(node) { $0[at: "spec.taints"] = .array(added + taints) }
+            let result = try await writer.change(node) { json in
+                json.edit(as: CoreV1.Node.self) { $0.spec.taints = added + taints }
+            }
             try writer.report(
                 result.object,
                 self.overwrite || added.isEmpty == removed.isEmpty
@@ -55,7 +55,7 @@ struct TaintCommand: ChangingCommand {
         }
     }
 
-    private static func taint(_ text: String, needsEffect: Bool) throws -> JSONValue {
+    private static func taint(_ text: String, needsEffect: Bool) throws -> CoreV1.Taint {
         let (pair, effect) = text.cut(at: ":")
         let (key, value) = pair.cut(at: "=")
         guard effect != nil || !needsEffect else {
@@ -64,9 +64,6 @@ struct TaintCommand: ChangingCommand {
         guard ["NoSchedule", "PreferNoSchedule", "NoExecute"].contains(effect ?? "NoSchedule") else {
             throw CommandError.usage("invalid taint effect: \(effect ?? ""), unsupported taint effect", of: "taint")
         }
-        var taint: JSONValue = ["key": .string(key)]
-        taint[at: "value"] = value?.nonEmpty.map(JSONValue.string)
-        taint[at: "effect"] = effect.map(JSONValue.string)
-        return taint
+        return CoreV1.Taint(key: key, value: value ?? "", effect: CoreV1.TaintEffect(rawValue: effect ?? ""))
     }
 }

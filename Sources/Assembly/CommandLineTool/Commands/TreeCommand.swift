@@ -62,13 +62,13 @@ struct TreeCommand: SessionCommand {
         }
         var objects = [Manifest]()
         var unread = [String]()
-        await withTaskGroup(of: (ServedResource, [JSONValue]?).self) { group in
+        await withTaskGroup(of: (ServedResource, [Manifest]?).self) { group in
             for resource in resources {
                 group.addTask { (resource, try? await session.metadata(of: resource, namespace: namespace)) }
             }
             for await (resource, list) in group {
                 if list == nil { unread.append(resource.plural) }
-                objects += (list ?? []).map { Manifest(resource: resource, json: ["metadata": $0]) }
+                objects += list ?? []
             }
         }
         if !unread.isEmpty {

@@ -93,7 +93,7 @@ struct Completions {
     {
         try await Session.with(options) { session in
             let resource = try await session.discover().resource(named: type)
-            let names = try await session.metadata(of: resource, namespace: session.namespace).map { $0.text("name") }
+            let names = try await session.metadata(of: resource, namespace: session.namespace).map(\.name)
             guard withDeleted else { return names }
             var request = APIRequest(
                 .list,
@@ -102,7 +102,7 @@ struct Completions {
             )
             request.query = [("history", "true"), ("limit", "100")]
             let changes = (try? await session.client.json(request))?.list("changes") ?? []
-            return names + changes.compactMap { $0[at: "previous.metadata.name"]?.string }
+            return names + changes.compactMap { PastChange(resource: resource, json: $0).previous?.name }
         }
     }
 }

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Core
 internal import Documents
+internal import KubernetesAPI
 internal import KubernetesClient
 
 extension ClientConfigCommand {
@@ -94,7 +95,11 @@ extension ClientConfigCommand {
             if let mode = self.execInteractiveMode { entry[at: "exec.interactiveMode"] = .string(mode) }
             if !self.execArg.isEmpty { entry[at: "exec.args"] = JSONValue(strings: self.execArg.splitAtCommas) }
             if !self.execEnv.isEmpty {
-                entry[at: "exec.env"] = .array(try EnvironmentChange(self.execEnv).apply(to: entry.list("exec.env")))
+                let present = entry.list("exec.env").map(CoreV1.EnvVar.init(viewing:))
+                let variables = try EnvironmentChange(self.execEnv).apply(to: present)
+                entry[at: "exec.env"] = .array(
+                    variables.map { ["name": .string($0.name), "value": .string($0.value)] }
+                )
             }
             try chain.write(.user, self.name, entry: entry)
             return "User \"\(self.name)\" set.\n"

@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import Core
-internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
+internal import Wire
 
 extension CreateCommand {
     struct RuleOptions: ParsableArguments {
@@ -11,12 +11,10 @@ extension CreateCommand {
         @Option(help: "The resources, as RESOURCE[.GROUP][/SUBRESOURCE].") var resource: [String] = []
         @Option(help: "The name of an object to limit the rule to; may be repeated.") var resourceName: [String] = []
 
-        var verbs: JSONValue {
-            self.verb.splitAtCommas.contains("*") ? ["*"] : JSONValue(strings: self.verb.splitAtCommas.distinct)
-        }
+        var verbs: [String] { self.verb.splitAtCommas.contains("*") ? ["*"] : self.verb.splitAtCommas.distinct }
 
         /// Returns a rule for each API group, and one for the paths.
-        func rules(paths: [String] = [], _ session: Session) async throws -> JSONValue {
+        func rules(paths: [String] = [], _ session: Session) async throws -> [RBACV1.PolicyRule] {
             guard !self.verb.isEmpty else { throw CommandError("at least one verb must be specified") }
             guard !self.resource.isEmpty || !paths.isEmpty else {
                 throw CommandError("at least one resource must be specified")
@@ -34,16 +32,16 @@ extension CreateCommand {
                     (found?.plural ?? name) + (subresource.map { "/" + $0 } ?? "")
                 )
             }
-            let rules = groups.sorted { $0.key < $1.key }.map { group, resources -> JSONValue in
-                [
-                    "verbs": self.verbs, "apiGroups": [.string(group)],
-                    "resources": JSONValue(strings: resources.distinct),
-                    "resourceNames": JSONValue(strings: self.resourceName.distinct),
-                ]
+            let names = self.resourceName.distinct
+            let rules = groups.sorted { $0.key < $1.key }.map { group, types in
+                RBACV1.PolicyRule(
+                    verbs: self.verbs,
+                    apiGroups: [group],
+                    resources: types.distinct,
+                    resourceNames: names
+                )
             }
-            return .array(
-                rules + (paths.isEmpty ? [] : [["verbs": self.verbs, "nonResourceURLs": JSONValue(strings: paths)]])
-            )
+            return rules + (paths.isEmpty ? [] : [RBACV1.PolicyRule(verbs: self.verbs, nonResourceURLs: paths)])
         }
     }
 
@@ -57,7 +55,9 @@ extension CreateCommand {
         @OptionGroup var new: NewObjectOptions
         @OptionGroup var rule: RuleOptions
 
-        func generate(_ session: Session) async throws -> JSONValue { ["rules": try await self.rule.rules(session)] }
+        func generate(_ session: Session) async throws -> RBACV1.Role {
+            .init(rules: try await self.rule.rules(session))
+        }
     }
 
     struct ClusterRole: GeneratorCommand {
@@ -72,14 +72,14 @@ extension CreateCommand {
         @Option(help: "The paths to allow, such as /metrics.") var nonResourceUrl: [String] = []
         @Option(help: "The labels of the ClusterRoles whose rules this one is to have.") var aggregationRule: String?
 
-        func generate(_ session: Session) async throws -> JSONValue {
+        func generate(_ session: Session) async throws -> RBACV1.ClusterRole {
             guard let labels = try self.aggregationRule?.selectorLabels(of: "--aggregation-rule") else {
-                return ["rules": try await self.rule.rules(paths: self.nonResourceUrl.splitAtCommas, session)]
+                return .init(rules: try await self.rule.rules(paths: self.nonResourceUrl.splitAtCommas, session))
             }
             guard (self.rule.verb + self.rule.resource + self.nonResourceUrl).isEmpty else {
                 throw CommandError("a role with --aggregation-rule can have no rules of its own")
             }
-            return ["aggregationRule": ["clusterRoleSelectors": [["matchLabels": labels]]]]
+            return .init(aggregationRule: .init(clusterRoleSelectors: [.init(matchLabels: labels)]))
         }
     }
 
@@ -97,14 +97,13 @@ extension CreateCommand {
         @Option(help: "The Role to grant.") var role: String?
         @Option(help: "The ClusterRole to grant.") var clusterrole: String?
 
-        func generate(_ session: Session) throws -> JSONValue {
+        func generate(_ session: Session) throws -> RBACV1.RoleBinding {
             guard let name = self.role ?? self.clusterrole, self.role == nil || self.clusterrole == nil else {
                 throw CommandError("exactly one of clusterrole or role must be specified")
             }
-            return [
-                "roleRef": Self.reference(self.role == nil ? "ClusterRole" : "Role", name),
-                "subjects": .array(try self.subjects()),
-            ]
+            let kind = self.role == nil ? "ClusterRole" : "Role"
+            let role = RBACV1.RoleRef(apiGroup: Self.rbacGroup, kind: kind, name: name)
+            return .init(subjects: try self.subjects(), roleRef: role)
         }
     }
 
@@ -121,8 +120,9 @@ extension CreateCommand {
         @OptionGroup var others: SubjectOptions
         @Option(help: "The ClusterRole to grant.") var clusterrole: String
 
-        func generate(_ session: Session) throws -> JSONValue {
-            ["roleRef": Self.reference("ClusterRole", self.clusterrole), "subjects": .array(try self.subjects())]
+        func generate(_ session: Session) throws -> RBACV1.ClusterRoleBinding {
+            let role = RBACV1.RoleRef(apiGroup: Self.rbacGroup, kind: "ClusterRole", name: self.clusterrole)
+            return .init(subjects: try self.subjects(), roleRef: role)
         }
     }
 
@@ -138,7 +138,7 @@ extension CreateCommand {
         @OptionGroup var printing: PrintOptions
         @OptionGroup var new: NewObjectOptions
 
-        func generate(_ session: Session) -> JSONValue { [:] }
+        func generate(_ session: Session) -> CoreV1.ServiceAccount { CoreV1.ServiceAccount() }
     }
 
     struct Token: SessionCommand {
@@ -158,13 +158,16 @@ extension CreateCommand {
                 throw CommandError("--duration must be greater than or equal to 0")
             }
             var printer = try self.printing.printer()
-            var spec: JSONValue = ["audiences": JSONValue(strings: self.audience)]
-            spec[at: "expirationSeconds"] = self.duration?.limit.map { .integer($0.components.seconds) }
+            var token = AuthenticationV1.TokenRequest()
+            token.spec.audiences = self.audience
+            token.spec.expirationSeconds = self.duration?.limit?.components.seconds
             if self.boundObjectKind ?? self.boundObjectName ?? self.boundObjectUid != nil {
-                spec[at: "boundObjectRef"] = [
-                    "apiVersion": "v1", "kind": JSONValue(text: self.boundObjectKind),
-                    "name": JSONValue(text: self.boundObjectName), "uid": JSONValue(text: self.boundObjectUid),
-                ]
+                token.spec.boundObjectRef = .init(
+                    kind: self.boundObjectKind ?? "",
+                    apiVersion: "v1",
+                    name: self.boundObjectName ?? "",
+                    uid: self.boundObjectUid ?? ""
+                )
             }
             let request = APIRequest(
                 .create,
@@ -174,14 +177,11 @@ extension CreateCommand {
                 subresource: "token"
             )
             do {
-                let answer = try await session.send(
-                    ["apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "spec": spec],
-                    request
-                )
+                let answer = try await session.send(token.underlying.jsonValue, request)
+                token = .init(viewing: answer)
                 let end = Terminal.isTerminal(1) ? "\n" : ""
                 session.terminal.write(
-                    printer.format.isTable
-                        ? answer.text("status.token") + end : try printer.text(answer, keepsOrder: true)
+                    printer.format.isTable ? token.status.token + end : try printer.text(answer, keepsOrder: true)
                 )
             } catch let error as StatusError {
                 throw CommandError("failed to create token: \(error.message)")

@@ -71,13 +71,13 @@ extension CreateCommand {
         @OptionGroup var new: NewObjectOptions
         @OptionGroup var data: DataOptions
 
-        func generate(_ session: Session) throws -> JSONValue {
-            try self.data.entries().reduce(into: [:]) { map, entry in
-                let text = String(validating: entry.bytes, as: UTF8.self)
-                map[at: text == nil ? "binaryData" : "data", key: entry.key] = .string(
-                    text ?? Base64.encode(entry.bytes)
-                )
+        func generate(_ session: Session) throws -> CoreV1.ConfigMap {
+            var map = CoreV1.ConfigMap()
+            for (key, bytes) in try self.data.entries() {
+                let text = String(validating: bytes, as: UTF8.self)
+                if let text { map.data[key] = text } else { map.binaryData[key] = bytes }
             }
+            return map
         }
     }
 
@@ -87,11 +87,8 @@ extension CreateCommand {
             subcommands: [GenericSecret.self, TLSSecret.self, RegistrySecret.self]
         )
 
-        static func content(type: String, _ entries: [(key: String, bytes: [UInt8])]) -> JSONValue {
-            [
-                "type": .string(type),
-                "data": .object(JSONObject(entries.map { ($0.key, .string(Base64.encode($0.bytes))) })),
-            ]
+        static func content(type: String, _ entries: [(key: String, bytes: [UInt8])]) -> CoreV1.Secret {
+            CoreV1.Secret(data: Dictionary(entries) { _, last in last }, type: CoreV1.SecretType(rawValue: type))
         }
     }
 
@@ -110,7 +107,7 @@ extension CreateCommand {
         @OptionGroup var data: DataOptions
         @Option(help: "The Secret's type; by default Opaque.") var type = ""
 
-        func generate(_ session: Session) throws -> JSONValue {
+        func generate(_ session: Session) throws -> CoreV1.Secret {
             Secret.content(type: self.type, try self.data.entries())
         }
     }
@@ -128,7 +125,7 @@ extension CreateCommand {
         @Option(help: "File with the certificate chain (PEM).") var cert: String
         @Option(help: "File with the private key (PEM).") var key: String
 
-        func generate(_ session: Session) throws -> JSONValue {
+        func generate(_ session: Session) throws -> CoreV1.Secret {
             let entries = try [("tls.crt", self.cert, "CERTIFICATE"), ("tls.key", self.key, "PRIVATE KEY")].map {
                 key,
                 path,
@@ -159,7 +156,7 @@ extension CreateCommand {
         @Option(help: "The user's email address.") var dockerEmail: String?
         @Option(help: "Docker's config.json, to take instead.") var fromFile: String?
 
-        func generate(_ session: Session) throws -> JSONValue {
+        func generate(_ session: Session) throws -> CoreV1.Secret {
             let bytes =
                 try self.fromFile.map { try Files.read($0.cut(at: "=").tail ?? $0) } ?? self.credentials().encoded
             return Secret.content(type: "kubernetes.io/dockerconfigjson", [(".dockerconfigjson", bytes)])

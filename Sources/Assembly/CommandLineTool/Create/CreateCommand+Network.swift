@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Documents
+internal import KubernetesAPI
 
 extension CreateCommand {
     struct Service: GeneratorCommand {
@@ -19,32 +19,34 @@ extension CreateCommand {
         @Option(help: "The port on the nodes.") var nodePort: Int32?
         @Option(help: "The DNS name for which the Service is an alias.") var externalName = ""
 
-        func generate(_ session: Session) throws -> JSONValue {
+        func generate(_ session: Session) throws -> CoreV1.Service {
             guard let type = Self.types.first(where: { $0.lowercased() == self.type }) else {
                 throw CommandError.usage("unknown type of Service: \(self.type)", of: "create service")
             }
             guard !self.tcp.isEmpty || self.clusterip == "None" || type == "ExternalName" else {
                 throw CommandError("at least one tcp port specifier must be provided")
             }
-            let ports = try self.tcp.splitAtCommas.map { pair -> JSONValue in
+            let ports = try self.tcp.splitAtCommas.map { pair -> CoreV1.ServicePort in
                 let (port, target) = pair.cut(at: ":")
                 guard let number = Int32(port) else {
                     throw CommandError("--tcp \(pair) does not begin with a port number")
                 }
-                return [
-                    "name": .string(pair.replacing(":", with: "-")), "protocol": "TCP",
-                    "port": JSONValue(number: number),
-                    "targetPort": JSONValue(numberOrText: target ?? port), "nodePort": JSONValue(number: self.nodePort),
-                ]
+                return CoreV1.ServicePort(
+                    name: pair.replacing(":", with: "-"),
+                    protocol: .tcp,
+                    port: number,
+                    targetPort: .init(numberOrName: target ?? port),
+                    nodePort: self.nodePort ?? 0
+                )
             }
-            let labels: JSONValue = ["app": .string(self.new.name)]
-            return [
-                "metadata": ["labels": labels],
-                "spec": [
-                    "type": .string(type), "selector": labels, "ports": .array(ports),
-                    "clusterIP": .string(self.clusterip), "externalName": .string(self.externalName),
-                ],
-            ]
+            return CoreV1.Service {
+                $0.metadata.labels = ["app": self.new.name]
+                $0.spec.selector = $0.metadata.labels
+                $0.spec.type = CoreV1.ServiceType(rawValue: type)
+                $0.spec.ports = ports
+                $0.spec.clusterIP = self.clusterip
+                $0.spec.externalName = self.externalName
+            }
         }
     }
 
@@ -61,11 +63,11 @@ extension CreateCommand {
         @Option(help: "SERVICE:PORT for the requests that no rule matches.") var defaultBackend: String?
         @Option(help: "An annotation as KEY=VALUE; may be repeated.") var annotation: [String] = []
 
-        func generate(_ session: Session) throws -> JSONValue {
+        func generate(_ session: Session) throws -> NetworkingV1.Ingress {
             guard !self.rule.isEmpty || self.defaultBackend != nil else {
                 throw CommandError("give at least one --rule, or a --default-backend")
             }
-            var paths = [(host: String, path: JSONValue)]()
+            var paths = [(host: String, path: NetworkingV1.HTTPIngressPath)]()
             var secured = [(secret: String, host: String)]()
             for rule in self.rule {
                 let (route, tls) = rule.cut(at: ",")
@@ -77,48 +79,36 @@ extension CreateCommand {
                     )
                 }
                 let isPrefix = path.hasSuffix("*")
-                paths.append(
-                    (
-                        host,
-                        [
-                            "path": .string("/" + path.dropLast(isPrefix ? 1 : 0)),
-                            "pathType": isPrefix ? "Prefix" : "Exact", "backend": try Self.backend(backend),
-                        ]
-                    )
-                )
+                let entry = try NetworkingV1.HTTPIngressPath {
+                    $0.path = "/" + path.dropLast(isPrefix ? 1 : 0)
+                    $0.pathType = isPrefix ? .prefix : .exact
+                    $0.backend = try Self.backend(backend)
+                }
+                paths.append((host, entry))
                 if let tls { secured.append((tls.cut(at: "=").tail ?? "", host)) }
             }
-            let rules = paths.map(\.host).distinct.map { host -> JSONValue in
-                ["host": .string(host), "http": ["paths": .array(paths.filter { $0.host == host }.map(\.path))]]
+            var ingress = NetworkingV1.Ingress()
+            for host in paths.map(\.host).distinct {
+                var rule = NetworkingV1.IngressRule(host: host)
+                rule.http = .init(paths: paths.filter { $0.host == host }.map(\.path))
+                ingress.spec.rules.append(rule)
             }
-            let tls = secured.map(\.secret).distinct.map { secret -> JSONValue in
-                [
-                    "secretName": .string(secret),
-                    "hosts": JSONValue(
-                        strings: secured.filter { $0.secret == secret && !$0.host.isEmpty }.map(\.host).distinct
-                    ),
-                ]
+            for secret in secured.map(\.secret).distinct {
+                let hosts = secured.filter { $0.secret == secret && !$0.host.isEmpty }.map(\.host).distinct
+                ingress.spec.tls.append(.init(hosts: hosts, secretName: secret))
             }
-            let fallback = try self.defaultBackend.map(Self.backend) ?? .null
-            return [
-                "metadata": ["annotations": try self.annotation.pairs(of: "--annotation")],
-                "spec": [
-                    "ingressClassName": JSONValue(text: self.ingressClass), "defaultBackend": fallback,
-                    "rules": .array(rules), "tls": .array(tls),
-                ],
-            ]
+            ingress.spec.ingressClassName = self.ingressClass
+            ingress.spec.defaultBackend = try self.defaultBackend.map(Self.backend)
+            ingress.metadata.annotations = try self.annotation.pairs(of: "--annotation")
+            return ingress
         }
 
-        private static func backend(_ text: String) throws -> JSONValue {
+        private static func backend(_ text: String) throws -> NetworkingV1.IngressBackend {
             guard case (let name, let port?) = text.cut(at: ":") else {
                 throw CommandError("the backend \(text) is not SERVICE:PORT")
             }
-            return [
-                "service": [
-                    "name": .string(name),
-                    "port": [Int64(port) == nil ? "name" : "number": JSONValue(numberOrText: port)],
-                ]
-            ]
+            let number = Int32(port).map { NetworkingV1.ServiceBackendPort(number: $0) }
+            return .init(service: .init(name: name, port: number ?? .init(name: port)))
         }
     }
 }

@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Documents
+internal import KubernetesAPI
 
 extension CreateCommand {
     struct Namespace: GeneratorCommand {
@@ -11,7 +11,7 @@ extension CreateCommand {
         @OptionGroup var printing: PrintOptions
         @OptionGroup var new: NewObjectOptions
 
-        func generate(_ session: Session) -> JSONValue { [:] }
+        func generate(_ session: Session) -> CoreV1.Namespace { CoreV1.Namespace() }
     }
 
     struct Quota: GeneratorCommand {
@@ -24,13 +24,9 @@ extension CreateCommand {
         @Option(help: "The limits, such as cpu=2,pods=10.") var hard = ""
         @Option(help: "The scopes that objects must match to count, such as BestEffort.") var scopes = ""
 
-        func generate(_ session: Session) throws -> JSONValue {
-            [
-                "spec": [
-                    "hard": try self.hard.parts(",").pairs(of: "--hard"),
-                    "scopes": JSONValue(strings: self.scopes.parts(",")),
-                ]
-            ]
+        func generate(_ session: Session) throws -> CoreV1.ResourceQuota {
+            let scopes = self.scopes.parts(",").map(CoreV1.ResourceQuotaScope.init(rawValue:))
+            return CoreV1.ResourceQuota(spec: .init(hard: try self.hard.amounts(of: "--hard"), scopes: scopes))
         }
     }
 
@@ -50,11 +46,13 @@ extension CreateCommand {
         @Option(help: "A note on when to use the class.") var description = ""
         @Option(help: "PreemptLowerPriority or Never.") var preemptionPolicy = "PreemptLowerPriority"
 
-        func generate(_ session: Session) -> JSONValue {
-            [
-                "value": JSONValue(number: self.value), "globalDefault": .bool(self.globalDefault),
-                "description": .string(self.description), "preemptionPolicy": .string(self.preemptionPolicy),
-            ]
+        func generate(_ session: Session) -> SchedulingV1.PriorityClass {
+            SchedulingV1.PriorityClass(
+                value: self.value,
+                globalDefault: self.globalDefault,
+                description: self.description,
+                preemptionPolicy: CoreV1.PreemptionPolicy(rawValue: self.preemptionPolicy)
+            )
         }
     }
 
@@ -74,17 +72,15 @@ extension CreateCommand {
         @Option(help: "Number or percentage of pods that must stay available.") var minAvailable: String?
         @Option(help: "Number or percentage of pods that may be unavailable.") var maxUnavailable: String?
 
-        func generate(_ session: Session) throws -> JSONValue {
+        func generate(_ session: Session) throws -> PolicyV1.PodDisruptionBudget {
             guard (self.minAvailable == nil) != (self.maxUnavailable == nil) else {
                 throw CommandError("one of min-available or max-unavailable must be specified")
             }
-            return [
-                "spec": [
-                    "selector": ["matchLabels": try self.selector.selectorLabels(of: "--selector")],
-                    "minAvailable": JSONValue(numberOrText: self.minAvailable),
-                    "maxUnavailable": JSONValue(numberOrText: self.maxUnavailable),
-                ]
-            ]
+            return try PolicyV1.PodDisruptionBudget {
+                $0.spec.selector = .init(matchLabels: try self.selector.selectorLabels(of: "--selector"))
+                $0.spec.minAvailable = self.minAvailable.map(IntStr.IntOrString.init(numberOrName:))
+                $0.spec.maxUnavailable = self.maxUnavailable.map(IntStr.IntOrString.init(numberOrName:))
+            }
         }
     }
 }

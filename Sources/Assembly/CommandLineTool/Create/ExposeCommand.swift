@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Documents
+internal import KubernetesAPI
 internal import KubernetesClient
 
 /// `mctl expose TYPE NAME`: a Service for the pods of a workload.
@@ -8,11 +8,6 @@ struct ExposeCommand: ChangingCommand {
         commandName: "expose",
         abstract: "Create a Service for a workload, a pod or another Service."
     )
-    /// The place of the labels that select each kind's pods.
-    private static let selectors = [
-        "Pod": "metadata.labels", "Service": "spec.selector", "ReplicationController": "spec.selector",
-        "Deployment": "spec.selector.matchLabels", "ReplicaSet": "spec.selector.matchLabels",
-    ]
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var changes: ChangeOptions
@@ -36,24 +31,17 @@ struct ExposeCommand: ChangingCommand {
     func run(_ session: Session) async throws {
         var writer = try self.writer(session, manager: "kubectl-expose")
         try await ObjectSelection(arguments: self.targets, files: self.files).forEach(session) { target in
-            let spec: JSONValue = [
-                "selector": try self.podLabels(of: target), "ports": .array(try self.ports(of: target.json)),
-                "type": .string(self.type), "clusterIP": .string(self.clusterIp),
-                "externalIPs": JSONValue(strings: self.externalIp), "loadBalancerIP": .string(self.loadBalancerIp),
-                "sessionAffinity": .string(self.sessionAffinity),
-            ]
-            var content: JSONValue = ["spec": spec]
-            content[at: "metadata.labels"] =
-                try self.labels?.parts(",").pairs(of: "--labels") ?? target.json[at: "metadata.labels"]
-            if target.namespace != session.namespace {
-                content[at: "metadata.namespace"] = JSONValue(text: target.namespace)
-            }
-            let service = try Manifest(
-                new: "services",
-                named: self.name ?? String(target.name.prefix(63)),
-                content: content,
-                in: session
-            )
+            var content = CoreV1.Service()
+            content.spec.selector = try self.podLabels(of: target)
+            content.spec.ports = try self.ports(of: target)
+            content.spec.type = CoreV1.ServiceType(rawValue: self.type)
+            content.spec.clusterIP = self.clusterIp
+            content.spec.externalIPs = self.externalIp
+            content.spec.loadBalancerIP = self.loadBalancerIp
+            content.spec.sessionAffinity = CoreV1.ServiceAffinity(rawValue: self.sessionAffinity)
+            content.metadata.labels = try self.labels?.parts(",").pairs(of: "--labels") ?? target.metadata.labels
+            if target.namespace != session.namespace { content.metadata.namespace = target.namespace ?? "" }
+            let service = try Manifest(new: content, named: self.name ?? String(target.name.prefix(63)), in: session)
             try writer.report(
                 try await writer.create(generated: self.patch.apply(to: service), savesConfig: self.saveConfig),
                 "exposed",
@@ -62,39 +50,43 @@ struct ExposeCommand: ChangingCommand {
         }
     }
 
-    private func podLabels(of target: Manifest) throws -> JSONValue {
+    private func podLabels(of target: Manifest) throws -> [String: String] {
         let resource = target.resource
-        guard let path = Self.selectors[resource.kind] else {
+        var own = MetaV1.LabelSelector()
+        switch resource.kind {
+        case "Pod": own.matchLabels = target.metadata.labels
+        case "Service": own.matchLabels = CoreV1.Service(viewing: target.json).spec.selector
+        case "ReplicationController": own.matchLabels = CoreV1.ReplicationController(viewing: target.json).spec.selector
+        case "Deployment", "ReplicaSet": own = target.asDeployment.spec.selector ?? own
+        default:
             throw CommandError("cannot expose a \(resource.kind)\(resource.group.isEmpty ? "" : ".")\(resource.group)")
         }
         if let selector = self.selector?.nonEmpty { return try selector.selectorLabels(of: "--selector") }
-        guard let labels = target.json[at: path], target.json.list("spec.selector.matchExpressions").isEmpty else {
+        guard !own.matchLabels.isEmpty, own.matchExpressions.isEmpty else {
             throw CommandError("the pods of \(target.title) cannot be selected by labels alone: give a --selector")
         }
-        return labels
+        return own.matchLabels
     }
 
-    private func ports(of object: JSONValue) throws -> [JSONValue] {
-        let containers = object.list("spec.containers") + object.list("spec.template.spec.containers")
-        let known = (containers.flatMap { $0.list("ports") } + object.list("spec.ports")).map {
-            (number: ($0["containerPort"] ?? $0["port"])?.plainText ?? "", transport: $0.text("protocol"))
-        }
+    private func ports(of target: Manifest) throws -> [CoreV1.ServicePort] {
+        let pod = target.resource.kind == "Pod" ? CoreV1.Pod(viewing: target.json).spec : nil
+        let containers = (pod ?? target.asDeployment.spec.template.spec).containers
+        var known = containers.flatMap(\.ports).map { (number: "\($0.containerPort)", transport: $0.protocol) }
+        known += CoreV1.Service(viewing: target.json).spec.ports.map { ("\($0.port)", $0.protocol) }
         let numbers = self.port?.parts(",") ?? known.map(\.number).distinct
         guard !numbers.isEmpty || self.clusterIp == "None" else {
             throw CommandError("couldn't find port via --port flag or introspection")
         }
         return try numbers.enumerated().flatMap { place, number in
-            guard Int32(number) != nil else { throw CommandError("--port \(number) is not a number") }
-            let transports =
-                self.transport.map { [$0] } ?? known.filter { $0.number == number }.map(\.transport).distinct
-            return (transports.isEmpty ? ["TCP"] : transports).map { transport -> JSONValue in
+            guard let port = Int32(number) else { throw CommandError("--port \(number) is not a number") }
+            let declared = known.filter { $0.number == number }.map(\.transport.rawValue).distinct
+            let transports = self.transport.map { [$0] } ?? declared
+            let target = IntStr.IntOrString(numberOrName: self.targetPort ?? number)
+            return (transports.isEmpty ? ["TCP"] : transports).map { transport -> CoreV1.ServicePort in
                 let name =
                     transports.count > 1
                     ? "port-\(place + 1)-\(transport.lowercased())" : numbers.count > 1 ? "port-\(place + 1)" : ""
-                return [
-                    "name": .string(name), "protocol": .string(transport), "port": JSONValue(numberOrText: number),
-                    "targetPort": JSONValue(numberOrText: self.targetPort ?? number),
-                ]
+                return .init(name: name, protocol: .init(rawValue: transport), port: port, targetPort: target)
             }
         }
     }

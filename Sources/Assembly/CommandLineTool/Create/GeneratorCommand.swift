@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 
@@ -11,13 +10,14 @@ struct NewObjectOptions: ParsableArguments {
 
 /// A command that makes one object of a built-in kind from its flags.
 protocol GeneratorCommand: ChangingCommand {
-    /// The resource's name; by default the command's.
+    associatedtype Object: BuiltInObject
+    /// The resource's name in messages; by default the command's.
     static var resource: String { get }
     /// The words before the server's message if it refuses the object; nil for the usual wording.
     static var failure: String? { get }
     var new: NewObjectOptions { get }
-    /// Returns the object without its kind and name. Nulls are left out, as are empty values where the kind omits them.
-    func generate(_ session: Session) async throws -> JSONValue
+    /// Returns the object without its name.
+    func generate(_ session: Session) async throws -> Object
 }
 
 extension GeneratorCommand {
@@ -26,12 +26,7 @@ extension GeneratorCommand {
 
     func run(_ session: Session) async throws {
         var writer = try self.writer(session, manager: "kubectl-create").strict
-        let object = try Manifest(
-            new: Self.resource,
-            named: self.new.name,
-            content: try await self.generate(session),
-            in: session
-        )
+        let object = try await Manifest(new: self.generate(session), named: self.new.name, in: session)
         do {
             try writer.report(
                 try await writer.create(generated: object, savesConfig: self.new.saveConfig),
@@ -45,14 +40,12 @@ extension GeneratorCommand {
 }
 
 extension Manifest {
-    /// Makes an object of a built-in resource. It names its namespace only if `--namespace` is given.
-    init(new resource: String, named name: String, content: JSONValue, in session: Session) throws {
-        var object = Manifest(resource: try ServedResources.builtIn.resource(named: resource), json: content)
-        object.json[at: "metadata.name"] = .string(name)
-        if object.resource.isNamespaced, let namespace = session.chosenNamespace {
-            object.json[at: "metadata.namespace"] = .string(namespace)
-        }
-        self = try object.typed()
+    /// Names a new object, and checks its fields. It names its namespace only if `--namespace` is given.
+    init<Object: BuiltInObject>(new content: Object, named name: String, in session: Session) throws {
+        var object = content
+        object.metadata.name = name
+        if Object.isNamespaced, let namespace = session.chosenNamespace { object.metadata.namespace = namespace }
+        self = try Manifest(object).typed()
     }
 }
 
@@ -61,18 +54,5 @@ extension ObjectWriter {
     func create(generated object: Manifest, savesConfig: Bool) async throws -> Manifest {
         let object = savesConfig ? object.annotated : object
         return self.sendsNothing ? object : try await self.send(.create, object.placed(in: self.session))
-    }
-}
-
-extension JSONValue {
-    /// A string, or null.
-    init(text: String?) { self = text.map(JSONValue.string) ?? .null }
-
-    /// A number, or null.
-    init(number: Int32?) { self = number.map { .integer(Int64($0)) } ?? .null }
-
-    /// An `IntOrString`, or null.
-    init(numberOrText text: String?) {
-        self = text.flatMap { Int64($0) }.map(JSONValue.integer) ?? JSONValue(text: text)
     }
 }

@@ -70,33 +70,32 @@ struct RunCommand: ChangingCommand {
     /// The pod, and its Service if it is to have one.
     private func objects(_ session: Session) throws -> [Manifest] {
         let name = self.new.name
-        let port = JSONValue(number: self.port)
-        var container: JSONValue = [
-            "name": .string(name), "image": .string(self.image), "imagePullPolicy": .string(self.imagePullPolicy),
-            "stdin": .bool(self.stdin),
-            "stdinOnce": .bool(self.stdin && !self.leaveStdinOpen), "tty": .bool(self.tty),
-        ]
-        container[at: self.command ? "command" : "args"] = JSONValue(strings: self.arguments)
-        container[at: "env"] = .array(try EnvironmentChange(self.env).apply(to: []))
-        if self.port != nil { container[at: "ports"] = [["containerPort": port]] }
-        if self.privileged { container[at: "securityContext.privileged"] = true }
+        var container = CoreV1.Container(name: name, image: self.image)
+        container.imagePullPolicy = CoreV1.PullPolicy(rawValue: self.imagePullPolicy)
+        container.stdin = self.stdin
+        container.stdinOnce = self.stdin && !self.leaveStdinOpen
+        container.tty = self.tty
+        if self.command { container.command = self.arguments } else { container.args = self.arguments }
+        container.env = try EnvironmentChange(self.env).apply(to: [])
+        if let port { container.ports = [.init(containerPort: port)] }
+        if self.privileged { container.securityContext = .init(privileged: true) }
         let labels = try (self.labels ?? "run=\(name)").parts(",").pairs(of: "--labels")
-        let content: JSONValue = [
-            "metadata": ["labels": labels, "annotations": try self.annotations.pairs(of: "--annotations")],
-            "spec": ["containers": [container], "dnsPolicy": "ClusterFirst", "restartPolicy": .string(self.restart)],
-        ]
-        let pod = try self.patch.apply(to: Manifest(new: "pods", named: name, content: content, in: session))
-        guard self.expose else { return [pod] }
-        let service: JSONValue = [
-            "metadata": ["labels": self.labels == nil ? .null : labels],
-            "spec": ["selector": labels, "ports": [["port": port, "protocol": "TCP", "targetPort": port]]],
-        ]
-        return [pod, try Manifest(new: "services", named: name, content: service, in: session)]
+        let content = CoreV1.Pod(
+            metadata: .init(labels: labels, annotations: try self.annotations.pairs(of: "--annotations")),
+            spec: .init(containers: [container], restartPolicy: .init(rawValue: self.restart), dnsPolicy: .clusterFirst)
+        )
+        let pod = try self.patch.apply(to: Manifest(new: content, named: name, in: session))
+        guard self.expose, let port else { return [pod] }
+        let service = CoreV1.Service(
+            metadata: .init(labels: self.labels == nil ? [:] : labels),
+            spec: .init(ports: [.init(protocol: .tcp, port: port, targetPort: .init(port))], selector: labels)
+        )
+        return [pod, try Manifest(new: service, named: name, in: session)]
     }
 
     /// Attaches to the pod. If it is never restarted, its exit code becomes this command's.
     private func accompany(_ object: Manifest, timeout: Duration, _ session: Session) async throws {
-        let pod = try CoreV1.Pod(json: object.json.encoded)
+        let pod = CoreV1.Pod(viewing: object.json)
         let name = try PodContainer.choose(nil, in: pod, quiet: true, session.terminal).name
         try await DebugAttachment(stdin: self.stdin, tty: self.tty, quiet: self.quiet, timeout: timeout).run(
             pod,

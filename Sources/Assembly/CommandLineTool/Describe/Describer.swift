@@ -185,11 +185,11 @@ struct Describer {
     /// The rows of the table of events that ends each description; nil if it is left out.
     private func events(of object: JSONValue, _ resource: ServedResource) async throws -> [[String]]? {
         guard self.showsEvents else { return nil }
-        let metadata = object["metadata"]
-        let name = metadata?["name"]?.string ?? ""
-        let namespace = metadata?["namespace"]?.string
+        let metadata = Manifest(resource: resource, json: object).metadata
+        let name = metadata.name
+        let namespace = metadata.namespace.nonEmpty
         // The kubelet's events carry the node's name as the UID.
-        let uids = [metadata?["uid"]?.string ?? ""] + (resource.kind == "Node" ? [name] : [])
+        let uids = [metadata.uid] + (resource.kind == "Node" ? [name] : [])
         var events: [CoreV1.Event] = []
         for uid in uids {
             let selector = "involvedObject.name=\(name),involvedObject.kind=\(resource.kind),involvedObject.uid=\(uid)"
@@ -209,7 +209,7 @@ struct Describer {
     private func age(of event: CoreV1.Event) -> String {
         func ago(_ seconds: Int64) -> String { HumanDuration.text(.seconds(self.now.secondsSinceEpoch - seconds)) }
         let last = ago(event.lastSeenSeconds)
-        let first = event.eventTime.seconds > 0 ? event.eventTime.seconds : event.firstTimestamp.seconds
+        let first = event.firstSeenSeconds
         guard event.occurrences > 1, first > 0 else { return last }
         return "\(last) (x\(event.occurrences) over \(ago(first)))"
     }

@@ -63,9 +63,7 @@ struct APIVersionsCommand: SessionCommand {
     @OptionGroup(title: "Connection") var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let groups = try await session.client.json(APIRequest(path: "/apis")).list("groups")
-        session.terminal.write(
-            lines: (groups.flatMap { $0.list("versions") }.map { $0.text("groupVersion") } + ["v1"]).sorted()
-        )
+        let groups = MetaV1.APIGroupList(viewing: try await session.client.json(APIRequest(path: "/apis"))).groups
+        session.terminal.write(lines: (groups.flatMap(\.versions).map(\.groupVersion) + ["v1"]).sorted())
     }
 }

@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 
@@ -13,17 +12,17 @@ struct ClusterInfoCommand: SessionCommand {
     @OptionGroup(title: "Connection") var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        var request = APIRequest(.list, CoreV1.Service.resource, namespace: session.chosenNamespace ?? "kube-system")
-        request.query = [("labelSelector", "kubernetes.io/cluster-service=true")]
+        let namespace = session.chosenNamespace ?? "kube-system"
+        let options = ListOptions(labelSelector: "kubernetes.io/cluster-service=true")
         let server = session.profile.server
-        let services = try await session.client.json(request).list("items").map { service in
-            let name = service.text("metadata.name")
-            let port = service.list("spec.ports").first ?? .null
-            let isSecure = port["name"] == "https" || port["port"] == 443
-            let target =
-                isSecure ? "https:\(name):\(port.text("name"))" : name + (port["name"]?.string.map { ":" + $0 } ?? "")
-            let title = service[at: "metadata.labels", key: "kubernetes.io/name"]?.string ?? name
-            return (title, "\(server)/api/v1/namespaces/\(service.text("metadata.namespace"))/services/\(target)/proxy")
+        let list = try await session.client.list(CoreV1.Service.self, namespace: namespace, options)
+        let services = list.items.map { service in
+            let port = service.spec.ports.first ?? CoreV1.ServicePort()
+            let isSecure = port.name == "https" || port.port == 443
+            let plain = port.name.isEmpty ? service.name : "\(service.name):\(port.name)"
+            let target = isSecure ? "https:\(service.name):\(port.name)" : plain
+            let title = service.metadata.labels["kubernetes.io/name"] ?? service.name
+            return (title, "\(server)/api/v1/namespaces/\(namespace)/services/\(target)/proxy")
         }
         let style = TerminalStyle.output
         let lines = ([("Kubernetes control plane", server)] + services).map {

@@ -95,7 +95,7 @@ struct HistoryCommand: SessionCommand {
         let rows = changes.map { change in
             let age = change.json.time("time").map { HumanDuration.text(.seconds(max(0, now - $0))) }
             let cells = [
-                "\(change.revision)", age ?? "<unknown>", change.json["user"]?.string ?? "<unknown>",
+                "\(change.revision)", age ?? "<unknown>", change.user ?? "<unknown>",
                 change.manager ?? "<none>",
             ]
             let place = self.selectors.allNamespaces ? [change.subject.namespace ?? ""] : []

@@ -1,5 +1,6 @@
 internal import Core
 internal import Documents
+internal import KubernetesAPI
 internal import KubernetesClient
 
 // The parts of an object that people change, apart from those that the cluster keeps itself.
@@ -22,8 +23,7 @@ extension Manifest {
 
     /// True for an object that a controller makes again whenever it is needed.
     var isMadeByController: Bool {
-        self.json.list("metadata.ownerReferences").contains { $0["controller"] == true }
-            || self.title == "configmap/kube-root-ca.crt"
+        self.metadata.controllerReference != nil || self.title == "configmap/kube-root-ca.crt"
     }
 
     /// Names the first fields in which two versions differ; nil if there are none.

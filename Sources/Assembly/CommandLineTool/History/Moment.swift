@@ -85,3 +85,8 @@ extension ObjectSelection.Query {
         return query
     }
 }
+
+extension JSONValue {
+    /// The time at a path, in seconds since the epoch.
+    func time(_ path: String) -> Int64? { TimeText.decode(self.text(path))?.seconds }
+}

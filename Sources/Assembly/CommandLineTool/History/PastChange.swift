@@ -1,5 +1,6 @@
 internal import Core
 internal import Documents
+internal import KubernetesAPI
 internal import KubernetesClient
 
 /// One write of an object, as the API server's history has it.
@@ -12,6 +13,7 @@ struct PastChange: Sendable {
     let json: JSONValue
 
     var revision: Int64 { self.json["revision"]?.integer ?? 0 }
+    var user: String? { self.json["user"]?.string }
     /// The object after the write; nil for a deletion.
     var object: Manifest? { self.manifest("object") }
     /// The object before the write; nil for a creation.
@@ -27,16 +29,17 @@ struct PastChange: Sendable {
     /// True for the writes that a history shows by default.
     var isNotable: Bool {
         guard !self.beginsDeletion, !self.isEssential else { return true }
-        let paths = ["metadata.finalizers", "metadata.ownerReferences"]
-        return self.json["user"]?.string?.hasPrefix("system:") == false
-            && paths.contains { self.object?.json[at: $0] != self.previous?.json[at: $0] }
+        guard self.user?.hasPrefix("system:") == false else { return false }
+        let before = self.previous?.metadata
+        let after = self.object?.metadata
+        return before?.finalizers != after?.finalizers || before?.ownerReferences != after?.ownerReferences
     }
 
     /// True for a change by one of Kubernetes' own controllers, and for any while the object was being deleted.
     var isReaction: Bool {
         guard self.verb == "changed" else { return false }
         // An impersonation is recorded as "ada as bob".
-        let user = self.json.text("user").parts(" as ").last ?? ""
+        let user = self.user?.parts(" as ").last ?? ""
         return self.previous?.isBeingDeleted == true
             || ["system:node:", "system:kube-", "system:apiserver"].contains(where: user.hasPrefix)
             || (user.hasPrefix("system:serviceaccount:kube-system:")
@@ -50,18 +53,16 @@ struct PastChange: Sendable {
 
     /// The field manager of the write, such as `helm`: that of the only entry that the write has added or renewed.
     var manager: String? {
-        let before = Set(self.previous?.json.list("metadata.managedFields").map(Self.stamp) ?? [])
-        let renewed = self.object?.json.list("metadata.managedFields").filter { !before.contains(Self.stamp($0)) } ?? []
-        return renewed.count == 1 ? renewed[0].text("manager").nonEmpty : nil
+        let before = Set(self.previous?.metadata.managedFields.map(Self.stamp) ?? [])
+        let renewed = self.object?.metadata.managedFields.filter { !before.contains(Self.stamp($0)) } ?? []
+        return renewed.count == 1 ? renewed[0].manager.nonEmpty : nil
     }
 
     /// "revision 4711 by ada", for messages.
-    var origin: String {
-        "revision \(self.revision)" + (self.json["user"]?.string.map { " by \(Cause.clean($0))" } ?? "")
-    }
+    var origin: String { "revision \(self.revision)" + (self.user.map { " by \(Cause.clean($0))" } ?? "") }
 
-    private static func stamp(_ entry: JSONValue) -> [String] {
-        ["manager", "operation", "subresource", "time"].map(entry.text)
+    private static func stamp(_ entry: MetaV1.ManagedFieldsEntry) -> [String] {
+        [entry.manager, entry.operation.rawValue, entry.subresource, "\(entry.time?.seconds ?? 0)"]
     }
 
     private func manifest(_ member: String) -> Manifest? {

@@ -17,9 +17,9 @@ struct Revival {
     /// - Parameter revision: one at which the object existed, together with all that was deleted with it.
     /// - Throws: `CommandError` for an object that a controller has made.
     init(_ deleted: Manifest, at revision: Int64, _ session: Session) async throws {
-        let owners = deleted.json.list("metadata.ownerReferences")
-        if let owner = owners.first(where: { $0["controller"] == true }) {
-            let title = Cause.clean("\(owner.text("kind").lowercased())/\(owner.text("name"))")
+        let owners = deleted.metadata.ownerReferences
+        if let owner = deleted.metadata.controllerReference {
+            let title = Cause.clean("\(owner.kind.lowercased())/\(owner.name)")
             throw CommandError(
                 "\(deleted.title) belonged to \(title), which makes what it needs. "
                     + "If that is gone too, undo its deletion"
@@ -32,8 +32,16 @@ struct Revival {
         case "job.batch": self.reviveJob()
         case "persistentvolumeclaim": try await self.reviveClaim(session)
         // A volume that is bound to a claim which is gone would be reclaimed, and its data deleted.
-        case "persistentvolume": self.remove("spec.claimRef.uid", "spec.claimRef.resourceVersion")
-        case "pod": self.remove("spec.nodeName", "spec.ephemeralContainers")
+        case "persistentvolume":
+            self.object.json.edit(as: CoreV1.PersistentVolume.self) {
+                $0.spec.claimRef?.uid = ""
+                $0.spec.claimRef?.resourceVersion = ""
+            }
+        case "pod":
+            self.object.json.edit(as: CoreV1.Pod.self) {
+                $0.spec.nodeName = ""
+                $0.spec.ephemeralContainers = []
+            }
         case "namespace": self.warnings.append("it is empty. `\(rest) -n \(deleted.name)` brings its objects back")
         case "customresourcedefinition.apiextensions.k8s.io":
             self.warnings.append("its objects are not back. `\(rest) -A \(deleted.name)` brings them back")
@@ -49,33 +57,32 @@ struct Revival {
         return ["spec.template", "spec.jobTemplate", "spec.containers"].contains(where: object.json.has) ? 2 : 1
     }
 
-    private mutating func remove(_ paths: String...) {
-        for path in paths { self.object.json[at: path] = nil }
-    }
-
     private mutating func reviveJob() {
         self.warnings.append("the Job runs again")
-        guard self.object.json[at: "spec.manualSelector"] != true else { return }
-        self.remove("spec.selector")
-        for path in ["metadata.labels", "spec.template.metadata.labels"] {
-            for key in Self.jobLabels { self.object.json[at: path, key: key] = nil }
+        self.object.json.edit(as: BatchV1.Job.self) { job in
+            guard job.spec.manualSelector != true else { return }
+            job.spec.selector = nil
+            for key in Self.jobLabels {
+                job.metadata.labels[key] = nil
+                job.spec.template.metadata.labels[key] = nil
+            }
         }
     }
 
     private mutating func reviveClaim(_ session: Session) async throws {
-        for member in self.object.json.members("metadata.annotations")
-        where Self.bindingAnnotations.contains(where: member.key.hasPrefix) {
-            self.object.json[at: "metadata.annotations", key: member.key] = nil
+        self.object.json.edit(as: CoreV1.PersistentVolumeClaim.self) { claim in
+            for key in claim.metadata.annotations.keys where Self.bindingAnnotations.contains(where: key.hasPrefix) {
+                claim.metadata.annotations[key] = nil
+            }
         }
         // The API does not validate this field. A name that would need quoting in a command is that of no volume.
-        let name = self.object.json.text("spec.volumeName")
+        let name = CoreV1.PersistentVolumeClaim(viewing: self.object.json).spec.volumeName
         guard !name.isEmpty, Cause.quoted(name) == name, !name.hasPrefix("-"), !name.contains("/") else { return }
-        let volumes = GroupVersionResource(group: "", version: "v1", resource: "persistentvolumes")
         do {
-            guard let volume = try await session.find(APIRequest(.get, volumes, name: name)),
-                volume.text("spec.persistentVolumeReclaimPolicy") != "Delete"
+            guard let volume = try await session.find(APIRequest(.get, CoreV1.PersistentVolume.resource, name: name)),
+                CoreV1.PersistentVolume(viewing: volume).spec.persistentVolumeReclaimPolicy != .delete
             else {
-                self.remove("spec.volumeName")
+                self.object.json.edit(as: CoreV1.PersistentVolumeClaim.self) { $0.spec.volumeName = "" }
                 return self.warnings.append(
                     "its volume \(name) was deleted with it, so it gets an empty one. The data is only in a backup"
                 )

@@ -161,11 +161,10 @@ struct UndoCommand: ChangingCommand {
     private static func replacement(of live: Manifest, by wanted: Manifest) throws -> Manifest {
         var result = wanted.withBookkeeping(of: live.json)
         guard live.resource.objectPrefix == "persistentvolume" else { return result }
-        result.json[at: "spec.claimRef"] = live.json[at: "spec.claimRef"]
-        let policy = "spec.persistentVolumeReclaimPolicy"
-        guard
-            live.json.text("status.phase") == "Bound" || live.json.text(policy) != "Retain"
-                || result.json.text(policy) == "Retain"
+        let volume = CoreV1.PersistentVolume(viewing: live.json)
+        result.json.edit(as: CoreV1.PersistentVolume.self) { $0.spec.claimRef = volume.spec.claimRef }
+        let policy = CoreV1.PersistentVolume(viewing: result.json).spec.persistentVolumeReclaimPolicy
+        guard volume.status.phase == .bound || volume.spec.persistentVolumeReclaimPolicy != .retain || policy == .retain
         else {
             throw CommandError("\(live.title) is not bound, so its former reclaim policy could delete its data")
         }

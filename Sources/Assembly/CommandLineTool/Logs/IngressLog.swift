@@ -31,9 +31,7 @@ struct IngressLog {
 
     /// Prints the lines of all ready nodes.
     func show(through logs: MergedLogs, tail: Int?, follows: Bool, ignoresErrors: Bool) async throws {
-        let nodes = try await self.session.client.list(CoreV1.Node.self).items.filter { node in
-            node.status.conditions.contains { $0.type == .ready && $0.status == .true }
-        }
+        let nodes = try await self.session.client.list(CoreV1.Node.self).items.filter(\.isReady)
         let sources = nodes.map(\.metadata.name).map { name in
             var request = APIRequest(.get, CoreV1.Node.resource, name: name, subresource: "proxy/ingressLogs")
             request.query = [("origin", self.origin)]

@@ -4,42 +4,39 @@ internal import KubernetesClient
 internal import Wire
 
 /// An object of any kind, from a manifest file or from the server.
-struct Manifest: Sendable {
+struct Manifest: NamedObject, Sendable {
     var resource: ServedResource
     var json: JSONValue
     /// The file that the object came from; empty if there is none.
     var source = ""
 
+    var metadata: MetaV1.ObjectMeta { MetaV1.ObjectMeta(viewing: self.json["metadata"] ?? [:]) }
+    // Searches read these three from every object of a list, so they decode nothing else.
     var name: String { self.json.text("metadata.name") }
     var namespace: String? { self.resource.isNamespaced ? self.json.text("metadata.namespace").nonEmpty : nil }
     var uid: String { self.json.text("metadata.uid") }
-    var ownerUIDs: [String] { self.json.list("metadata.ownerReferences").map { $0.text("uid") } }
-    var key: ObjectKey { ObjectKey(namespace: self.namespace ?? "", name: self.name) }
-    /// "deployment.apps/web".
-    var title: String { "\(self.resource.objectPrefix)/\(self.name)" }
 
-    /// The request about this object.
-    func request(_ verb: APIVerb) -> APIRequest {
-        APIRequest(
-            verb,
-            self.resource.groupVersionResource,
-            namespace: self.namespace,
-            name: verb == .create ? nil : self.name
-        )
+    /// A workload as a Deployment. The other kinds have their template and their replicas in the same fields.
+    var asDeployment: AppsV1.Deployment { AppsV1.Deployment(viewing: self.json) }
+
+    /// Returns the condition of a type, in the fields that the conditions of all kinds have.
+    func condition(_ type: String) -> MetaV1.Condition? {
+        self.json.list("status.conditions").lazy.map(MetaV1.Condition.init(viewing:)).first { $0.type == type }
     }
 
     /// The object as its kind's type encodes it: the fields in their order, and without the empty ones that it omits.
     func typed() throws -> Manifest {
         guard let schema = self.resource.schema else { return self }
-        return Manifest(
-            resource: self.resource,
-            json: try JSONParser.parse(MessageJSONEncoder.encode(Message(schema, json: self.json.encoded))),
-            source: self.source
-        )
+        let message = try Message(schema, json: self.json.encoded)
+        return Manifest(resource: self.resource, json: message.jsonValue, source: self.source)
     }
 }
 
 extension Manifest {
+    init<Object: BuiltInObject>(_ object: Object) {
+        self.init(resource: ServedResource(Object.self), json: object.underlying.jsonValue)
+    }
+
     /// - Throws: `CommandError` unless the value is an object of a kind that the server serves.
     init(_ json: JSONValue, source: String, _ served: ServedResources) throws(CommandError) {
         guard let kind = json["kind"]?.string, !kind.isEmpty else {
@@ -47,10 +44,10 @@ extension Manifest {
         }
         let apiVersion = json["apiVersion"]?.string ?? ""
         guard let resource = served.resource(of: GroupVersionKind(apiVersion: apiVersion, kind: kind)) else {
-            let metadata = json["metadata"]
+            let metadata = MetaV1.ObjectMeta(viewing: json["metadata"] ?? [:])
             throw CommandError(
-                "resource mapping not found for name: \"\(metadata?["name"]?.string ?? "")\" namespace: "
-                    + "\"\(metadata?["namespace"]?.string ?? "")\" from \"\(source)\": no matches for kind "
+                "resource mapping not found for name: \"\(metadata.name)\" namespace: "
+                    + "\"\(metadata.namespace)\" from \"\(source)\": no matches for kind "
                     + "\"\(kind)\" in version \"\(apiVersion)\"\nensure CRDs are installed first"
             )
         }

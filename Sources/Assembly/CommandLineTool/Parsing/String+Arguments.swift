@@ -1,11 +1,16 @@
 internal import Core
-internal import Documents
+internal import KubernetesAPI
 
 extension String {
-    /// Reads `a=b,c=d` as a JSON object. Throws if it is empty, since no labels select everything.
-    func selectorLabels(of flag: String) throws -> JSONValue {
+    /// Reads `a=b,c=d`. Throws if it is empty, since no labels select everything.
+    func selectorLabels(of flag: String) throws -> [String: String] {
         guard !self.parts(",").isEmpty else { throw CommandError("\(flag) needs at least one KEY=VALUE") }
         return try self.parts(",").pairs(of: flag)
+    }
+
+    /// Reads `cpu=1,memory=1Gi`. The amounts are checked later, with the object that has them.
+    func amounts(of flag: String) throws -> [String: Resource.Quantity] {
+        try self.parts(",").pairs(of: flag).mapValues { Resource.Quantity(string: $0) }
     }
 }
 
@@ -13,14 +18,19 @@ extension [String] {
     /// The values of a flag that may be repeated, or hold several values between commas.
     var splitAtCommas: [String] { self.flatMap { $0.parts(",") } }
 
-    /// Reads `KEY=VALUE` pairs as a JSON object. `flag` names them in the error.
-    func pairs(of flag: String) throws -> JSONValue {
-        let members = try self.map { pair -> (String, JSONValue) in
+    /// Reads `KEY=VALUE` pairs, of which the last with a key counts. `flag` names them in the error.
+    func pairs(of flag: String) throws -> [String: String] {
+        let members = try self.map { pair -> (String, String) in
             guard case (let key, let value?) = pair.cut(at: "="), !key.isEmpty else {
                 throw CommandError("invalid argument \"\(pair)\" for \"\(flag)\": expected KEY=VALUE")
             }
-            return (key, .string(value))
+            return (key, value)
         }
-        return .object(JSONObject(members))
+        return Dictionary(members) { _, last in last }
     }
+}
+
+extension IntStr.IntOrString {
+    /// Reads a number as one, and keeps any other text.
+    init(numberOrName text: String) { self = Int32(text).map { Self($0) } ?? Self(text) }
 }

@@ -133,14 +133,16 @@ extension Session {
     }
 
     /// Lists only the metadata of a resource's objects. The namespace counts only if the resource has any.
-    func metadata(of resource: ServedResource, namespace: String?) async throws -> [JSONValue] {
+    func metadata(of resource: ServedResource, namespace: String?) async throws -> [Manifest] {
         var request = APIRequest(
             .list,
             resource.groupVersionResource,
             namespace: resource.isNamespaced ? namespace : nil
         )
         request.accept = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json"
-        return try await self.client.json(request).list("items").compactMap { $0["metadata"] }
+        return try await self.client.json(request).list("items").map {
+            Manifest(resource: resource, json: ["metadata": $0["metadata"] ?? [:]])
+        }
     }
 
     /// Says that a list is empty.

@@ -5,6 +5,14 @@ internal import Wire
 
 /// The names that kubectl gives a resource, and the reading of its responses.
 extension ServedResource {
+    /// The resource of a built-in kind.
+    init(_ type: (some BuiltInObject).Type) {
+        guard let resource = ServedResources.builtIn.resource(of: type.groupVersionKind) else {
+            preconditionFailure("\(type) must be in ResourceTable")
+        }
+        self = resource
+    }
+
     /// "pod", "deployment.apps": how kubectl names the kind of an object.
     var objectPrefix: String {
         let name = self.singular.isEmpty ? self.kind.lowercased() : self.singular

@@ -36,12 +36,10 @@ struct RolloutHistory {
     init(_ revisions: [AppsV1.ControllerRevision]) {
         self.init(
             revisions.compactMap { revision -> Entry? in
-                guard case .object(var template)? = try? JSONParser.parse(revision.data.raw)["spec"]?["template"]
-                else { return nil }
-                // The data are a patch.
-                template["$patch"] = nil
-                let text = JSONValue.object(template).encoded
-                guard let spec = try? CoreV1.PodTemplateSpec(json: text) else { return nil }
+                // The data are a patch for the workload, which has its template where a Deployment has.
+                guard let patch = try? JSONParser.parse(revision.data.raw) else { return nil }
+                let spec = AppsV1.Deployment(viewing: patch).spec.template
+                guard !spec.underlying.isEmpty else { return nil }
                 let cause = revision.metadata.annotations[Self.changeCause] ?? ""
                 return Entry(revision: revision.revision, changeCause: cause, template: spec)
             }
@@ -51,7 +49,7 @@ struct RolloutHistory {
     /// Reads what a workload owns.
     init(of workload: RolloutWorkload, _ session: Session) async throws {
         let options = ListOptions(labelSelector: Workload(workload.object)?.podSelector ?? "")
-        let uid = workload.object.objectMeta.uid
+        let uid = workload.uid
         func isOwned(_ metadata: MetaV1.ObjectMeta) -> Bool { metadata.ownerReferences.contains { $0.uid == uid } }
         if workload.object.schema == AppsV1.Deployment.schema {
             let sets: ObjectList<AppsV1.ReplicaSet> =

@@ -22,7 +22,7 @@ struct RolloutHistoryCommand: SessionCommand {
             }
             let history = try await RolloutHistory(of: workload, session)
             let title = self.revision > 0 ? " with revision #\(self.revision)" : " "
-            session.terminal.write("\(workload.name)\(title)\n\(try Self.text(history, revision: self.revision))\n")
+            session.terminal.write("\(workload.title)\(title)\n\(try Self.text(history, revision: self.revision))\n")
         }
     }
 

@@ -18,7 +18,7 @@ struct RolloutPauseCommand: SessionCommand {
             }
             guard !isPaused else { throw CommandError("\(workload.quoted) is already paused") }
             try await session.patch(workload, type: .strategicMerge, patch: ["spec": ["paused": true]])
-            session.terminal.write("\(workload.name) paused\n")
+            session.terminal.write("\(workload.title) paused\n")
         }
     }
 }
@@ -36,7 +36,7 @@ struct RolloutResumeCommand: SessionCommand {
             }
             guard isPaused else { throw CommandError("\(workload.quoted) is not paused") }
             try await session.patch(workload, type: .strategicMerge, patch: ["spec": ["paused": nil]])
-            session.terminal.write("\(workload.name) resumed\n")
+            session.terminal.write("\(workload.title) resumed\n")
         }
     }
 }
@@ -61,7 +61,7 @@ struct RolloutRestartCommand: SessionCommand {
             }
             let patch: JSONValue = ["spec": ["template": ["metadata": ["annotations": annotations]]]]
             try await session.patch(workload, type: .strategicMerge, patch: patch)
-            session.terminal.write("\(workload.name) restarted\n")
+            session.terminal.write("\(workload.title) restarted\n")
         }
     }
 }

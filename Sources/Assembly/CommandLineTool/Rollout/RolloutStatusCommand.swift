@@ -44,7 +44,7 @@ struct RolloutStatusCommand: SessionCommand {
             return status.isDone
         }
         guard try !show(workload.object), watches else { return }
-        let metadata = workload.object.objectMeta
+        let metadata = workload.metadata
         let scope = InformerScope(workload.resource.groupVersionResource, object: ObjectKey(metadata))
         let feed = ObjectFeed(scope, client: session.client) { $0 }
         try await feed.wait(from: metadata.resourceVersion, clock: SystemWallClock()) { change in

@@ -24,10 +24,10 @@ struct RolloutUndoCommand: SessionCommand {
                         + "{\(workload.resource.group) \(kind)}"
                 )
             }
-            if workload.object.objectMeta.annotations[Manifest.lastAppliedKey] != nil {
+            if workload.metadata.annotations[Manifest.lastAppliedKey] != nil {
                 let apply = "'\(MctlCommand.name) apply'"
                 session.terminal.writeError(
-                    "Warning: resource \(workload.resource.plural)/\(workload.object.objectMeta.name) was previously "
+                    "Warning: resource \(workload.resource.plural)/\(workload.name) was previously "
                         + "managed with \(apply). Rolling back will not update the \(Manifest.lastAppliedKey) "
                         + "annotation, which may cause unexpected behavior on future \(apply) operations. Consider "
                         + "using \(apply) with your previous configuration file instead.\n"
@@ -46,15 +46,13 @@ struct RolloutUndoCommand: SessionCommand {
             }
             guard template != current else {
                 let text = "skipped rollback (current template already matches revision \(self.toRevision))"
-                return session.terminal.write("\(workload.name) \(text)\n")
+                return session.terminal.write("\(workload.title) \(text)\n")
             }
-            let value = try JSONParser.parse(template.json())
-            try await session.patch(
-                workload,
-                type: .json,
-                patch: [["op": "replace", "path": "/spec/template", "value": value]]
-            )
-            session.terminal.write("\(workload.name) rolled back\n")
+            let patch: JSONValue = [
+                ["op": "replace", "path": "/spec/template", "value": template.underlying.jsonValue]
+            ]
+            try await session.patch(workload, type: .json, patch: patch)
+            session.terminal.write("\(workload.title) rolled back\n")
         }
     }
 
@@ -74,7 +72,7 @@ struct RolloutUndoCommand: SessionCommand {
             guard workload.object.schema == AppsV1.Deployment.schema else {
                 throw CommandError("no last revision to roll back to")
             }
-            throw CommandError("no rollout history found for deployment \"\(workload.object.objectMeta.name)\"")
+            throw CommandError("no rollout history found for deployment \"\(workload.name)\"")
         }
         return previous.template
     }

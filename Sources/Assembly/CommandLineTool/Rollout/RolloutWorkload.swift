@@ -5,14 +5,15 @@ internal import KubernetesClient
 internal import Wire
 
 /// An object that a rollout command is about.
-struct RolloutWorkload {
-    var resource: ServedResource
-    var object: Message
+struct RolloutWorkload: NamedObject {
+    let manifest: Manifest
+    /// The object in the form in which a watch delivers it.
+    let object: Message
 
-    /// "deployment.apps/web".
-    var name: String { "\(self.resource.objectPrefix)/\(self.object.objectMeta.name)" }
+    var resource: ServedResource { self.manifest.resource }
+    var metadata: MetaV1.ObjectMeta { self.object.objectMeta }
     /// `deployments.apps "web"`.
-    var quoted: String { "\(self.resource.groupResource) \"\(self.object.objectMeta.name)\"" }
+    var quoted: String { "\(self.resource.groupResource) \"\(self.name)\"" }
 
     /// True if the workload rolls out its pods by revisions.
     var hasRevisions: Bool {
@@ -20,14 +21,7 @@ struct RolloutWorkload {
     }
 
     /// The template of its pods.
-    var template: CoreV1.PodTemplateSpec? {
-        switch self.object.schema {
-        case AppsV1.Deployment.schema: AppsV1.Deployment(underlying: self.object).spec.template
-        case AppsV1.DaemonSet.schema: AppsV1.DaemonSet(underlying: self.object).spec.template
-        case AppsV1.StatefulSet.schema: AppsV1.StatefulSet(underlying: self.object).spec.template
-        default: nil
-        }
-    }
+    var template: CoreV1.PodTemplateSpec? { self.hasRevisions ? self.manifest.asDeployment.spec.template : nil }
 }
 
 /// The arguments of all rollout commands: objects by type and name; a type alone means all its objects.
@@ -43,7 +37,7 @@ struct RolloutTargets: ParsableArguments {
         let selection = ObjectSelection(arguments: self.arguments, selectors: selectors, listsByDefault: true)
         try await selection.forEach(session) { found in
             let object = try Message(found.resource.schema ?? Unstructured.Object.schema, json: found.json.encoded)
-            try await body(RolloutWorkload(resource: found.resource, object: object))
+            try await body(RolloutWorkload(manifest: found, object: object))
         }
     }
 }
@@ -51,18 +45,7 @@ struct RolloutTargets: ParsableArguments {
 extension Session {
     /// Changes a workload by a patch.
     func patch(_ workload: RolloutWorkload, type: PatchType, patch: JSONValue) async throws {
-        let resource = workload.resource.groupVersionResource
-        let metadata = workload.object.objectMeta
-        let namespace = metadata.namespace.nonEmpty
-        var options = WriteOptions()
-        options.fieldManager = "kubectl-rollout"
-        _ = try await self.client.patch(
-            resource,
-            namespace: namespace,
-            name: metadata.name,
-            type: type,
-            bytes: patch.encoded,
-            options: options
-        )
+        let writer = ObjectWriter(session: self, manager: "kubectl-rollout", dryRun: .off)
+        _ = try await writer.send(.patch(type), workload.manifest, patch: patch)
     }
 }

@@ -1,17 +1,15 @@
-internal import Documents
+internal import KubernetesAPI
 
 /// Changes to a list of environment variables.
 struct EnvironmentChange {
-    /// The variables to set, each with its `name`.
-    var added: [JSONValue] = []
+    var added: [CoreV1.EnvVar] = []
     var removed: [String] = []
 
     /// Reads `KEY=VALUE` and `KEY-`.
     init(_ words: [String]) throws {
         for word in words {
             switch word.cut(at: "=") {
-            case (let name, let value?) where !name.isEmpty:
-                self.added.append(["name": .string(name), "value": .string(value)])
+            case (let name, let value?) where !name.isEmpty: self.added.append(.init(name: name, value: value))
             case (let name, nil) where name.hasSuffix("-"): self.removed.append(String(name.dropLast()))
             default: throw CommandError("invalid env: \(word)")
             }
@@ -19,13 +17,13 @@ struct EnvironmentChange {
     }
 
     /// Returns the changed list, in which a variable keeps its place.
-    func apply(to variables: [JSONValue]) -> [JSONValue] {
+    func apply(to variables: [CoreV1.EnvVar]) -> [CoreV1.EnvVar] {
         var result = variables
         for variable in self.added {
             // Of several with one name, the last counts.
-            let place = result.lastIndex { $0["name"] == variable["name"] }
+            let place = result.lastIndex { $0.name == variable.name }
             if let place { result[place] = variable } else { result.append(variable) }
         }
-        return result.filter { !self.removed.contains($0.text("name")) }
+        return result.filter { !self.removed.contains($0.name) }
     }
 }

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Documents
 internal import Glibc
+internal import KubernetesAPI
 internal import KubernetesClient
 
 /// `mctl set image | env | resources | serviceaccount | selector | subject`.
@@ -32,9 +33,9 @@ struct SetCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             let (names, changes) = ObjectSelection.split(self.arguments)
             guard !changes.isEmpty else { throw CommandError("at least one image update is required") }
-            let images = try changes.pairs(of: "CONTAINER=IMAGE").members("")
+            let images = try changes.pairs(of: "CONTAINER=IMAGE").sorted { $0.key < $1.key }
             try await self.update(names, aspect: "image", session) { object in
-                for image in images { try object.changeContainers(named: image.key) { $0[at: "image"] = image.value } }
+                for image in images { try object.changeContainers(named: image.key) { $0.image = image.value } }
             }
         }
     }
@@ -59,11 +60,8 @@ struct SetCommand: AsyncParsableCommand {
             }
             try await self.update(self.targets, aspect: "resource requirements", session) { object in
                 try object.changeContainers(named: self.containers) { container in
-                    for (kind, text) in [("requests", self.requests), ("limits", self.limits)] {
-                        for amount in try text.parts(",").pairs(of: "--" + kind).members("") {
-                            container[at: "resources." + kind, key: amount.key] = amount.value
-                        }
-                    }
+                    container.resources.requests.merge(try self.requests.amounts(of: "--requests")) { _, new in new }
+                    container.resources.limits.merge(try self.limits.amounts(of: "--limits")) { _, new in new }
                 }
             }
         }
@@ -98,28 +96,25 @@ struct SetCommand: AsyncParsableCommand {
                     change.added += try self.references(to: $0)
                 }
             }
-            for place in change.added.indices {
-                change.added[place][at: "name"] = .string(self.prefix + change.added[place].text("name"))
-            }
+            for place in change.added.indices { change.added[place].name = self.prefix + change.added[place].name }
             try await self.update(names, aspect: "env", session) { object in
-                try object.changeContainers(named: self.containers) { container in
-                    let variables = change.apply(to: container.list("env"))
-                    container[at: "env"] = variables.isEmpty ? .none : .some(.array(variables))
-                }
+                try object.changeContainers(named: self.containers) { $0.env = change.apply(to: $0.env) }
             }
         }
 
-        private func references(to source: Manifest) throws -> [JSONValue] {
-            guard let field = ["ConfigMap": "configMapKeyRef", "Secret": "secretKeyRef"][source.resource.kind] else {
+        private func references(to source: Manifest) throws -> [CoreV1.EnvVar] {
+            guard ["ConfigMap", "Secret"].contains(source.resource.kind) else {
                 throw CommandError("unsupported resource specified in --from")
             }
-            return source.json.members("data").map(\.key).filter {
-                self.keys.isEmpty || self.keys.splitAtCommas.contains($0)
-            }.map { key in
+            // In JSON, the data of a Secret is text, too.
+            let keys = CoreV1.ConfigMap(viewing: source.json).data.keys.sorted()
+            return keys.filter { self.keys.isEmpty || self.keys.splitAtCommas.contains($0) }.map { key in
                 let name = key.uppercased().replacing("-", with: "_").replacing(".", with: "_")
-                return [
-                    "name": .string(name), "valueFrom": [field: ["name": .string(source.name), "key": .string(key)]],
-                ]
+                let origin: CoreV1.EnvVarSource =
+                    source.resource.kind == "Secret"
+                    ? .init(secretKeyRef: .init(name: source.name, key: key))
+                    : .init(configMapKeyRef: .init(name: source.name, key: key))
+                return CoreV1.EnvVar(name: name, valueFrom: origin)
             }
         }
 
@@ -127,23 +122,21 @@ struct SetCommand: AsyncParsableCommand {
             var json = object.json
             var lines = [String]()
             try json.changeContainers(named: self.containers) { container in
-                lines.append("# \(object.resource.kind) \(object.name), container \(container.text("name"))")
-                lines += container.list("env").map { variable in
-                    guard let source = variable.members("valueFrom").first else {
-                        return "\(variable.text("name"))=\(variable.text("value"))"
-                    }
-                    let origin =
-                        switch source.key {
-                        case "fieldRef": "field path \(source.value.text("fieldPath"))"
-                        case "resourceFieldRef": "resource field \(source.value.text("resource"))"
-                        default:
-                            "\(source.key.cut(at: "KeyRef").head.lowercased()) \(source.value.text("name")), "
-                                + "key \(source.value.text("key"))"
-                        }
-                    return "# \(variable.text("name")) from \(origin)"
+                lines.append("# \(object.resource.kind) \(object.name), container \(container.name)")
+                lines += container.env.map { variable in
+                    guard let source = variable.valueFrom else { return "\(variable.name)=\(variable.value)" }
+                    return "# \(variable.name) from \(Self.origin(source))"
                 }
             }
             return lines
+        }
+
+        private static func origin(_ source: CoreV1.EnvVarSource) -> String {
+            if let field = source.fieldRef { return "field path \(field.fieldPath)" }
+            if let field = source.resourceFieldRef { return "resource field \(field.resource)" }
+            if let map = source.configMapKeyRef { return "configmap \(map.name), key \(map.key)" }
+            if let secret = source.secretKeyRef { return "secret \(secret.name), key \(secret.key)" }
+            return source.fileKeyRef.map { "file \($0.path), key \($0.key)" } ?? "an unknown source"
         }
     }
 
@@ -164,7 +157,7 @@ struct SetCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             try await self.update(self.arguments.dropLast(), aspect: "serviceaccount", session) { object in
-                object[at: try object.podSpecPath() + ".serviceAccountName"] = JSONValue(text: self.arguments.last)
+                try object.editPodSpec { $0.serviceAccountName = self.arguments.last ?? "" }
             }
         }
     }
@@ -189,7 +182,7 @@ struct SetCommand: AsyncParsableCommand {
                 guard object["kind"] == "Service" else {
                     throw CommandError("setting a selector is only supported for Services")
                 }
-                object[at: "spec.selector"] = labels
+                object.edit(as: CoreV1.Service.self) { $0.spec.selector = labels }
             }
         }
     }
@@ -213,8 +206,11 @@ struct SetCommand: AsyncParsableCommand {
             guard !added.isEmpty else { throw CommandError("give a --user, a --group or a --serviceaccount") }
             try await self.update(self.targets, aspect: "subjects", session) { object in
                 guard object.has("roleRef") else { throw CommandError("a \(object.text("kind")) has no subjects") }
-                let present = object.list("subjects")
-                object[at: "subjects"] = .array(present + added.filter { !present.contains($0) })
+                // A ClusterRoleBinding has the same fields.
+                object.edit(as: RBACV1.RoleBinding.self) { binding in
+                    let present = binding.subjects
+                    binding.subjects += added.filter { !present.contains($0) }
+                }
             }
         }
     }
@@ -241,28 +237,29 @@ extension SetCommand.Action {
 }
 
 extension JSONValue {
-    fileprivate func podSpecPath() throws -> String {
-        guard
-            let path = ["spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec"].first(where: {
-                self.has($0 + ".containers")
-            })
-        else {
+    /// Changes the spec of a pod, or that in the pod template of any kind, also of a custom one.
+    fileprivate mutating func editPodSpec(_ change: (inout CoreV1.PodSpec) throws -> Void) throws {
+        let paths = ["spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec"]
+        guard let path = paths.first(where: { self.has($0 + ".containers") }) else {
             throw CommandError("a \(self.text("kind")) is not a pod, and has no pod template")
         }
-        return path
+        try self[at: path]?.edit(as: CoreV1.PodSpec.self, change)
     }
 
     /// Changes the containers and init containers whose names match a shell pattern. Throws if there is none.
-    fileprivate mutating func changeContainers(named pattern: String, _ change: (inout JSONValue) throws -> Void) throws
+    fileprivate mutating func changeContainers(named pattern: String, _ change: (inout CoreV1.Container) throws -> Void)
+        throws
     {
         var isFound = false
-        for path in try [".containers", ".initContainers"].map({ try self.podSpecPath() + $0 }) where self.has(path) {
-            var containers = self.list(path)
-            for place in containers.indices where fnmatch(pattern, containers[place].text("name"), 0) == 0 {
+        func visit(_ containers: inout [CoreV1.Container]) throws {
+            for place in containers.indices where fnmatch(pattern, containers[place].name, 0) == 0 {
                 try change(&containers[place])
                 isFound = true
             }
-            self[at: path] = .array(containers)
+        }
+        try self.editPodSpec { spec in
+            try visit(&spec.containers)
+            try visit(&spec.initContainers)
         }
         guard isFound else { throw CommandError("unable to find container named \"\(pattern)\"") }
     }

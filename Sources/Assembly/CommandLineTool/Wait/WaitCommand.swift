@@ -82,7 +82,7 @@ struct WaitCommand: SessionCommand {
             throw CommandError("condition not met for \(object.resource.plural)/\(object.name)")
         }
         if case .deleted = condition {
-            try await session.awaitGone([(object, object.json.text("metadata.uid"))], limit: limit)
+            try await session.awaitGone([(object, object.uid)], limit: limit)
             return object
         }
         let scope = InformerScope(object.resource.groupVersionResource, object: object.key)

@@ -18,7 +18,7 @@ struct Cause {
 
     /// - Parameter fix: the arguments of that command, without the object's namespace.
     init(
-        _ object: Manifest,
+        _ object: some NamedObject,
         _ reason: String,
         message: String,
         details: [String] = [],
@@ -40,9 +40,9 @@ struct Cause {
     /// - Parameter program: the words with which a command begins.
     func json(program: [String]) -> JSONValue {
         [
-            "object": .string(self.object), "namespace": JSONValue(text: self.namespace),
+            "object": .string(self.object), "namespace": self.namespace.map(JSONValue.string) ?? .null,
             "reason": .string(self.reason), "message": .string(self.message),
-            "details": JSONValue(strings: self.details), "fix": JSONValue(text: self.command(program)),
+            "details": JSONValue(strings: self.details), "fix": self.command(program).map(JSONValue.string) ?? .null,
             "causes": .array(self.causes.map { $0.json(program: program) }),
         ]
     }
@@ -79,21 +79,11 @@ struct Cause {
     }
 }
 
-extension Manifest {
+extension NamedObject {
     /// The title, without the group of a built-in kind: `deployment/web`.
     var shortTitle: String {
         self.resource.schema == nil ? self.title : "\(self.resource.kind.lowercased())/\(self.name)"
     }
-
-    /// The condition of a type; null if there is none.
-    func condition(_ type: String) -> JSONValue {
-        self.json.list("status.conditions").first { $0.text("type") == type } ?? .null
-    }
-
-    var isReady: Bool { self.condition("Ready")["status"] == "True" }
-    var isBeingDeleted: Bool { self.json.has("metadata.deletionTimestamp") }
-    /// True for a pod that has neither ended nor been deleted.
-    var isActive: Bool { !self.isBeingDeleted && !["Succeeded", "Failed"].contains(self.json.text("status.phase")) }
 
     /// The arguments of the command that sets one field.
     /// - Parameter pointer: the field, as a JSON pointer (RFC 6901).

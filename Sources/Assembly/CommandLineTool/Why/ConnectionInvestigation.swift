@@ -1,12 +1,11 @@
 internal import Core
-internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 
 /// Follows a connection from a pod through DNS, a Service and the NetworkPolicies to the port at its other end.
 struct ConnectionInvestigation {
     let investigation: Investigation
-    let source: Manifest
+    let source: CoreV1.Pod
     /// The port's number or name.
     let port: String
     /// `TCP` or `UDP`.
@@ -16,8 +15,8 @@ struct ConnectionInvestigation {
 
     /// Returns what stops a connection to `svc/NAME`, `pod/NAME`, a Service's DNS name or an address, if anything.
     func cause(to target: String) async throws -> Cause? {
-        guard self.source.isActive, self.source.json.has("status.podIP") else {
-            return await self.investigation.cause(of: self.source)
+        guard self.source.isActive, !self.source.status.podIP.isEmpty else {
+            return await self.investigation.cause(of: Manifest(self.source))
                 ?? Cause(self.source, "PodEnded", message: "it has ended")
         }
         if let address = IPAddress(target) { return try await self.cause(to: address) }
@@ -29,24 +28,23 @@ struct ConnectionInvestigation {
     }
 
     /// Returns the pod that `NAME` or `TYPE/NAME` stands for.
-    static func pod(_ name: String, _ session: Session) async throws -> Manifest {
-        let pod = try await PodTarget(name, session).pod(
+    static func pod(_ name: String, _ session: Session) async throws -> CoreV1.Pod {
+        try await PodTarget(name, session).pod(
             for: .attaching,
             timeout: .seconds(1),
             failure: "cannot find a pod of",
             session
         ).pod
-        return try Manifest(JSONParser.parse(pod.json()), source: "", .builtIn)
     }
 
     private func cause(to address: IPAddress) async throws -> Cause? {
-        if let service = await self.evidence.list("services")?.first(where: {
-            $0.json.texts("spec.clusterIPs").contains("\(address)")
+        if let service = await self.evidence.list(CoreV1.Service.self)?.first(where: {
+            $0.spec.clusterIPs.contains("\(address)")
         }) {
             return try await self.cause(toService: service)
         }
-        if let pod = await self.evidence.list("pods")?.first(where: {
-            $0.isActive && !$0.usesHostNetwork && $0.addresses.contains(address)
+        if let pod = await self.evidence.list(CoreV1.Pod.self)?.first(where: {
+            $0.isActive && !$0.spec.hostNetwork && $0.addresses.contains(address)
         }) {
             return try await self.cause(toPod: pod)
         }
@@ -56,11 +54,11 @@ struct ConnectionInvestigation {
 
     private func cause(toName host: String) async throws -> Cause? {
         let labels = host.lowercased().parts(".")
-        let policy = self.source.json.text("spec.dnsPolicy")
+        let policy = self.source.spec.dnsPolicy
         guard let name = labels.first, labels.count <= 2 || labels[2] == "svc" else {
             throw CommandError("\(host) is not the name of a Service; give an address to check the policies")
         }
-        if policy == "Default" || (policy == "ClusterFirst" && self.source.usesHostNetwork) {
+        if policy == .default || (policy == .clusterFirst && self.source.spec.hostNetwork) {
             return Cause(
                 self.source,
                 "NoClusterDNS",
@@ -79,21 +77,21 @@ struct ConnectionInvestigation {
             port: "53",
             transport: "UDP"
         )
-        if policy != "None",
+        if policy != .noneValue,
             var cause = await lookup.policy(to: dns, named: "the cluster's DNS", port: 53, portNames: ["dns"])
         {
             cause.reason = "DNSBlocked"
             return cause
         }
         let namespace = labels.dropFirst().first ?? self.source.namespace
-        if let service = await self.evidence.object("services", name, in: namespace) {
+        if let service = await self.evidence.object(CoreV1.Service.self, name, in: namespace) {
             return try await self.cause(toService: service)
         }
         guard await self.evidence.lacks("services", name, in: namespace) else { return nil }
         let typo = await self.evidence.similar("services", to: name, in: namespace).map {
             ([$0] + labels.dropFirst()).joined(separator: ".")
         }
-        let elsewhere = await self.evidence.list("services")?.first { $0.name == name }.map {
+        let elsewhere = await self.evidence.list(CoreV1.Service.self)?.first { $0.name == name }.map {
             "\(name).\($0.namespace ?? "")"
         }
         return Cause(
@@ -103,14 +101,12 @@ struct ConnectionInvestigation {
         )
     }
 
-    private func cause(toService service: Manifest) async throws -> Cause? {
-        guard service.json.text("spec.type") != "ExternalName" else {
-            throw CommandError(
-                "\(service.title) is an alias of \(service.json.text("spec.externalName")): ask about that"
-            )
+    private func cause(toService service: CoreV1.Service) async throws -> Cause? {
+        guard service.spec.type != .externalName else {
+            throw CommandError("\(service.title) is an alias of \(service.spec.externalName): ask about that")
         }
         let pods = await self.investigation.backends(of: service)?.filter(\.isReady) ?? []
-        if service.json.text("spec.clusterIP") == "None", let pod = pods.first {
+        if service.spec.clusterIP == "None", let pod = pods.first {
             return try await self.cause(toPod: pod)
         }
         guard let entry = service.servicePort(self.port, transport: self.transport) else {
@@ -122,16 +118,14 @@ struct ConnectionInvestigation {
         }
         if let cause = await self.investigation.service(service, port: entry) { return cause }
         for pod in pods {
-            if let number = pod.portNumber(entry["targetPort"]), let cause = await self.policy(to: pod, port: number) {
+            if let number = pod.portNumber(entry.targetPort), let cause = await self.policy(to: pod, port: number) {
                 return cause
             }
         }
         guard pods.isEmpty else { return nil }
         for slice in await self.investigation.slices(of: service) ?? [] {
-            guard
-                let number = slice.json.list("ports").first(where: { $0.text("name") == entry.text("name") })?["port"]?
-                    .integer
-            else { continue }
+            guard let port = slice.ports.first(where: { $0.name ?? "" == entry.name })?.port else { continue }
+            let number = Int64(port)
             for address in slice.endpointAddresses {
                 if let cause = await self.policy(to: .init(addresses: [address]), named: "\(address)", port: number) {
                     return cause
@@ -141,12 +135,12 @@ struct ConnectionInvestigation {
         return nil
     }
 
-    private func cause(toPod pod: Manifest) async throws -> Cause? {
-        guard let number = pod.portNumber(JSONValue(numberOrText: self.port)) else {
+    private func cause(toPod pod: CoreV1.Pod) async throws -> Cause? {
+        guard let number = pod.portNumber(IntStr.IntOrString(numberOrName: self.port)) else {
             throw CommandError("\(pod.title) has no port named \(self.port)")
         }
-        guard pod.json.list("status.containerStatuses").contains(where: { $0.has("state.running") }) else {
-            return await self.investigation.cause(of: pod) ?? Cause(pod, "PodEnded", message: "it has ended")
+        guard pod.status.containerStatuses.contains(where: { $0.state.running != nil }) else {
+            return await self.investigation.cause(of: Manifest(pod)) ?? Cause(pod, "PodEnded", message: "it has ended")
         }
         if let cause = await self.policy(to: pod, port: number) { return cause }
         return self.transport == "TCP" ? await self.investigation.closed(port: number, of: pod)?.cause : nil
@@ -154,10 +148,9 @@ struct ConnectionInvestigation {
 
     // MARK: Policies
 
-    private func policy(to pod: Manifest, port: Int64) async -> Cause? {
+    private func policy(to pod: CoreV1.Pod, port: Int64) async -> Cause? {
         // No policy stands between a pod and itself, or keeps a node from its own pods.
-        let isFromItsNode =
-            self.source.usesHostNetwork && self.source.json.text("spec.nodeName") == pod.json.text("spec.nodeName")
+        let isFromItsNode = self.source.spec.hostNetwork && self.source.spec.nodeName == pod.spec.nodeName
         guard pod.uid != self.source.uid, !isFromItsNode else { return nil }
         let names = pod.names(ofPort: port)
         return await self.policy(to: self.investigation.peer(pod), named: pod.title, port: port, portNames: names)
@@ -183,13 +176,13 @@ struct ConnectionInvestigation {
     }
 
     private func dnsAddresses() async -> [IPAddress] {
-        guard let service = await self.evidence.object("services", "kube-dns", in: "kube-system") else { return [] }
+        guard let service = await self.evidence.object(CoreV1.Service.self, "kube-dns", in: "kube-system") else {
+            return []
+        }
         return await self.investigation.slices(of: service)?.flatMap(\.endpointAddresses) ?? []
     }
 }
 
-extension Manifest {
-    fileprivate var endpointAddresses: [IPAddress] {
-        self.json.list("endpoints").flatMap { $0.texts("addresses") }.compactMap { IPAddress($0) }
-    }
+extension DiscoveryV1.EndpointSlice {
+    fileprivate var endpointAddresses: [IPAddress] { self.endpoints.flatMap(\.addresses).compactMap { IPAddress($0) } }
 }

@@ -16,7 +16,9 @@ final class Evidence {
     private let served: ServedResources
     private let probes: Bool
     private var lists: [[String]: [Manifest]?] = [:]
-    private var events: [String: [String: [JSONValue]]] = [:]
+    /// Arrays of the generated types, under the keys of `lists`.
+    private var typedLists: [[String]: Any] = [:]
+    private var events: [String: [String: [CoreV1.Event]]] = [:]
     /// The things that could not be read, and about which nothing is therefore said.
     private(set) var gaps: [String] = []
 
@@ -42,9 +44,7 @@ final class Evidence {
         do {
             let resource = try self.served.resource(named: type)
             if resource.kind == "Secret" || resource.kind == "Endpoints" {
-                found = try await self.session.metadata(of: resource, namespace: namespace).map {
-                    Manifest(resource: resource, json: ["metadata": $0])
-                }
+                found = try await self.session.metadata(of: resource, namespace: namespace)
             } else {
                 found = try await self.session.objects(
                     .init(
@@ -62,6 +62,22 @@ final class Evidence {
         return found
     }
 
+    /// Returns all objects of a built-in kind; nil if they cannot be read.
+    func list<Object: BuiltInObject>(_ type: Object.Type, in namespace: String? = nil) async -> [Object]? {
+        let key = [type.resource.resource, namespace ?? ""]
+        if let known = self.typedLists[key] as? [Object] { return known }
+        guard let manifests = await self.list(type.resource.resource, in: namespace) else { return nil }
+        let objects = manifests.map { Object(viewing: $0.json) }
+        self.typedLists[key] = objects
+        return objects
+    }
+
+    func object<Object: BuiltInObject>(_ type: Object.Type, _ name: String, in namespace: String? = nil) async
+        -> Object?
+    {
+        await self.list(type, in: namespace)?.first { $0.metadata.name == name }
+    }
+
     func object(_ type: String, _ name: String, in namespace: String? = nil) async -> Manifest? {
         await self.list(type, in: namespace)?.first { $0.name == name }
     }
@@ -76,47 +92,48 @@ final class Evidence {
         Spelling.similar(to: name, among: await self.list(type, in: namespace)?.map(\.name) ?? []).first
     }
 
-    func dependents(_ type: String, of owner: Manifest) async -> [Manifest] {
+    func dependents<Object: BuiltInObject>(_ type: Object.Type, of owner: Manifest) async -> [Object] {
         let uid = owner.uid
-        return await self.list(type, in: owner.namespace)?.filter { $0.ownerUIDs.contains(uid) } ?? []
+        let all = await self.list(type, in: owner.namespace) ?? []
+        return all.filter { $0.metadata.ownerReferences.contains { $0.uid == uid } }
     }
 
     /// Returns the workload whose template makes an object, or the object itself.
-    func workload(of object: Manifest) async -> Manifest {
-        var top = object
+    func workload(of object: some NamedObject) async -> any NamedObject {
+        var top: any NamedObject = object
         for kinds in [
             ["ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet", "Job"], ["Deployment", "CronJob"],
         ] {
-            guard
-                let owner = top.json.list("metadata.ownerReferences").first(where: { kinds.contains($0.text("kind")) })
-            else { continue }
-            let candidates = await self.list(owner.text("kind").lowercased() + "s", in: object.namespace)
-            top = candidates?.first { $0.uid == owner.text("uid") } ?? top
+            guard let owner = top.metadata.ownerReferences.first(where: { kinds.contains($0.kind) }) else { continue }
+            let candidates = await self.list(owner.kind.lowercased() + "s", in: object.namespace)
+            top = candidates?.first { $0.uid == owner.uid } ?? top
         }
         return top
     }
 
     /// Returns the message of an object's newest event that has one of the reasons, and contains a text. Without
     /// reasons, any warning counts.
-    func event(_ reasons: String..., about object: Manifest, container: String? = nil, containing text: String = "")
-        async -> String?
-    {
+    func event(
+        _ reasons: String...,
+        about object: some NamedObject,
+        container: String? = nil,
+        containing text: String = ""
+    ) async -> String? {
         let namespace = object.namespace ?? "default"
         if self.events[namespace] == nil {
-            self.events[namespace] = Dictionary(grouping: await self.list("events", in: namespace)?.map(\.json) ?? []) {
-                $0.text("involvedObject.uid")
-            }
+            let all = await self.list(CoreV1.Event.self, in: namespace) ?? []
+            self.events[namespace] = Dictionary(grouping: all, by: \.involvedObject.uid)
         }
         let found = self.events[namespace]?[object.uid]?.filter { event in
-            let isAboutIt = container.map { event.text("involvedObject.fieldPath").hasSuffix("{\($0)}") } ?? true
-            return isAboutIt && (reasons.isEmpty ? event["type"] == "Warning" : reasons.contains(event.text("reason")))
-                && event.text("message").contains(text)
+            let isAboutIt = container.map { event.involvedObject.fieldPath.hasSuffix("{\($0)}") } ?? true
+            let hasReason = reasons.isEmpty ? event.type == "Warning" : reasons.contains(event.reason)
+            return isAboutIt && hasReason && event.message.contains(text)
         }
-        return found?.max { $0.lastSeen ?? 0 < $1.lastSeen ?? 0 }?.text("message")
+        return found?.max { $0.lastSeenSeconds < $1.lastSeenSeconds }?.message
     }
 
     /// Returns the last lines that a container wrote.
-    func lastLines(of container: String, in pod: Manifest, isPrevious: Bool) async -> [String] {
+    func lastLines(of container: String, in pod: CoreV1.Pod, isPrevious: Bool) async -> [String] {
         var request = pod.request(.get)
         request.subresource = "log"
         request.query = [
@@ -133,9 +150,9 @@ final class Evidence {
     }
 
     /// Returns a pod's listening TCP sockets, which `cat` reads in one of its containers; nil if none can do that.
-    func listeners(in pod: Manifest) async -> [Listener]? {
-        guard self.probes, let typed = try? CoreV1.Pod(json: pod.json.encoded) else { return nil }
-        for name in typed.spec.containers.map(\.name) {
+    func listeners(in pod: CoreV1.Pod) async -> [Listener]? {
+        guard self.probes else { return nil }
+        for name in pod.spec.containers.map(\.name) {
             let bytes = try? await self.session.waiting(for: "the ports of \(pod.title)", limit: .seconds(10)) {
                 [session] in
                 let output = Mutex<[UInt8]>([])
@@ -146,7 +163,7 @@ final class Evidence {
                     }
                 })
                 let execution = try PodExecution(
-                    pod: typed,
+                    pod: pod,
                     container: name,
                     command: ["cat", "/proc/net/tcp", "/proc/net/tcp6"],
                     session: session

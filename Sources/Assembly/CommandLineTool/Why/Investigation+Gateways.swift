@@ -1,4 +1,6 @@
 internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
 
 extension Investigation {
     static let gatewayGroup = "gateway.networking.k8s.io"
@@ -11,24 +13,25 @@ extension Investigation {
         {
             return Cause(object, "GatewayClassMissing", message: "there is no GatewayClass \(name)")
         }
-        for parent in object.json.list("spec.parentRefs") where ["", "Gateway"].contains(parent.text("kind")) {
-            let name = parent.text("name")
-            let namespace = parent["namespace"]?.string ?? object.namespace
+        let parents = object.json.list("spec.parentRefs").map(CoreV1.ObjectReference.init(viewing:))
+        for parent in parents where ["", "Gateway"].contains(parent.kind) {
+            let name = parent.name
+            let namespace = parent.namespace.nonEmpty ?? object.namespace
             guard await self.evidence.lacks("gateways.\(Self.gatewayGroup)", name, in: namespace) else { continue }
             let message = "there is no Gateway \(name) in the namespace \(namespace ?? "")"
             return Cause(object, "GatewayMissing", message: message, fix: ["edit", object.shortTitle])
         }
         let parts = ["listeners", "parents", "ancestors"].flatMap { object.json.list("status.\($0)") }
         let conditions = object.json.list("status.conditions") + parts.flatMap { $0.list("conditions") }
-        let faults = conditions.filter {
-            ["Accepted", "Programmed", "ResolvedRefs"].contains($0.text("type")) && $0.text("status") != "True"
+        let faults = conditions.map(MetaV1.Condition.init(viewing:)).filter {
+            ["Accepted", "Programmed", "ResolvedRefs"].contains($0.type) && $0.status != .true
         }
         return faults.first.map { first in
             Cause(
                 object,
                 "NotReady",
-                message: "its condition \(first.text("type")) is \(first.text("status"))",
-                details: faults.map { $0.text("message") }.distinct
+                message: "its condition \(first.type) is \(first.status)",
+                details: faults.map(\.message).distinct
             )
         }
     }

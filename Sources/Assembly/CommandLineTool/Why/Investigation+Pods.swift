@@ -3,27 +3,22 @@ internal import KubernetesAPI
 internal import KubernetesClient
 
 extension Investigation {
-    func pod(_ pod: Manifest) async -> Cause? {
-        let phase = pod.json.text("status.phase")
-        guard phase != "Succeeded" else { return nil }
+    func pod(_ pod: CoreV1.Pod) async -> Cause? {
+        let phase = pod.status.phase
+        guard phase != .succeeded else { return nil }
         guard !pod.isReady else { return Self.resources(of: pod) }
-        guard pod.json.has("spec.nodeName") else { return await self.scheduling(of: pod) }
-        if phase == "Failed", let reason = pod.json.text("status.reason").nonEmpty {
-            return Cause(
-                pod,
-                "PodEnded",
-                message: "its node has ended it (\(reason))",
-                details: [pod.json.text("status.message")]
-            )
+        guard !pod.spec.nodeName.isEmpty else { return await self.scheduling(of: pod) }
+        if phase == .failed, let reason = pod.status.reason.nonEmpty {
+            return Cause(pod, "PodEnded", message: "its node has ended it (\(reason))", details: [pod.status.message])
         }
-        if phase != "Failed", let cause = await self.lostNode(of: pod) {
+        if phase != .failed, let cause = await self.lostNode(of: pod) {
             return Cause(pod, "NotReady", message: "its node is not ready", causes: [cause])
         }
-        let statuses = pod.json.list("status.initContainerStatuses") + pod.json.list("status.containerStatuses")
-        for status in statuses where status["ready"] != true {
+        let statuses = pod.status.initContainerStatuses + pod.status.containerStatuses
+        for status in statuses where !status.ready {
             if let cause = await self.container(status, of: pod) { return cause }
         }
-        let hasStarted = statuses.contains { $0.has("state.running") }
+        let hasStarted = statuses.contains { $0.state.running != nil }
         if !hasStarted, let cause = await self.deviceSetup(of: pod) { return cause }
         if !hasStarted,
             let failure = await self.evidence.event(
@@ -37,13 +32,11 @@ extension Investigation {
             return await self.missingData(failure, of: pod)
                 ?? Cause(pod, "SetupFails", message: "its volumes or its network cannot be set up", details: [failure])
         }
-        let sidecars = pod.json.list("spec.initContainers").filter { $0["restartPolicy"] == "Always" }.map {
-            $0["name"]
-        }
-        if let running = pod.json.list("status.initContainerStatuses").first(where: {
-            $0.has("state.running") && !sidecars.contains($0["name"])
+        let sidecars = pod.spec.initContainers.filter { $0.restartPolicy == .always }.map(\.name)
+        if let running = pod.status.initContainerStatuses.first(where: {
+            $0.state.running != nil && !sidecars.contains($0.name)
         }) {
-            let name = running.text("name")
+            let name = running.name
             return Cause(
                 pod,
                 "InitContainerRuns",
@@ -51,24 +44,20 @@ extension Investigation {
                 details: await self.evidence.lastLines(of: name, in: pod, isPrevious: false)
             )
         }
-        let waitsFor = pod.condition("Initialized")["status"] == "False" ? "Initialized" : "Ready"
-        return Cause(
-            pod,
-            "Starting",
-            message: "it is not ready yet, and nothing has failed",
-            details: [pod.condition(waitsFor).text("message")]
-        )
+        let awaited = pod.condition(pod.condition(.initialized).status == .false ? .initialized : .ready)
+        let message = "it is not ready yet, and nothing has failed"
+        return Cause(pod, "Starting", message: message, details: [awaited.message])
     }
 
     /// Returns the cause of a pod's node, if that is not ready.
-    func lostNode(of pod: Manifest) async -> Cause? {
-        await self.evidence.object("nodes", pod.json.text("spec.nodeName")).flatMap { $0.isReady ? nil : Self.node($0) }
+    func lostNode(of pod: CoreV1.Pod) async -> Cause? {
+        await self.evidence.object(CoreV1.Node.self, pod.spec.nodeName).flatMap { $0.isReady ? nil : Self.node($0) }
     }
 
     /// Returns a command that changes the workload of a pod; nil if the pod or Job can only be made anew, or if
     /// a file on its node defines it.
-    private func change(_ verb: [String], of pod: Manifest, _ arguments: String...) async -> [String]? {
-        guard pod.json[at: "metadata.annotations", key: CoreV1.Pod.mirrorAnnotation] == .none else { return nil }
+    private func change(_ verb: [String], of pod: CoreV1.Pod, _ arguments: String...) async -> [String]? {
+        guard !pod.isMirror else { return nil }
         let workload = await self.evidence.workload(of: pod)
         guard ["Pod", "Job"].contains(workload.resource.kind) else { return verb + [workload.shortTitle] + arguments }
         return verb == ["set", "image"] ? verb + [pod.shortTitle] + arguments : nil
@@ -76,9 +65,9 @@ extension Investigation {
 
     // MARK: Scheduling
 
-    private func scheduling(of pod: Manifest) async -> Cause {
-        if let gate = pod.json.list("spec.schedulingGates").first {
-            return Cause(pod, "SchedulingGated", message: "it waits for the scheduling gate \(gate.text("name"))")
+    private func scheduling(of pod: CoreV1.Pod) async -> Cause {
+        if let gate = pod.spec.schedulingGates.first {
+            return Cause(pod, "SchedulingGated", message: "it waits for the scheduling gate \(gate.name)")
         }
         for name in pod.claimNames {
             if await self.evidence.lacks("persistentvolumeclaims", name, in: pod.namespace) {
@@ -100,12 +89,12 @@ extension Investigation {
             return Cause(
                 pod,
                 "NotScheduled",
-                message: "the scheduler \(pod.json.text("spec.schedulerName")) has not looked at it; check that it runs"
+                message: "the scheduler \(pod.spec.schedulerName) has not looked at it; check that it runs"
             )
         }
         // The scheduler gives a reason for every node. That of the nodes which came furthest is the one to mend.
         if let name = verdict.between("Insufficient ", " ").map({ String($0.dropLast()) }) {
-            let amount = (try? CoreV1.Pod(json: pod.json.encoded)).flatMap { PodResources.requests(of: $0.spec)[name] }
+            let amount = PodResources.requests(of: pod.spec)[name]
             let message =
                 "no node has room for its request of \(amount?.description ?? "some") \(name); "
                 + "ask for less, or add a node"
@@ -114,7 +103,7 @@ extension Investigation {
                 "NoRoom",
                 message: message,
                 details: [verdict],
-                fix: pod.json[at: "spec.resources.requests", key: name]?.string == nil
+                fix: pod.spec.resources?.requests[name] == nil
                     ? await self.change(["set", "resources"], of: pod, "--requests=\(name)=AMOUNT")
                     : await self.change(["edit"], of: pod)
             )
@@ -124,10 +113,10 @@ extension Investigation {
     }
 
     /// Returns the cause if labels or taints keep a pod off all nodes.
-    private func placement(of pod: Manifest, verdict: String) async -> Cause? {
-        guard let all = await self.evidence.list("nodes"), let spec = (try? CoreV1.Pod(json: pod.json.encoded))?.spec
-        else { return nil }
-        let nodes = all.filter { $0.json.hasLabels(spec.nodeSelector) }
+    private func placement(of pod: CoreV1.Pod, verdict: String) async -> Cause? {
+        guard let all = await self.evidence.list(CoreV1.Node.self) else { return nil }
+        let spec = pod.spec
+        let nodes = all.filter { $0.metadata.hasLabels(spec.nodeSelector) }
         if nodes.isEmpty, !all.isEmpty {
             let labels = spec.nodeSelector.map { "\($0.key)=\($0.value)" }.sorted()
             return Cause(
@@ -138,8 +127,7 @@ extension Investigation {
             )
         }
         let barred = nodes.compactMap { node in
-            let taints = (try? CoreV1.Node(json: node.json.encoded))?.spec.taints ?? []
-            return taints.first { taint in
+            node.spec.taints.first { taint in
                 taint.effect != .preferNoSchedule && !spec.tolerations.contains { $0.tolerates(taint) }
             }.map { (node: node, taint: $0) }
         }
@@ -160,20 +148,18 @@ extension Investigation {
 
     // MARK: Containers
 
-    private func container(_ status: JSONValue, of pod: Manifest) async -> Cause? {
-        let name = status.text("name")
-        let waiting = status.text("state.waiting.message")
-        let spec =
-            (pod.json.list("spec.initContainers") + pod.json.list("spec.containers")).first { $0.text("name") == name }
-            ?? .null
-        switch status.text("state.waiting.reason") {
+    private func container(_ status: CoreV1.ContainerStatus, of pod: CoreV1.Pod) async -> Cause? {
+        let name = status.name
+        let waiting = status.state.waiting?.message ?? ""
+        let spec = pod.spec.allContainers.first { $0.name == name } ?? CoreV1.Container()
+        switch status.state.waiting?.reason ?? "" {
         case "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName":
             if let cause = await self.volumeImage(beside: spec, in: pod, failure: waiting) { return cause }
             let failure =
                 await self.evidence.event("Failed", about: pod, container: name, containing: "Failed to pull")
                 ?? waiting
             if let cause = await self.needlessPull(of: spec, in: pod, failure: failure) { return cause }
-            return await self.image(spec.text("image"), of: name, in: pod, failure: failure)
+            return await self.image(spec.image, of: name, in: pod, failure: failure)
         case "CreateContainerConfigError", "CreateContainerError":
             if let cause = await self.missingData(waiting, of: pod) { return cause }
             return Cause(
@@ -187,31 +173,34 @@ extension Investigation {
         case "ContainerCreating", "PodInitializing": return nil
         default: break
         }
-        if status.has("state.running") {
-            let probe = status["started"] == true ? "Readiness" : "Startup"
+        if status.state.running != nil {
+            let probe = status.started == true ? "Readiness" : "Startup"
             if let cause = await self.probe(probe, of: name, in: pod) { return cause }
         }
-        guard let end = status[at: "state.terminated"] ?? status[at: "lastState.terminated"] else { return nil }
-        return await self.exit(end, of: spec, in: pod, isPrevious: !status.has("state.terminated"))
+        guard let end = status.state.terminated ?? status.lastState.terminated else { return nil }
+        return await self.exit(end, of: spec, in: pod, isPrevious: status.state.terminated == nil)
     }
 
-    private func exit(_ end: JSONValue, of spec: JSONValue, in pod: Manifest, isPrevious: Bool) async -> Cause? {
-        let name = spec.text("name")
-        let code = end["exitCode"]?.integer ?? 0
-        let policy = spec.text("restartPolicy").nonEmpty ?? pod.json.text("spec.restartPolicy")
-        guard code != 0 || policy == "Always" else { return nil }
+    private func exit(
+        _ end: CoreV1.ContainerStateTerminated,
+        of spec: CoreV1.Container,
+        in pod: CoreV1.Pod,
+        isPrevious: Bool
+    ) async -> Cause? {
+        let name = spec.name
+        let code = end.exitCode
+        let policy = spec.restartPolicy ?? pod.spec.restartPolicy
+        guard code != 0 || policy == .always else { return nil }
         // The exit code of such a container is the kubelet's invention.
-        if end["reason"] == "RestartingAllContainers" {
+        if end.reason == "RestartingAllContainers" {
             return Cause(pod, "RestartRule", message: "an exit has matched a rule that restarts all of its containers")
         }
-        if end["reason"] == "OOMKilled", !spec.has("resources.limits.memory"),
-            let limit = pod.json.text("spec.resources.limits.memory").nonEmpty
-        {
+        let limit = spec.resources.limits["memory"]?.amount
+        if end.reason == "OOMKilled", limit == nil, let limit = pod.spec.resources?.limits["memory"] {
             let message = "container \(name) ran out of memory at its pod's limit of \(limit)"
             return Cause(pod, "OOMKilled", message: message, fix: await self.change(["edit"], of: pod))
         }
-        if end["reason"] == "OOMKilled" {
-            let limit = try? Quantity(spec.text("resources.limits.memory"))
+        if end.reason == "OOMKilled" {
             let more = limit.map { Quantity(min($0.value, .max / 2) * 2, format: .binarySI).description } ?? "AMOUNT"
             let message = "container \(name) ran out of memory" + (limit.map { " at its limit of \($0)" } ?? "")
             return Cause(
@@ -221,12 +210,12 @@ extension Investigation {
                 fix: await self.change(["set", "resources"], of: pod, "-c", name, "--limits=memory=\(more)")
             )
         }
-        if ["StartError", "ContainerCannotRun"].contains(end.text("reason")) {
+        if ["StartError", "ContainerCannotRun"].contains(end.reason) {
             return Cause(
                 pod,
                 "CannotStart",
                 message: "the command of container \(name) cannot be started",
-                details: [end.text("message")],
+                details: [end.message],
                 fix: await self.change(["edit"], of: pod)
             )
         }
@@ -251,7 +240,7 @@ extension Investigation {
         )
     }
 
-    private func probe(_ kind: String, of container: String, in pod: Manifest) async -> Cause? {
+    private func probe(_ kind: String, of container: String, in pod: CoreV1.Pod) async -> Cause? {
         guard
             let failure = await self.evidence.event(
                 "Unhealthy",
@@ -270,9 +259,9 @@ extension Investigation {
     }
 
     /// Returns the cause if the image that a container waits for is that of a volume.
-    private func volumeImage(beside spec: JSONValue, in pod: Manifest, failure: String) async -> Cause? {
-        let own = spec.text("image")
-        let images = [own] + pod.json.list("spec.volumes").compactMap { $0.text("image.reference").nonEmpty }
+    private func volumeImage(beside spec: CoreV1.Container, in pod: CoreV1.Pod, failure: String) async -> Cause? {
+        let own = spec.image
+        let images = [own] + pod.spec.volumes.compactMap { $0.volumeSource.image?.reference.nonEmpty }
         // One name may be part of another, so the longest counts.
         guard let image = images.filter({ failure.contains($0) }).max(by: { $0.utf8.count < $1.utf8.count }),
             image != own
@@ -287,21 +276,21 @@ extension Investigation {
     }
 
     /// Returns the cause if the pod's node has the image, as after an import, and only the pull policy is in the way.
-    private func needlessPull(of spec: JSONValue, in pod: Manifest, failure: String) async -> Cause? {
-        guard spec["imagePullPolicy"] == "Always",
-            let node = await self.evidence.object("nodes", pod.json.text("spec.nodeName"))
+    private func needlessPull(of spec: CoreV1.Container, in pod: CoreV1.Pod, failure: String) async -> Cause? {
+        guard spec.imagePullPolicy == .always,
+            let node = await self.evidence.object(CoreV1.Node.self, pod.spec.nodeName)
         else { return nil }
-        let image = spec.text("image")
+        let image = spec.image
         let tagged = image.parts("/").last?.contains(":") == true ? image : image + ":latest"
         // Nodes list an image with its registry, which a pod may leave out.
-        let names = node.json.list("status.images").flatMap { $0.list("names") }.compactMap(\.string)
+        let names = node.status.images.flatMap(\.names)
         guard names.contains(where: { $0 == tagged || [tagged, "library/" + tagged].contains($0.cut(at: "/").tail) })
         else { return nil }
         var patch = JSONValue.object(JSONObject())
-        let field = pod.json.list("spec.containers").contains(spec) ? "containers" : "initContainers"
+        let field = pod.spec.containers.contains(spec) ? "containers" : "initContainers"
         let template = await self.evidence.workload(of: pod).resource.kind == "CronJob" ? "spec.jobTemplate." : ""
         patch[at: "\(template)spec.template.spec.\(field)"] = [
-            ["name": .string(spec.text("name")), "imagePullPolicy": "IfNotPresent"]
+            ["name": .string(spec.name), "imagePullPolicy": "IfNotPresent"]
         ]
         let origin = tagged.hasSuffix(":latest") ? ", the default for the tag latest," : ""
         return Cause(
@@ -313,8 +302,8 @@ extension Investigation {
         )
     }
 
-    private func image(_ image: String, of container: String, in pod: Manifest, failure: String) async -> Cause {
-        for name in pod.json.list("spec.imagePullSecrets").map({ $0.text("name") })
+    private func image(_ image: String, of container: String, in pod: CoreV1.Pod, failure: String) async -> Cause {
+        for name in pod.spec.imagePullSecrets.map(\.name)
         where await self.evidence.lacks("secrets", name, in: pod.namespace) {
             let fix = [
                 "create", "secret", "docker-registry", "--docker-server=REGISTRY", "--docker-username=USER",
@@ -334,11 +323,8 @@ extension Investigation {
             return Cause(pod, "ImageNotTrusted", message: message, details: [failure])
         }
         // Only the namespace's own images are suggested, since others can put any image on a node.
-        let running =
-            await self.evidence.list("pods", in: pod.namespace)?.filter(\.isReady).flatMap {
-                $0.json.list("spec.containers")
-            } ?? []
-        let similar = Spelling.similar(to: image, among: running.map { $0.text("image") }).first
+        let running = await self.evidence.list(CoreV1.Pod.self, in: pod.namespace)?.filter(\.isReady) ?? []
+        let similar = Spelling.similar(to: image, among: running.flatMap(\.spec.containers).map(\.image)).first
         let fix = await self.change(["set", "image"], of: pod, "\(container)=IMAGE")
         return Cause(
             pod,
@@ -350,7 +336,7 @@ extension Investigation {
     }
 
     /// Returns the cause if the kubelet's message is about a missing Secret, ConfigMap or key.
-    private func missingData(_ text: String, of pod: Manifest) async -> Cause? {
+    private func missingData(_ text: String, of pod: CoreV1.Pod) async -> Cause? {
         for (kind, generator) in [("Secret", ["secret", "generic"]), ("ConfigMap", ["configmap"])] {
             let type = kind.lowercased()
             if text.contains("\" not found"), let name = text.between("\(type) \"", "\"") {
@@ -367,8 +353,10 @@ extension Investigation {
                 let name = text.cut(at: " in \(kind) ").tail?.parts("/").last
             {
                 let patch: JSONValue = [kind == "Secret" ? "stringData" : "data": [key: "VALUE"]]
-                let keys = await self.evidence.object(type + "s", name, in: pod.namespace)?.json.members("data") ?? []
-                let guess = Self.guess(Spelling.similar(to: key, among: keys.map(\.key)).first)
+                // The keys of a Secret cannot be read without its values.
+                let map =
+                    kind == "Secret" ? nil : await self.evidence.object(CoreV1.ConfigMap.self, name, in: pod.namespace)
+                let guess = Self.guess(Spelling.similar(to: key, among: map?.data.keys.sorted() ?? []).first)
                 return Cause(
                     pod,
                     "KeyMissing",
@@ -383,34 +371,38 @@ extension Investigation {
     static func guess(_ name: String?) -> String { name.map { " (did you mean \($0)?)" } ?? "" }
 }
 
-extension Manifest {
-    /// The scheduler's reasons against the nodes for a pod, without its account of how it tried to make room.
+extension CoreV1.Pod {
+    var isReady: Bool { self.condition(.ready).status == .true }
+    /// True if the pod has neither ended nor been deleted.
+    var isActive: Bool { !self.isBeingDeleted && ![.succeeded, .failed].contains(self.status.phase) }
+
+    /// The scheduler's reasons against the nodes, without its account of how it tried to make room.
     var schedulerVerdict: String {
         [" preemption:", " no new claims to deallocate", " still not schedulable"]
-            .reduce(self.condition("PodScheduled").text("message")) { $0.cut(at: $1).head }
+            .reduce(self.condition(.podScheduled).message) { $0.cut(at: $1).head }
     }
 
-    /// The PVCs of a pod.
-    var claimNames: [String] {
-        self.json.list("spec.volumes").compactMap {
-            $0.has("ephemeral") ? "\(self.name)-\($0.text("name"))" : $0[at: "persistentVolumeClaim.claimName"]?.string
-        }
+    /// The names of the pod's PVCs.
+    var claimNames: [String] { self.spec.volumes.compactMap(self.claimName) }
+
+    /// The ports that the pod's containers declare.
+    var containerPorts: [CoreV1.ContainerPort] { (self.spec.containers + self.spec.initContainers).flatMap(\.ports) }
+
+    /// Returns the condition of a type; an empty one if there is none.
+    func condition(_ type: CoreV1.PodConditionType) -> CoreV1.PodCondition {
+        self.status.conditions.first { $0.type == type } ?? CoreV1.PodCondition()
     }
 
-    /// The ports that a pod's containers declare.
-    var containerPorts: [JSONValue] {
-        (self.json.list("spec.containers") + self.json.list("spec.initContainers")).flatMap { $0.list("ports") }
-    }
-
-    /// Returns the number of a pod's port that is given by its number or name; nil for an unknown name.
-    func portNumber(_ port: JSONValue?) -> Int64? {
-        port?.integer ?? self.containerPorts.first { $0["name"] == port }?["containerPort"]?.integer
+    /// Returns the number of a port that is given by its number or name; nil for an unknown name.
+    func portNumber(_ port: IntStr.IntOrString) -> Int64? {
+        guard port.isString else { return Int64(port.intVal) }
+        return self.containerPorts.first { $0.name == port.strVal }.map { Int64($0.containerPort) }
     }
 }
 
-extension JSONValue {
-    func hasLabels(_ wanted: [String: String], at path: String = "metadata.labels") -> Bool {
-        let labels = self[at: path]
-        return wanted.allSatisfy { labels?[$0.key]?.string == $0.value }
+extension MetaV1.ObjectMeta {
+    func hasLabels(_ wanted: [String: String]) -> Bool {
+        let labels = self.labels
+        return wanted.allSatisfy { labels[$0.key] == $0.value }
     }
 }

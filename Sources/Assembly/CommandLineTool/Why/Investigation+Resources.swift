@@ -6,52 +6,50 @@ extension Investigation {
     private static let deviceShortage = "cannot allocate all claims"
 
     /// Returns the cause if a pod lacks something although it is ready: a healthy device, or its new size.
-    static func resources(of pod: Manifest) -> Cause? {
-        let devices = pod.json.list("status.containerStatuses").flatMap { $0.list("allocatedResourcesStatus") }
-            .flatMap { $0.list("resources") }
-        guard let device = devices.first(where: { $0["health"] == "Unhealthy" }) else { return Self.resize(of: pod) }
-        let message = "its device \(device.text("resourceID")) is unhealthy"
-        return Cause(pod, "DeviceUnhealthy", message: message, details: [device.text("message")])
+    static func resources(of pod: CoreV1.Pod) -> Cause? {
+        let devices = pod.status.containerStatuses.flatMap(\.allocatedResourcesStatus).flatMap(\.resources)
+        guard let device = devices.first(where: { $0.health == .unhealthy }) else { return Self.resize(of: pod) }
+        let message = "its device \(device.resourceID) is unhealthy"
+        return Cause(pod, "DeviceUnhealthy", message: message, details: [device.message ?? ""])
     }
 
     /// Returns the cause if a pod's node cannot prepare its devices, which it does before it makes the sandbox.
-    func deviceSetup(of pod: Manifest) async -> Cause? {
-        guard pod.condition("PodReadyToStartContainers")["status"] != "True",
+    func deviceSetup(of pod: CoreV1.Pod) async -> Cause? {
+        guard pod.condition(.podReadyToStartContainers).status != .true,
             let failure = await self.evidence.event("FailedPrepareDynamicResources", about: pod)
         else { return nil }
-        let message = "its devices cannot be set up; check their driver on the node \(pod.json.text("spec.nodeName"))"
+        let message = "its devices cannot be set up; check their driver on the node \(pod.spec.nodeName)"
         return Cause(pod, "DeviceSetupFails", message: message, details: [failure])
     }
 
     /// Returns the cause if a pod does not get the resources that its spec has been changed to.
-    static func resize(of pod: Manifest) -> Cause? {
-        let pending = pod.condition("PodResizePending")
-        let progress = pod.condition("PodResizeInProgress")
-        let node = pod.json.text("spec.nodeName")
-        guard pending["status"] == "True" else {
-            guard progress["reason"] == "Error" else { return nil }
-            return Cause(pod, "ResizeFails", message: "its resize has failed", details: [progress.text("message")])
+    static func resize(of pod: CoreV1.Pod) -> Cause? {
+        let pending = pod.condition(.podResizePending)
+        let progress = pod.condition(.podResizeInProgress)
+        let node = pod.spec.nodeName
+        guard pending.status == .true else {
+            guard progress.reason == "Error" else { return nil }
+            return Cause(pod, "ResizeFails", message: "its resize has failed", details: [progress.message])
         }
-        let isInfeasible = pending["reason"] == "Infeasible"
+        let isInfeasible = pending.reason == "Infeasible"
         return Cause(
             pod,
             isInfeasible ? "ResizeInfeasible" : "ResizeDeferred",
             message: isInfeasible
                 ? "its resize is impossible on the node \(node), so it keeps its former resources"
                 : "its resize waits for room on the node \(node); ask for less, or move other pods away",
-            details: [pending.text("message")],
+            details: [pending.message],
             fix: ["edit", pod.shortTitle, "--subresource=resize"]
         )
     }
 
     /// Returns the cause if a pod cannot be scheduled for want of devices.
-    func devices(of pod: Manifest) async -> Cause? {
-        for entry in pod.json.list("spec.resourceClaims") {
-            let made = pod.json.list("status.resourceClaimStatuses").first { $0["name"] == entry["name"] }
-            let claim = (made ?? entry).text("resourceClaimName")
-            let (kind, name) =
-                claim.isEmpty
-                ? ("ResourceClaimTemplate", entry.text("resourceClaimTemplateName")) : ("ResourceClaim", claim)
+    func devices(of pod: CoreV1.Pod) async -> Cause? {
+        for entry in pod.spec.resourceClaims {
+            let made = pod.status.resourceClaimStatuses.first { $0.name == entry.name }
+            let claim = made?.resourceClaimName ?? entry.resourceClaimName ?? ""
+            let kind = claim.isEmpty ? "ResourceClaimTemplate" : "ResourceClaim"
+            let name = claim.nonEmpty ?? entry.resourceClaimTemplateName ?? ""
             let type = kind.lowercased() + "s"
             if await self.evidence.lacks(type, name, in: pod.namespace) {
                 let guess = Self.guess(await self.evidence.similar(type, to: name, in: pod.namespace))
@@ -70,11 +68,15 @@ extension Investigation {
 
     /// Returns the cause if a ResourceClaim cannot be allocated. One that only waits for its first pod has none.
     func resourceClaim(_ claim: Manifest) async -> Cause? {
-        guard !claim.json.has("status.allocation") else { return nil }
-        let requests = claim.json.list("spec.devices.requests")
-        let classes = requests.flatMap { [$0["exactly"] ?? $0] + $0.list("firstAvailable") }
-            .compactMap { $0["deviceClassName"]?.string }
-        for name in classes where await self.evidence.lacks("deviceclasses", name) {
+        let typed = ResourceV1.ResourceClaim(viewing: claim.json)
+        guard typed.status.allocation == nil else { return nil }
+        let requests = typed.spec.devices.requests
+        var classes = requests.flatMap {
+            [$0.exactly?.deviceClassName ?? ""] + $0.firstAvailable.map(\.deviceClassName)
+        }
+        // A server that has only v1beta1 names the class in the request itself.
+        classes += ResourceV1beta1.ResourceClaim(viewing: claim.json).spec.devices.requests.map(\.deviceClassName)
+        for name in classes.compactMap(\.nonEmpty) where await self.evidence.lacks("deviceclasses", name) {
             let guess = Self.guess(await self.evidence.similar("deviceclasses", to: name))
             return Cause(claim, "DeviceClassMissing", message: "there is no DeviceClass \(name)\(guess)")
         }
@@ -82,9 +84,9 @@ extension Investigation {
         if !requests.isEmpty, slices?.isEmpty == true {
             return Cause(claim, "NoDevices", message: "no driver has published a device; install one, or check it")
         }
-        let users = await self.evidence.list("pods", in: claim.namespace)?.filter { pod in
-            let entries = pod.json.list("spec.resourceClaims") + pod.json.list("status.resourceClaimStatuses")
-            return entries.contains { $0.text("resourceClaimName") == claim.name }
+        let users = await self.evidence.list(CoreV1.Pod.self, in: claim.namespace)?.filter { pod in
+            pod.spec.resourceClaims.contains { $0.resourceClaimName == claim.name }
+                || pod.status.resourceClaimStatuses.contains { $0.resourceClaimName == claim.name }
         }
         let verdicts = users?.map(\.schedulerVerdict)
         guard let verdict = verdicts?.first(where: { $0.contains(Self.deviceShortage) }) else { return nil }

@@ -1,15 +1,14 @@
 internal import Documents
 internal import Ingress
+internal import KubernetesAPI
 internal import KubernetesClient
 
 extension Investigation {
     /// - Parameter port: the only port to examine; nil for all, and for the Service's external address.
-    func service(_ service: Manifest, port: JSONValue? = .none) async -> Cause? {
-        guard service.json.text("spec.type") != "ExternalName" else { return nil }
-        guard service.json.has("spec.selector") else {
-            guard await self.slices(of: service)?.allSatisfy({ $0.json.list("endpoints").isEmpty }) == true else {
-                return nil
-            }
+    func service(_ service: CoreV1.Service, port: CoreV1.ServicePort? = nil) async -> Cause? {
+        guard service.spec.type != .externalName else { return nil }
+        guard !service.spec.selector.isEmpty else {
+            guard await self.slices(of: service)?.allSatisfy(\.endpoints.isEmpty) == true else { return nil }
             return Cause(
                 service,
                 "NoEndpoints",
@@ -19,17 +18,17 @@ extension Investigation {
         }
         guard let pods = await self.backends(of: service) else { return nil }
         guard !pods.isEmpty else { return await self.emptySelection(of: service) }
-        let ready = pods.filter { $0.isReady || service.json[at: "spec.publishNotReadyAddresses"] == true }
+        let ready = pods.filter { $0.isReady || service.spec.publishNotReadyAddresses }
         guard !ready.isEmpty else {
             return Cause(service, "NoReadyPods", message: "none of its pods is ready", causes: await self.pods(pods))
         }
-        for (place, entry) in service.json.list("spec.ports").enumerated() where port ?? entry == entry {
+        for (place, entry) in service.spec.ports.enumerated() where port ?? entry == entry {
             if let cause = await self.target(of: entry, at: place, service: service, pods: ready) { return cause }
         }
-        guard port == .none, service.json.text("spec.type") == "LoadBalancer",
-            service.json.list("status.loadBalancer.ingress").isEmpty
+        guard port == nil, service.spec.type == .loadBalancer,
+            service.status.loadBalancer.ingress.isEmpty
         else { return nil }
-        let advice = service.json.text("spec.loadBalancerClass").nonEmpty.map {
+        let advice = service.spec.loadBalancerClass?.nonEmpty.map {
             ": install the one for its loadBalancerClass \($0), or create the Service without that field"
         }
         return Cause(
@@ -40,34 +39,31 @@ extension Investigation {
         )
     }
 
-    func slices(of service: Manifest) async -> [Manifest]? {
-        await self.evidence.list("endpointslices", in: service.namespace)?.filter {
-            $0.json.hasLabels(["kubernetes.io/service-name": service.name])
+    func slices(of service: CoreV1.Service) async -> [DiscoveryV1.EndpointSlice]? {
+        await self.evidence.list(DiscoveryV1.EndpointSlice.self, in: service.namespace)?.filter {
+            $0.metadata.labels[DiscoveryV1.EndpointSlice.serviceNameLabel] == service.name
         }
     }
 
     /// Returns the active pods that a Service selects; nil if they cannot be read.
-    func backends(of service: Manifest) async -> [Manifest]? {
-        let selector = service.json.labels("spec.selector")
-        return await self.evidence.list("pods", in: service.namespace)?.filter {
-            !selector.isEmpty && $0.json.hasLabels(selector) && $0.isActive
+    func backends(of service: CoreV1.Service) async -> [CoreV1.Pod]? {
+        let selector = service.spec.selector
+        return await self.evidence.list(CoreV1.Pod.self, in: service.namespace)?.filter {
+            !selector.isEmpty && $0.metadata.hasLabels(selector) && $0.isActive
         }
     }
 
-    private func emptySelection(of service: Manifest) async -> Cause? {
-        let selector = service.json.labels("spec.selector")
+    private func emptySelection(of service: CoreV1.Service) async -> Cause? {
+        let selector = service.spec.selector
         for type in ["deployments", "statefulsets", "daemonsets"] {
             guard
                 let owner = await self.evidence.list(type, in: service.namespace)?.first(where: {
-                    $0.json.hasLabels(selector, at: "spec.template.metadata.labels")
+                    $0.asDeployment.spec.template.metadata.hasLabels(selector)
                 })
             else { continue }
             // A sleeping workload is well: the next connection wakes it.
-            if owner.json[at: "spec.replicas"] == 0,
-                service.json[at: "metadata.annotations"]?["martlet.io/wake-on-request"]?.string != nil
-            {
-                return nil
-            }
+            let wakes = service.metadata.annotations["martlet.io/wake-on-request"] != nil
+            if wakes, owner.asDeployment.spec.replicas == 0 { return nil }
             let idle = Cause(
                 owner,
                 "ScaledToZero",
@@ -77,8 +73,8 @@ extension Investigation {
             return Cause(service, "NoPods", message: "it has no pods", causes: [await self.cause(of: owner) ?? idle])
         }
         let wanted = selector.map { "\($0.key)=\($0.value)" }.sorted()
-        let corrections = (await self.evidence.list("pods", in: service.namespace) ?? []).lazy.map { pod in
-            let labels = pod.json.labels().map { "\($0.key)=\($0.value)" }.sorted()
+        let corrections = (await self.evidence.list(CoreV1.Pod.self, in: service.namespace) ?? []).lazy.map { pod in
+            let labels = pod.metadata.labels.map { "\($0.key)=\($0.value)" }.sorted()
             return wanted.compactMap { labels.contains($0) ? $0 : Spelling.similar(to: $0, among: labels).first }
         }
         let similar = corrections.first { $0.count == wanted.count && $0 != wanted }?.joined(separator: ",")
@@ -91,22 +87,19 @@ extension Investigation {
         )
     }
 
-    private func target(of entry: JSONValue, at place: Int, service: Manifest, pods: [Manifest]) async -> Cause? {
-        let target = entry["targetPort"]
+    private func target(of entry: CoreV1.ServicePort, at place: Int, service: CoreV1.Service, pods: [CoreV1.Pod]) async
+        -> Cause?
+    {
+        let target = entry.targetPort
         let pointer = "/spec/ports/\(place)/targetPort"
         guard let pod = pods.first(where: { $0.portNumber(target) != nil }), let number = pod.portNumber(target) else {
-            let declared = pods[0].containerPorts
-            let fix = service.setting(pointer, to: declared.count == 1 ? declared[0]["containerPort"] ?? .null : "PORT")
-            return Cause(
-                service,
-                "WrongTargetPort",
-                message: "its pods have no port named \(target?.plainText ?? "")",
-                fix: fix
-            )
+            let declared = pods[0].containerPorts.map { Int64($0.containerPort) }
+            let fix = service.setting(pointer, to: declared.count == 1 ? .integer(declared[0]) : "PORT")
+            return Cause(service, "WrongTargetPort", message: "its pods have no port named \(target)", fix: fix)
         }
-        let isDeclared = pod.containerPorts.contains { $0["containerPort"]?.integer == number }
+        let isDeclared = pod.containerPorts.contains { $0.containerPort == number }
         // The clients of a headless Service connect to the pods directly, at any port.
-        guard entry["protocol"] == "TCP", service.json.text("spec.clusterIP") != "None", self.isThorough || !isDeclared,
+        guard entry.protocol == .tcp, service.spec.clusterIP != "None", self.isThorough || !isDeclared,
             let (cause, open) = await self.closed(port: number, of: pod)
         else { return nil }
         guard !open.isEmpty else {
@@ -124,7 +117,7 @@ extension Investigation {
     }
 
     /// Returns the cause if a pod is known not to accept connections at a TCP port, and the ports that might be meant.
-    func closed(port: Int64, of pod: Manifest) async -> (cause: Cause, open: [Int64])? {
+    func closed(port: Int64, of pod: CoreV1.Pod) async -> (cause: Cause, open: [Int64])? {
         guard let listeners = await self.evidence.listeners(in: pod) else { return nil }
         let open = Set(listeners.filter { !$0.isLoopback }.map(\.port))
         guard !open.contains(port) else { return nil }
@@ -140,17 +133,16 @@ extension Investigation {
         )
     }
 
-    func ingress(_ ingress: Manifest) async -> Cause? {
+    func ingress(_ ingress: NetworkingV1.Ingress) async -> Cause? {
         let namespace = ingress.namespace
         let edit = ["edit", ingress.shortTitle]
-        let paths = ingress.json.list("spec.rules").flatMap { $0.list("http.paths") }
+        let paths = ingress.spec.rules.compactMap(\.http).flatMap(\.paths)
+        let backends = [ingress.spec.defaultBackend?.service] + paths.map(\.backend.service)
         var causes = [Cause]()
-        var known = Set<JSONValue>()
-        for backend in ([ingress.json[at: "spec.defaultBackend"]] + paths.map { $0["backend"] }).compactMap({
-            $0?["service"]
-        }) where known.insert(backend).inserted {
-            let name = backend.text("name")
-            let wanted = backend.members("port").first?.value.plainText ?? ""
+        var known = Set<NetworkingV1.IngressServiceBackend>()
+        for case let backend? in backends where known.insert(backend).inserted {
+            let name = backend.name
+            let wanted = backend.port.name.nonEmpty ?? "\(backend.port.number)"
             if await self.evidence.lacks("services", name, in: namespace) {
                 return Cause(
                     ingress,
@@ -160,8 +152,8 @@ extension Investigation {
                     fix: edit
                 )
             }
-            guard let service = await self.evidence.object("services", name, in: namespace),
-                service.json.text("spec.type") != "ExternalName"
+            guard let service = await self.evidence.object(CoreV1.Service.self, name, in: namespace),
+                service.spec.type != .externalName
             else { continue }
             guard let port = service.servicePort(wanted) else {
                 return Cause(
@@ -177,7 +169,7 @@ extension Investigation {
         if let chain = Self.chain(ingress, "BackendUnwell", message: "a backend does not answer", to: causes) {
             return chain
         }
-        for name in ingress.json.list("spec.tls").compactMap({ $0["secretName"]?.string })
+        for name in ingress.spec.tls.compactMap(\.secretName.nonEmpty)
         where await self.evidence.lacks("secrets", name, in: namespace) {
             return Cause(
                 ingress,
@@ -186,7 +178,7 @@ extension Investigation {
                 fix: ["create", "secret", "tls", "--cert=FILE", "--key=FILE", "--", name]
             )
         }
-        guard ingress.json.list("status.loadBalancer.ingress").isEmpty else {
+        guard ingress.status.loadBalancer.ingress.isEmpty else {
             if let cause = await self.refusedAnnotations(of: ingress) { return cause }
             return await self.warning(about: ingress)
         }
@@ -194,7 +186,7 @@ extension Investigation {
     }
 
     /// Returns the controller's last warning, unless what it misses is there by now.
-    private func warning(about ingress: Manifest) async -> Cause? {
+    private func warning(about ingress: NetworkingV1.Ingress) async -> Cause? {
         guard let warning = await self.evidence.event(about: ingress) else { return nil }
         let message = "its controller has lately warned about it"
         let edit = ["edit", ingress.shortTitle]
@@ -206,8 +198,8 @@ extension Investigation {
         if let (namespace, name) = key(between: "the Service ", " needs the annotation") {
             let annotation = IngressNames.sharingAnnotation
             let own = ingress.namespace ?? ""
-            let service = await self.evidence.object("services", name, in: namespace)
-            let guests = service?.json.labels("metadata.annotations")[annotation]?.parts(",").map(\.trimmed) ?? []
+            let service = await self.evidence.object(CoreV1.Service.self, name, in: namespace)
+            let guests = service?.metadata.annotations[annotation]?.parts(",").map(\.trimmed) ?? []
             guard !guests.contains(own), !guests.contains("*") else { return nil }
             let value = (guests + [own]).joined(separator: ",")
             cause.fix = ["-n", namespace, "annotate", "--overwrite", "service/\(name)", "\(annotation)=\(value)"]
@@ -221,10 +213,10 @@ extension Investigation {
         return cause
     }
 
-    private func lackOfAddress(of ingress: Manifest) async -> Cause {
-        let name = ingress.json[at: "spec.ingressClassName"]?.string
+    private func lackOfAddress(of ingress: NetworkingV1.Ingress) async -> Cause {
+        let name = ingress.spec.ingressClassName
         let advice = "for Martlet to serve it, create the class with spec.controller: \(IngressNames.controller)"
-        if let name, let controller = await self.evidence.object("ingressclasses", name)?.json.text("spec.controller"),
+        if let name, let controller = await self.evidence.object(NetworkingV1.IngressClass.self, name)?.spec.controller,
             controller != IngressNames.controller
         {
             return Cause(
@@ -257,17 +249,15 @@ extension Investigation {
     }
 }
 
-extension Manifest {
-    /// Returns a Service's port of a number or name.
-    func servicePort(_ wanted: String, transport: String = "TCP") -> JSONValue? {
-        self.json.list("spec.ports").first {
-            $0.text("protocol") == transport && ($0["port"]?.plainText == wanted || $0.text("name") == wanted)
-        }
+extension CoreV1.Service {
+    /// Returns the port of a number or name.
+    func servicePort(_ wanted: String, transport: String = "TCP") -> CoreV1.ServicePort? {
+        self.spec.ports.first { $0.protocol.rawValue == transport && ("\($0.port)" == wanted || $0.name == wanted) }
     }
 
-    /// Words that a Service lacks a port: "no port 81; it has 80/TCP".
+    /// Words that the Service lacks a port: "no port 81; it has 80/TCP".
     func lack(ofPort wanted: String) -> String {
-        let ports = self.json.list("spec.ports").map { "\($0["port"]?.plainText ?? "")/\($0.text("protocol"))" }
+        let ports = self.spec.ports.map { "\($0.port)/\($0.protocol)" }
         return "no port \(wanted); it has \(ports.joined(separator: ", ").nonEmpty ?? "none")"
     }
 }

@@ -1,11 +1,12 @@
-internal import Documents
+internal import KubernetesAPI
 internal import KubernetesClient
 
 extension Investigation {
     func workload(_ workload: Manifest) async -> Cause? {
-        func number(_ paths: String...) -> Int64 { paths.compactMap { workload.json[at: $0]?.integer }.first ?? 0 }
-        let wanted = number("spec.replicas", "status.desiredNumberScheduled")
-        let ready = number("status.readyReplicas", "status.numberReady")
+        let typed = workload.asDeployment
+        let daemons = workload.resource.kind == "DaemonSet" ? AppsV1.DaemonSet(viewing: workload.json).status : nil
+        let wanted = daemons?.desiredNumberScheduled ?? typed.spec.replicas ?? 0
+        let ready = daemons?.numberReady ?? typed.status.readyReplicas
         let message = "\(ready) of \(wanted) pods are ready"
         guard workload.resource.kind == "Deployment" else {
             guard ready < wanted else { return nil }
@@ -16,9 +17,9 @@ extension Investigation {
                 causes: await self.shortfall(of: workload, wanted: wanted)
             )
         }
-        let isRollingOut = number("status.updatedReplicas") < max(wanted, number("status.replicas"))
+        let isRollingOut = typed.status.updatedReplicas < max(wanted, typed.status.replicas)
         guard ready < wanted || isRollingOut else { return nil }
-        if isRollingOut, workload.json[at: "spec.paused"] == true {
+        if isRollingOut, typed.spec.paused {
             return Cause(
                 workload,
                 "Paused",
@@ -26,8 +27,8 @@ extension Investigation {
                 fix: ["rollout", "resume", workload.shortTitle]
             )
         }
-        let sets = await self.causes(of: self.evidence.dependents("replicasets", of: workload))
-        let causes = sets.flatMap { $0.causes.isEmpty ? [$0] : $0.causes }
+        let sets = await self.evidence.dependents(AppsV1.ReplicaSet.self, of: workload).map(Manifest.init)
+        let causes = await self.causes(of: sets).flatMap { $0.causes.isEmpty ? [$0] : $0.causes }
         return Cause(
             workload,
             "PodsNotReady",
@@ -39,26 +40,26 @@ extension Investigation {
     /// Returns the end of the verdict on a workload that wakes on request. A `CannotSleep` event is not a cause, since
     /// the workload serves, and the event outlives its reason.
     func sleepNote(for workload: Manifest) async -> String? {
-        guard workload.json.labels("metadata.annotations")["martlet.io/sleep-after"] != nil else { return nil }
+        guard workload.metadata.annotations["martlet.io/sleep-after"] != nil else { return nil }
         let latest = await self.evidence.event("CannotSleep", "Sleeping", about: workload)
         if let latest, await latest == self.evidence.event("CannotSleep", about: workload) {
             return ", but it has lately been unable to sleep: \(latest)"
         }
-        return workload.json[at: "spec.replicas"] == 0 ? ": it sleeps until a client connects" : nil
+        return workload.asDeployment.spec.replicas == 0 ? ": it sleeps until a client connects" : nil
     }
 
     func job(_ job: Manifest) async -> Cause? {
-        let failure = job.condition("Failed")
-        if failure["status"] == "True" {
+        if let failure = job.condition("Failed"), failure.status == .true {
             return Cause(
                 job,
                 "JobFailed",
                 message: "it has failed",
-                details: [failure.text("message")],
-                causes: await self.pods(self.evidence.dependents("pods", of: job))
+                details: [failure.message],
+                causes: await self.pods(self.evidence.dependents(CoreV1.Pod.self, of: job))
             )
         }
-        guard job.condition("Complete")["status"] != "True", job.json[at: "spec.suspend"] != true else { return nil }
+        let isSuspended = BatchV1.Job(viewing: job.json).spec.suspend == true
+        guard job.condition("Complete")?.status != .true, !isSuspended else { return nil }
         return Self.chain(
             job,
             "PodsNotReady",
@@ -68,29 +69,29 @@ extension Investigation {
     }
 
     func cronJob(_ cronJob: Manifest) async -> Cause? {
-        let jobs = await self.evidence.dependents("jobs", of: cronJob).sorted {
-            $0.json.text("metadata.creationTimestamp") < $1.json.text("metadata.creationTimestamp")
+        let jobs = await self.evidence.dependents(BatchV1.Job.self, of: cronJob).sorted {
+            $0.metadata.creationTimestamp.seconds < $1.metadata.creationTimestamp.seconds
         }
         return Self.chain(
             cronJob,
             "Unwell",
             message: "its latest Job is unwell",
-            to: await self.causes(of: jobs.suffix(1))
+            to: await self.causes(of: jobs.suffix(1).map(Manifest.init))
         )
     }
 
     /// Returns the causes of the pods that are not ready, with one pod for all that have the same reasons.
-    func pods(_ pods: [Manifest]) async -> [Cause] {
+    func pods(_ pods: [CoreV1.Pod]) async -> [Cause] {
         var known: Set<[String]> = []
-        let unready = pods.filter { !$0.isReady && $0.json.text("status.phase") != "Succeeded" }
-        return await self.causes(of: unready.prefix(Self.podsMax)).filter {
+        let unready = pods.filter { !$0.isReady && $0.status.phase != .succeeded }
+        return await self.causes(of: unready.prefix(Self.podsMax).map(Manifest.init)).filter {
             known.insert($0.roots.map(\.reason)).inserted
         }
     }
 
     /// Explains why a workload has fewer ready pods than it wants.
-    private func shortfall(of owner: Manifest, wanted: Int64) async -> [Cause] {
-        let all = await self.evidence.dependents("pods", of: owner)
+    private func shortfall(of owner: Manifest, wanted: Int32) async -> [Cause] {
+        let all = await self.evidence.dependents(CoreV1.Pod.self, of: owner)
         let active = all.filter(\.isActive)
         guard active.count < wanted, let refusal = await self.evidence.event("FailedCreate", about: owner) else {
             return await self.pods(active.isEmpty ? all : active)
@@ -134,13 +135,11 @@ extension Investigation {
     private func webhook(_ name: String) async -> [Cause] {
         for type in ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"] where self.followsWebhooks {
             for configuration in await self.evidence.list(type) ?? [] {
-                guard
-                    let target = configuration.json.list("webhooks").first(where: { $0.text("name") == name })?[
-                        at: "clientConfig.service"
-                    ]
-                else { continue }
-                let namespace = target.text("namespace")
-                let service = target.text("name")
+                // A mutating webhook has all the fields of a validating one.
+                let hooks = AdmissionRegistrationV1.MutatingWebhookConfiguration(viewing: configuration.json).webhooks
+                guard let target = hooks.first(where: { $0.name == name })?.clientConfig.service else { continue }
+                let namespace = target.namespace
+                let service = target.name
                 if let found = await self.evidence.object("services", service, in: namespace) {
                     // The Service may be waiting for pods that this very webhook refuses.
                     return await Investigation(evidence: self.evidence, followsWebhooks: false).causes(of: [found])

@@ -1,5 +1,6 @@
 internal import Core
 internal import Documents
+internal import KubernetesAPI
 internal import KubernetesClient
 
 /// Finds out why objects are unwell. Its extensions hold the rules for pods, workloads and the network.
@@ -19,16 +20,16 @@ struct Investigation {
     func cause(of object: Manifest) async -> Cause? {
         if object.isBeingDeleted { return await self.deletion(of: object) }
         switch object.resource.objectPrefix {
-        case "pod": return await self.pod(object)
+        case "pod": return await self.pod(CoreV1.Pod(viewing: object.json))
         case "deployment.apps", "replicaset.apps", "statefulset.apps", "daemonset.apps", "replicationcontroller":
             return await self.workload(object)
         case "job.batch": return await self.job(object)
         case "cronjob.batch": return await self.cronJob(object)
-        case "service": return await self.service(object)
-        case "ingress.networking.k8s.io": return await self.ingress(object)
-        case "persistentvolumeclaim": return await self.claim(object)
+        case "service": return await self.service(CoreV1.Service(viewing: object.json))
+        case "ingress.networking.k8s.io": return await self.ingress(NetworkingV1.Ingress(viewing: object.json))
+        case "persistentvolumeclaim": return await self.claim(CoreV1.PersistentVolumeClaim(viewing: object.json))
         case "resourceclaim.resource.k8s.io": return await self.resourceClaim(object)
-        case "node": return Self.node(object)
+        case "node": return Self.node(CoreV1.Node(viewing: object.json))
         case "namespace":
             return Self.chain(
                 object,
@@ -44,12 +45,12 @@ struct Investigation {
     /// Returns the cause if the conditions of a kind without rules of its own tell of a fault.
     static func conditions(of object: Manifest) -> Cause? {
         let faults = Self.healthConditions.map { ($0, "False") } + [("Failed", "True")]
-        return faults.first { object.condition($0.0).text("status") == $0.1 }.map { type, status in
+        return faults.first { object.condition($0.0)?.status.rawValue == $0.1 }.map { type, status in
             Cause(
                 object,
                 "NotReady",
                 message: "its condition \(type) is \(status)",
-                details: [object.condition(type).text("message")]
+                details: [object.condition(type)?.message ?? ""]
             )
         }
     }
@@ -74,44 +75,40 @@ struct Investigation {
         let now = SystemWallClock().now().secondsSinceEpoch
         // A deletion is in order until its grace period has passed.
         let subjects = objects.filter { object in
-            object.json.time("metadata.deletionTimestamp").map { $0 < now } ?? known.isDisjoint(with: object.ownerUIDs)
+            object.metadata.deletionTimestamp.map { $0.seconds < now } ?? known.isDisjoint(with: object.ownerUIDs)
         }
         // A workload is well as long as its pods are ready, whatever became of their resizes and devices.
-        let lacks = objects.filter { $0.isReady && !known.isDisjoint(with: $0.ownerUIDs) }.compactMap(Self.resources)
+        let pods = await self.evidence.list(CoreV1.Pod.self, in: namespace) ?? []
+        let lacks = pods.filter { $0.isReady && !known.isDisjoint(with: $0.ownerUIDs) }.compactMap(Self.resources)
         return await Investigation(evidence: self.evidence, isThorough: false).causes(of: subjects) + lacks
     }
 
     /// Returns a link to further causes; nil if there are none.
-    static func chain(_ object: Manifest, _ reason: String, message: String, to causes: [Cause]) -> Cause? {
+    static func chain(_ object: some NamedObject, _ reason: String, message: String, to causes: [Cause]) -> Cause? {
         causes.isEmpty ? nil : Cause(object, reason, message: message, causes: causes)
     }
 
-    static func node(_ node: Manifest) -> Cause? {
+    static func node(_ node: CoreV1.Node) -> Cause? {
         let ready = node.condition("Ready")
         guard node.isReady else {
             let message =
-                ready["status"] == "False"
+                ready.status == .false
                 ? "its kubelet reports that it is not ready"
                 : "its kubelet does not report; check that the machine runs and reaches the API server"
-            return Cause(node, "NodeNotReady", message: message, details: [ready.text("message")])
+            return Cause(node, "NodeNotReady", message: message, details: [ready.message])
         }
         for type in ["MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable"]
-        where node.condition(type)["status"] == "True" {
-            return Cause(
-                node,
-                type,
-                message: "it has the condition \(type)",
-                details: [node.condition(type).text("message")]
-            )
+        where node.condition(type).status == .true {
+            return Cause(node, type, message: "it has the condition \(type)", details: [node.condition(type).message])
         }
-        guard node.json[at: "spec.unschedulable"] == true else { return nil }
+        guard node.spec.unschedulable else { return nil }
         return Cause(node, "Cordoned", message: "it is cordoned, and takes no new pods", fix: ["uncordon", node.name])
     }
 
-    func claim(_ claim: Manifest) async -> Cause? {
-        let name = claim.json.text("spec.storageClassName")
-        let volume = claim.json.text("spec.volumeName")
-        guard claim.json.text("status.phase") != "Bound" else { return nil }
+    func claim(_ claim: CoreV1.PersistentVolumeClaim) async -> Cause? {
+        let name = claim.spec.storageClassName ?? ""
+        let volume = claim.spec.volumeName
+        guard claim.status.phase != .bound else { return nil }
         if !volume.isEmpty, await self.evidence.lacks("persistentvolumes", volume) {
             return Cause(claim, "VolumeMissing", message: "its PersistentVolume \(volume) does not exist")
         }
@@ -146,17 +143,18 @@ struct Investigation {
                     of: (self.evidence.list(type, in: object.name) ?? []).filter(\.isBeingDeleted).prefix(Self.podsMax)
                 )
             }
-            if object.condition("NamespaceDeletionDiscoveryFailure")["status"] == "True" {
+            if object.condition("NamespaceDeletionDiscoveryFailure")?.status == .true {
                 causes += await self.causes(of: self.evidence.list("apiservices") ?? [])
             }
         }
-        if object.resource.objectPrefix == "pod", let cause = await self.lostNode(of: object) { causes.append(cause) }
+        let isPod = object.resource.objectPrefix == "pod"
+        if isPod, let cause = await self.lostNode(of: CoreV1.Pod(viewing: object.json)) { causes.append(cause) }
         if let chain = Self.chain(object, "Terminating", message: "its deletion is held up", to: causes) {
             return chain
         }
-        let finalizers = object.json.texts("metadata.finalizers")
+        let finalizers = object.metadata.finalizers
         if finalizers.contains("kubernetes.io/pvc-protection"),
-            let user = await self.evidence.list("pods", in: object.namespace)?.first(where: {
+            let user = await self.evidence.list(CoreV1.Pod.self, in: object.namespace)?.first(where: {
                 $0.claimNames.contains(object.name)
             })
         {
@@ -169,7 +167,7 @@ struct Investigation {
             })
         else {
             let obstacle =
-                object.resource.objectPrefix == "pod"
+                isPod
                 ? await self.evidence.event("FailedKillPod", about: object) : Self.conditions(of: object)?.details.first
             return Cause(
                 object,
@@ -186,5 +184,14 @@ struct Investigation {
             ["op": "test", "path": path, "value": .string(finalizers[place])], ["op": "remove", "path": path],
         ])
         return Cause(object, "Finalizer", message: message, fix: fix)
+    }
+}
+
+extension CoreV1.Node {
+    var isReady: Bool { self.condition("Ready").status == .true }
+
+    /// Returns the condition of a type; an empty one if there is none.
+    func condition(_ type: String) -> CoreV1.NodeCondition {
+        self.status.conditions.first { $0.type.rawValue == type } ?? CoreV1.NodeCondition()
     }
 }

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Documents
 internal import Ingress
+internal import KubernetesAPI
 
 /// `mctl why [TYPE/NAME]` and `mctl why connect POD TARGET:PORT`.
 struct WhyCommand: SessionCommand {
@@ -99,11 +100,13 @@ struct WhyCommand: SessionCommand {
             try await ObjectSelection(arguments: self.targets, listsByDefault: true).forEach(session) {
                 objects.append($0)
             }
-            if objects.count == 1 { annotations = await investigation.annotations(of: objects[0]) }
+            if objects.count == 1, objects[0].resource.objectPrefix == "ingress.networking.k8s.io" {
+                annotations = await investigation.annotations(of: NetworkingV1.Ingress(viewing: objects[0].json))
+            }
             var verdict = "Nothing is wrong with "
             verdict += objects.count == 1 ? objects[0].shortTitle : "\(objects.count) objects"
             if objects.count == 1, objects[0].resource.objectPrefix == "persistentvolumeclaim",
-                objects[0].json.text("status.phase") == "Pending"
+                CoreV1.PersistentVolumeClaim(viewing: objects[0].json).status.phase == .pending
             {
                 verdict += ": it waits for a pod that uses it, or for its new volume"
             }

@@ -2,7 +2,7 @@ extension JSONValue {
     /// Returns this changed value with the fields that a Swift type lost when it decoded `original`.
     /// - Parameter known: the result of decoding and encoding `original` without a change. A field that is in there
     ///   but not in this value was removed on purpose.
-    func restoringFields(of original: JSONValue?, unknownTo known: JSONValue?) -> JSONValue {
+    package func restoringFields(of original: JSONValue?, unknownTo known: JSONValue?) -> JSONValue {
         // An untouched value keeps its spelling, such as the zone of a time.
         if let known, let original, self == known { return original }
         switch (self, original, known) {
