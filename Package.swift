@@ -110,7 +110,7 @@ func readme(_ target: String) -> [String] {
     documented.contains(target) ? ["README.md"] : []
 }
 let documented: Set<String> = [
-    "Core", "Documents", "APIRules", "DNS",
+    "Core", "Documents", "Settings", "APIRules", "DNS",
     "Balancer", "LocalVolumes", "Ingress",
     "APIServer", "CEL", "CloudProvider", "Cluster", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "ControllerRuntime", "Scheduler", "Store", "Transport",
@@ -182,6 +182,7 @@ let package = Package(
         // Layer 1: values
         library(.values, "Core", []),
         library(.values, "Documents", ["CYAML", "Core"]),
+        library(.values, "Settings", ["Core", "Documents"]),
         library(.values, "CEL", ["Core"]),
         library(.values, "Wire", ["CProtobufC", "CMessages", "Core"]),
         library(.values, "RPCMessages", ["CRPCMessages", "Core", "Wire"]),
@@ -339,7 +340,7 @@ let package = Package(
             [
                 "Core", "Documents", "RPCMessages", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, "Logs",
+                "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, "Settings", "Logs",
                 logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard", "DelegatedAccess", "Blocking",
                 "Jail",
             ]
@@ -350,7 +351,7 @@ let package = Package(
             [
                 "Core", "Documents", "KubernetesAPI", "DNSMessages", "Linux", "Identity", "Transport", "Store",
                 "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS",
-                "CloudProvider", "Cluster", arguments, "Logs", logging,
+                "CloudProvider", "Cluster", "Settings", arguments, "Logs", logging,
             ]
         ),
         library(
@@ -552,9 +553,13 @@ let package = Package(
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient",
                 "Store", "APIServer", "Kubelet", "LocalVolumes", "Cluster", "MartletCommands", "Benchmarks",
-                "Archives", "CommandLineTool", "TestSupport", arguments, logging, nio,
+                "Archives", "CommandLineTool", "Settings", "Controllers", "Runtime", "TestSupport", arguments, logging,
+                nio,
             ],
-            exclude: ["Browser", "Functions", "README.md", "Transcripts", "shared-cluster.yaml"]
+            exclude: [
+                "Browser", "Configuration/released-flags.txt", "Functions", "README.md", "Transcripts",
+                "shared-cluster.yaml",
+            ]
         ),
     ],
     // Not gnu11, in which "linux", the name of fields of ours, is a macro.

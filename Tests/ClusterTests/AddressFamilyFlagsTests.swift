@@ -7,8 +7,7 @@ import Testing
 /// The flags that decide the IP families of a cluster.
 struct AddressFamilyFlagsTests {
     private func options(_ line: String) throws -> ClusterOptions {
-        let arguments = ["--data-dir=/nonexistent"] + line.split(separator: " ").map(String.init)
-        return try ClusterOptions(flags: CommandLineSettings(arguments).flags)
+        try ClusterOptions(arguments: "--data-dir=/nonexistent " + line)
     }
 
     @Test(arguments: [

@@ -46,7 +46,7 @@ struct ClusterIdentityTests {
             serviceRange: ranges.1
         )
         options.dataDirectory = directory
-        options.kubeconfigPath = "\(directory)/kubeconfig"
+        options.kubeconfig = "\(directory)/kubeconfig"
         try await body(Files(options: options))
     }
 
@@ -87,7 +87,7 @@ struct ClusterIdentityTests {
     @Test func theKubeconfigHoldsTheNewCertificateAndWhatOthersPutIn() async throws {
         try await Self.with { files in
             let identity = try await files.start(Self.start)
-            let path = files.options.kubeconfigPath
+            let path = files.options.kubeconfig
             var config = try Kubeconfig(path: path)
             config.contexts["kubernetes-admin@martlet"]?.namespace = "shop"
             config.users["jane"] = .init(token: "t")
@@ -275,7 +275,7 @@ struct ClusterIdentityTests {
         try await Self.with { files in
             let identity = try await files.start(Self.start)
             var renewal = CertificateRenewal(identity)
-            for path in ["\(files.pki)/etcd/ca.key", "\(files.pki)/scheduler.crt", files.options.kubeconfigPath] {
+            for path in ["\(files.pki)/etcd/ca.key", "\(files.pki)/scheduler.crt", files.options.kubeconfig] {
                 renewal.look(now: Self.start)
                 let text = try #require(try KeyFile.read(path))
                 // The second time the files are as they were before the last look.
@@ -302,7 +302,7 @@ struct ClusterIdentityTests {
         try await Self.with { files in
             let identity = try await files.start(Self.start)
             let before = Self.serial(identity)
-            let broken = ["ca.crt", "scheduler.crt"].map { "\(files.pki)/\($0)" } + [files.options.kubeconfigPath]
+            let broken = ["ca.crt", "scheduler.crt"].map { "\(files.pki)/\($0)" } + [files.options.kubeconfig]
             for path in broken {
                 try FileManager.default.removeItem(atPath: path)
                 try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)

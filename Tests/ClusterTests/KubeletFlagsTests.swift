@@ -1,7 +1,9 @@
+import ArgumentParser
 import Documents
 import Kubelet
 import KubernetesAPI
 import Linux
+import Settings
 import Testing
 
 @testable import Cluster
@@ -50,9 +52,11 @@ struct KubeletFlagsTests {
 
     private static func settings(_ arguments: [String], file: String? = nil) throws -> Kubelet.Configuration {
         let own = ["--kubeconfig", "/k", "--node-ip", "10.0.0.1"] + arguments
-        guard let file else { return try KubeletCommand.make(own).flags.settings() }
-        let read = try KubeletConfigurationFile(try YAMLReader.value(Array(file.utf8)), directory: "/etc/kubelet")
-        return try KubeletCommand.make(read.arguments + own).flags.settings()
+        let flags = try KubeletCommand.parse(own).flags.document
+        let read = try file.map {
+            try StandaloneKubelet.read(Array($0.utf8), from: "/etc/kubelet/config", flags: flags)
+        }
+        return try (read?.document ?? flags).checked().kubelet.configuration()
     }
 
     @Test func givenDiskThresholdsAreOfTheWholeDisk() throws {
@@ -120,26 +124,15 @@ struct KubeletFlagsTests {
     }
 
     @Test func whatHasNoEffectIsNamed() throws {
-        let value = try YAMLReader.value(Array(Self.file.utf8))
-        let read = try KubeletConfigurationFile(value, directory: "/")
-        #expect(read.fieldsWithoutEffect == ["featureGates.Flying", "kernelMemcgNotification"])
-        #expect(throws: BootstrapError.self) {
-            try KubeletConfigurationFile(["kind": "KubeletConfiguration", "apiVersion": "v1"], directory: "/")
-        }
-        #expect(throws: BootstrapError.self) {
-            try KubeletConfigurationFile(
-                ["kind": "KubeletConfiguration", "apiVersion": "kubelet.config.k8s.io/v1beta1", "maxPods": "many"],
-                directory: "/"
-            )
+        let read = try StandaloneKubelet.read(Array(Self.file.utf8), from: "config", flags: SettingsDocument())
+        #expect(read.ignored == ["featureGates.Flying", "kernelMemcgNotification"])
+        for file in ["{kind: KubeletConfiguration, apiVersion: v1}", Self.file + "\ncontainerLogMaxFiles: many"] {
+            #expect(throws: BootstrapError.self) { try Self.settings([], file: file) }
         }
     }
 
-    /// Every field stands for a flag that there is.
-    @Test func allFieldsAreFlags() throws {
-        let flags = KubeletConfigurationField.all.values.map { field in
-            "--\(field.flag)=\([.number, .count].contains(field.form) ? "1" : "true")"
-        }
-        _ = try KubeletCommand.make(["--kubeconfig", "/k"] + Set(flags).sorted())
+    @Test func aBooleanFlagAloneMeansTrue() throws {
+        #expect(try Self.settings(["--rotate-server-certificates", "--max-pods", "3"]).requestsServerCertificate)
     }
 
     @Test(arguments: [

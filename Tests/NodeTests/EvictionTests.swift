@@ -106,12 +106,9 @@ import Wire
 
     @Test func reservedMemoryIsNotAvailableToPods() async throws {
         let reserved = Quantity(MachineFacts.read().memoryBytes - (32 << 20))
-        let thresholds = try EvictionThreshold.parse(
-            hard: "memory.available<40Mi",
-            soft: "",
-            softGrace: "",
-            minReclaim: ""
-        )
+        let thresholds = [
+            EvictionThreshold(signal: .memoryAvailable, value: .amount(Quantity(40 << 20, format: .binarySI)))
+        ]
         try await RuntimeFixture.run { runtime in
             try await KubeletFixture.run(runtime, KubeletFixture.Cluster(), groupsPods: true) {
                 $0.systemReserved = ["memory": reserved]
@@ -130,12 +127,9 @@ import Wire
             try await runtime.importBusybox()
             let cluster = KubeletFixture.Cluster()
             // More than there is: the node is short from the start.
-            let threshold = try EvictionThreshold.parse(
-                hard: "memory.available<1000Ti",
-                soft: "",
-                softGrace: "",
-                minReclaim: ""
-            )
+            let threshold = [
+                EvictionThreshold(signal: .memoryAvailable, value: .amount(Quantity(1000 << 40, format: .binarySI)))
+            ]
             try await KubeletFixture.run(runtime, cluster, configure: { $0.evictionThresholds = threshold }) {
                 kubelet in
                 // A pipe that nobody reads keeps the writer and its buffer.

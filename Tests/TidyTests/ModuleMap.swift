@@ -16,7 +16,7 @@ enum ModuleMap {
             "CDeviceFilter", "CJail",
             "CCommit", "CCrash", "CSystemd", "CEmbedded",
         ],
-        ["Core", "Documents", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules"],
+        ["Core", "Documents", "Settings", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages", "Certificates"],
         [
             "Linux", "Blocking", "Signals", "Logs", "Systemd", "Jail", "Credentials", "Identity", "Transport", "RPC",

@@ -69,7 +69,13 @@ final class BenchCluster {
     }
 
     /// The cluster's startup options.
-    func options() throws -> ClusterOptions { try ClusterLocation.parse(self.flags).options() }
+    func options() throws -> ClusterOptions {
+        try ClusterOptions(
+            dataDirectory: self.directory + "/data",
+            stateDirectory: self.stateDirectory,
+            kubeconfig: self.kubeconfig
+        )
+    }
 
     /// Starts the cluster and returns the time until its API server and node were ready.
     /// - Parameter flags: further flags of `martlet up`.

@@ -1,4 +1,3 @@
-internal import ArgumentParser
 internal import KubernetesAPI
 internal import Linux
 internal import Transport
@@ -39,7 +38,7 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
 
     /// Returns an error of a lower layer with a next step added. Errors that have their own are returned as they are.
     package static func advising(on error: any Error) -> any Error {
-        if error is BootstrapError || error is ValidationError || error is ExitCode || error is CancellationError {
+        if error is BootstrapError || error is ExitStatus || error is CancellationError {
             return error
         }
         let step =

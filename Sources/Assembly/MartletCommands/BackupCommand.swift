@@ -35,7 +35,7 @@ struct BackupCommand: AsyncParsableCommand {
         @Option(help: .private) var scheduledRetention: Int?
         /// Given by the host of local nodes.
         @Flag(help: .private) var allNodes = false
-        @OptionGroup var node: InstalledNode
+        @OptionGroup var node: InstalledNodeFlag
         @OptionGroup var logging: LoggingFlags
 
         func validate() throws {

@@ -18,7 +18,7 @@ struct CertsCommand: AsyncParsableCommand {
             abstract: "List this node's certificates and when they expire."
         )
 
-        @OptionGroup var node: InstalledNode
+        @OptionGroup var node: InstalledNodeFlag
 
         func run() async throws {
             let rows = NodeCertificates(try self.node.nodeOptions()).expirationRows
@@ -37,7 +37,7 @@ struct CertsCommand: AsyncParsableCommand {
         )
 
         @Argument(help: "Names from `check-expiration`, or `all`.") var names = ["all"]
-        @OptionGroup var node: InstalledNode
+        @OptionGroup var node: InstalledNodeFlag
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
@@ -72,7 +72,7 @@ struct CertsCommand: AsyncParsableCommand {
             discussion: CertsCommand.rotationDiscussion
         )
 
-        @OptionGroup var node: InstalledNode
+        @OptionGroup var node: InstalledNodeFlag
 
         func run() async throws {
             let options = try self.node.nodeOptions()
@@ -80,9 +80,9 @@ struct CertsCommand: AsyncParsableCommand {
                 switch stage {
                 case .trust:
                     "all nodes trust the new CA beside the old one. Restart the pods that talk to the API server, and "
-                        + "copy \(options.kubeconfigPath) again to where it is used."
+                        + "copy \(options.kubeconfig) again to where it is used."
                 case .sign:
-                    "all nodes have certificates from the new CA. Copy \(options.kubeconfigPath) again, and have other "
+                    "all nodes have certificates from the new CA. Copy \(options.kubeconfig) again, and have other "
                         + "client certificates issued anew. Join commands from before this rotation no longer work."
                 case .retire: "the old CA is no longer trusted."
                 }
@@ -97,7 +97,7 @@ struct CertsCommand: AsyncParsableCommand {
             discussion: CertsCommand.rotationDiscussion
         )
 
-        @OptionGroup var node: InstalledNode
+        @OptionGroup var node: InstalledNodeFlag
 
         func run() async throws {
             let options = try self.node.nodeOptions()
@@ -121,7 +121,7 @@ struct CertsCommand: AsyncParsableCommand {
             discussion: CertsCommand.rotationDiscussion
         )
 
-        @OptionGroup var node: InstalledNode
+        @OptionGroup var node: InstalledNodeFlag
 
         func run() async throws {
             try await CertsCommand.rotate(.serviceAccountKey, of: self.node.nodeOptions()) { stage in
@@ -146,7 +146,7 @@ struct CertsCommand: AsyncParsableCommand {
         )
 
         @Option(help: "The key to encrypt them with; by default a random one.") var certificateKey: String?
-        @OptionGroup var node: InstalledNode
+        @OptionGroup var node: InstalledNodeFlag
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Cluster
 internal import Documents
+internal import Settings
 
 /// `martlet config`: the node's settings.
 struct ConfigCommand: AsyncParsableCommand {
@@ -28,9 +29,11 @@ struct ConfigCommand: AsyncParsableCommand {
         )
 
         @Flag(help: "Include the settings that have their defaults.") var all = false
-        @OptionGroup var node: InstalledNode
+        @OptionGroup var node: InstalledNodeFlag
 
-        func run() async throws { try NodeSettings(dataDirectory: self.node.dataDir).show(includingDefaults: self.all) }
+        func run() async throws {
+            try SettingsEditor(dataDirectory: self.node.dataDir).show(includingDefaults: self.all)
+        }
     }
 
     struct Validate: AsyncParsableCommand {
@@ -40,9 +43,9 @@ struct ConfigCommand: AsyncParsableCommand {
         )
 
         @Argument(help: "A file to check in place of the node's own configuration file.") var file: String?
-        @OptionGroup var node: InstalledNode
+        @OptionGroup var node: InstalledNodeFlag
 
-        func run() async throws { try NodeSettings(dataDirectory: self.node.dataDir).validate(file: self.file) }
+        func run() async throws { try SettingsEditor(dataDirectory: self.node.dataDir).validate(file: self.file) }
     }
 
     struct Explain: AsyncParsableCommand {
@@ -56,9 +59,8 @@ struct ConfigCommand: AsyncParsableCommand {
         @Flag(help: "Print the reference page of the user guide.") var markdown = false
 
         func run() async throws {
-            let reference = try SettingsReference()
-            let entries = try self.key.map(reference.entries) ?? reference.entries
-            let text = self.markdown ? reference.markdown : entries.map(SettingsReference.text).joined(separator: "\n")
+            let settings = try self.key.map(SettingsEditor.settings) ?? NodeSettings.schema.settings
+            let text = self.markdown ? SettingsFile.referencePage : settings.map(\.explanation).joined(separator: "\n")
             Console().line(String(text.dropLast()))
         }
 
@@ -75,9 +77,9 @@ struct ConfigCommand: AsyncParsableCommand {
 
         @Argument(help: "Keys, sections, or flags without their dashes; `config` is the path of the file.")
         var keys: [String]
-        @OptionGroup var node: InstalledNode
+        @OptionGroup var node: InstalledNodeFlag
 
-        func run() async throws { try NodeSettings(dataDirectory: self.node.dataDir).unset(self.keys) }
+        func run() async throws { try SettingsEditor(dataDirectory: self.node.dataDir).unset(self.keys) }
     }
 
     struct Schema: AsyncParsableCommand {
@@ -86,6 +88,6 @@ struct ConfigCommand: AsyncParsableCommand {
             abstract: "Print the file's JSON schema, for editors."
         )
 
-        func run() async throws { Console().line(try SettingsReference().schema.text) }
+        func run() async throws { Console().line(SettingsFile.jsonSchema) }
     }
 }

@@ -25,14 +25,14 @@ struct JoinCommand: AsyncParsableCommand {
     @Flag(help: "Join although the cluster's CA is not the one that this node knows, as after a restore.")
     var trustNewCa = false
     @OptionGroup var node: NodeFlags
-    @OptionGroup var kubeadm: KubeadmFlags
+    @Flag(help: "Run the checks, print the node's settings, and change nothing.") var dryRun = false
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
         try HostRequirements.check()
-        let arguments = try KubeadmFlags.arguments(for: .join)
-        let command = arguments == Array(CommandLine.arguments.dropFirst(2)) ? self : try Self.parse(arguments)
-        try await BootstrapError.advising { try await command.join(ClusterConfiguration(arguments: arguments)) }
+        let file = try self.node.kubeadmFile(for: .join)
+        let command = try file.map { try Self.parse($0.arguments + CommandLine.arguments.dropFirst(2)) } ?? self
+        try await command.join(self.node.configuration(kubeadm: file))
     }
 
     private func join(_ configuration: ClusterConfiguration) async throws {
@@ -46,11 +46,13 @@ struct JoinCommand: AsyncParsableCommand {
         guard self.controlPlane == (self.certificateKey != nil) else {
             throw ValidationError("--control-plane and --certificate-key go together: see `martlet certs upload`")
         }
-        try await NodeJoin(
-            key: self.certificateKey.map(CertificateKey.parse),
-            trustNewCa: self.trustNewCa,
-            kubeadm: self.kubeadm,
-            logger: self.logging.logger()
-        ).run(configuration, at: endpoint, token: token, hashes: hashes)
+        try await BootstrapError.advising {
+            try await NodeJoin(
+                key: self.certificateKey.map(CertificateKey.parse),
+                trustNewCa: self.trustNewCa,
+                dryRun: self.dryRun,
+                logger: self.logging.logger()
+            ).run(configuration, at: endpoint, token: token, hashes: hashes)
+        }
     }
 }

@@ -26,7 +26,7 @@ struct KubeconfigCommand: AsyncParsableCommand {
     var namespace: String?
     @Option(help: "The time for which that user's certificate is valid, from 10m to 8760h, which is the default.")
     var validity: String?
-    @OptionGroup var node: InstalledNode
+    @OptionGroup var node: InstalledNodeFlag
     @OptionGroup var logging: LoggingFlags
 
     func validate() throws {

@@ -11,11 +11,11 @@ struct LeaveCommand: AsyncParsableCommand {
             "Its pods end at once and are replaced elsewhere; `kubectl drain` beforehand respects their budgets."
     )
 
-    @OptionGroup var node: InstalledNode
+    @OptionGroup var node: InstalledNodeFlag
     @OptionGroup var removal: RemovalFlags
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
-        try await NodeDeparture(removal: self.removal, logger: self.logging.logger()).run(self.node.options())
+        try await NodeDeparture(removal: self.removal.value, logger: self.logging.logger()).run(self.node.options())
     }
 }

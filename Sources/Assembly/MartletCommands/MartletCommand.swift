@@ -60,14 +60,29 @@ package struct MartletCommand: AsyncParsableCommand {
     package static func start() -> Never {
         LoggingSystem.bootstrap { LogSink().logger(component: $0).handler }
         guard CommandLine.arguments.dropFirst().first == UpCommand.configuration.commandName else {
-            AsyncMain.run { await Self.main() }
+            AsyncMain.run {
+                do {
+                    var command = try Self.parseAsRoot()
+                    if var command = command as? any AsyncParsableCommand {
+                        try await command.run()
+                    } else {
+                        try command.run()
+                    }
+                } catch {
+                    Self.fail(error)
+                }
+            }
         }
         do {
             var command = try Self.parseAsRoot()
             try command.run()
         } catch {
-            Self.exit(withError: error)
+            Self.fail(error)
         }
         Self.exit()
+    }
+
+    private static func fail(_ error: any Error) -> Never {
+        Self.exit(withError: (error as? ExitStatus).map { ExitCode($0.code) } ?? error)
     }
 }

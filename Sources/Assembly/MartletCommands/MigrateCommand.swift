@@ -17,15 +17,39 @@ struct MigrateCommand: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var source: MigrationFlags
+    @Argument(help: "The file of `etcdctl snapshot save` or `k3s etcd-snapshot save`, which may be zipped.")
+    var snapshot: String
+
+    @Option(
+        help: ArgumentHelp(
+            "The cluster's keys: /etc/kubernetes/pki, /var/lib/rancher/k3s/server/tls, or a copy.",
+            valueName: "directory"
+        )
+    )
+    var pki: String
+
+    @Option(
+        help: ArgumentHelp(
+            "The cluster's EncryptionConfiguration; by default the one that its API server named.",
+            valueName: "file"
+        )
+    )
+    var encryptionProviderConfig: String?
+
+    @Flag(help: "Say what was found and what will differ, and change nothing.") var dryRun = false
     @OptionGroup var node: NodeFlags
     @OptionGroup var confirmation: ConfirmationFlag
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
         try HostRequirements.check()
-        let migration = Migration(self.source, confirmation: self.confirmation, logger: self.logging.logger())
-        let arguments = Array(CommandLine.arguments.dropFirst(2))
-        try await BootstrapError.advising { try await migration.run(ClusterConfiguration(arguments: arguments)) }
+        let source = Migration.Source(
+            snapshot: self.snapshot,
+            pki: self.pki,
+            encryptionProviderConfig: self.encryptionProviderConfig,
+            dryRun: self.dryRun
+        )
+        let migration = Migration(source, confirmation: self.confirmation.value, logger: self.logging.logger())
+        try await BootstrapError.advising { try await migration.run(self.node.configuration()) }
     }
 }

@@ -13,7 +13,7 @@ struct NodeCommand: AsyncParsableCommand {
 
     struct Choice: ParsableArguments {
         @Argument(help: "The node's name, such as node-2.") var name: String
-        @OptionGroup var installed: InstalledNode
+        @OptionGroup var installed: InstalledNodeFlag
 
         func find() throws -> (node: LocalNode, cluster: LocalCluster) {
             let cluster = try LocalCluster(installed: self.installed.options())
@@ -27,7 +27,7 @@ struct NodeCommand: AsyncParsableCommand {
             abstract: "List the nodes, also those that are off."
         )
 
-        @OptionGroup var installed: InstalledNode
+        @OptionGroup var installed: InstalledNodeFlag
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
@@ -42,7 +42,7 @@ struct NodeCommand: AsyncParsableCommand {
             abstract: "Add a worker, and wait until it is ready."
         )
 
-        @OptionGroup var installed: InstalledNode
+        @OptionGroup var installed: InstalledNodeFlag
 
         func run() async throws {
             try await LocalCluster(installed: self.installed.options()).addNode(console: Console())
@@ -57,7 +57,7 @@ struct NodeCommand: AsyncParsableCommand {
             shouldDisplay: false
         )
 
-        @OptionGroup var installed: InstalledNode
+        @OptionGroup var installed: InstalledNodeFlag
         @Option(help: .hidden) var readyDescriptor: Int32
         @Option(help: .hidden) var lockDescriptor: Int32?
 

@@ -9,12 +9,12 @@ struct RecoverCommand: AsyncParsableCommand {
         discussion: "Says what is lost, and asks where there is a terminal. Refused while the store has a quorum."
     )
 
-    @OptionGroup var node: InstalledNode
+    @OptionGroup var node: InstalledNodeFlag
     @OptionGroup var confirmation: ConfirmationFlag
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
-        try await QuorumRecovery(confirmation: self.confirmation, logger: self.logging.logger()).run(
+        try await QuorumRecovery(confirmation: self.confirmation.value, logger: self.logging.logger()).run(
             self.node.nodeOptions()
         )
     }

@@ -24,7 +24,11 @@ struct ResetCommand: AsyncParsableCommand {
         try HostRequirements.check()
         let plan = try ResetPlan(options)
         if plan.isEmpty, options.dataDirectory == SettingsFile.dataDirectory { try SettingsFile.checkDefault() }
-        let deletesVolumes = try self.removal.ask(about: plan, heading: "This removes for good:", console: console)
+        let deletesVolumes = try self.removal.value.ask(
+            about: plan,
+            heading: "This removes for good:",
+            console: console
+        )
         let teardown = ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger())
         try await teardown.leaveStore(force: self.removal.confirmation.force)
         try await teardown.reset(deletingVolumes: deletesVolumes)

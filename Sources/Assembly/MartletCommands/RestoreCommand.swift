@@ -39,10 +39,9 @@ struct RestoreCommand: AsyncParsableCommand {
             path: self.path,
             keyFile: self.keyFile,
             volumes: self.volumes,
-            confirmation: self.confirmation,
+            confirmation: self.confirmation.value,
             logger: self.logging.logger()
         )
-        let arguments = Array(CommandLine.arguments.dropFirst(2))
-        try await BootstrapError.advising { try await restore.run(ClusterConfiguration(arguments: arguments)) }
+        try await BootstrapError.advising { try await restore.run(self.node.configuration()) }
     }
 }

@@ -5,6 +5,7 @@ internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Settings
 
 /// `martlet token`: bootstrap tokens, with kubeadm's subcommands and flags.
 struct TokenCommand: AsyncParsableCommand {
@@ -15,7 +16,7 @@ struct TokenCommand: AsyncParsableCommand {
     )
 
     struct Connection: ParsableArguments {
-        @Option(help: "The admin kubeconfig.") var kubeconfig = ClusterOptions.defaultKubeconfigPath
+        @Option(help: "The admin kubeconfig.") var kubeconfig = NodeSettings.defaults.kubeconfig
         @OptionGroup var logging: LoggingFlags
 
         /// Prints the lines that `body` returns.

@@ -22,7 +22,6 @@ struct UpCommand: ParsableCommand {
     )
 
     @OptionGroup var node: NodeFlags
-    @OptionGroup(title: "Nodes on this machine") var localNodes: LocalCluster.Flags
     @OptionGroup var logging: LoggingFlags
 
     @Flag(help: "Return once the cluster is ready, and leave it running.")
@@ -56,6 +55,6 @@ struct UpCommand: ParsableCommand {
             lockDescriptor: self.lockDescriptor,
             listenerDescriptor: self.listenerDescriptor,
             logger: self.logging.logger()
-        ).run(ClusterConfiguration(arguments: Array(CommandLine.arguments.dropFirst(2))))
+        ).run(self.node.configuration())
     }
 }

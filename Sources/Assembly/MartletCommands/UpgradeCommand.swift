@@ -16,7 +16,7 @@ struct UpgradeCommand: AsyncParsableCommand {
 
     struct Target: ParsableArguments {
         @Argument(help: "The martlet to go to, newer or older; by default this one.") var program: String?
-        @OptionGroup var node: InstalledNode
+        @OptionGroup var node: InstalledNodeFlag
         @OptionGroup var logging: LoggingFlags
 
         /// Returns the upgrade of all nodes in a cluster of `martlet up --nodes`; nil for any other.

@@ -15,11 +15,11 @@ struct FileGrantsTests {
             "other.key": "",
         ]
         for (name, text) in files { try Files.write(Array(text.utf8), to: "\(root)/\(name)") }
-        options.givenFlags["--admission-control-config-file"] = "\(root)/admission.yaml"
+        options.apiServer.admission.configFile = "\(root)/admission.yaml"
         // The API server can write this file, so what it names counts for nothing.
         try Files.makeDirectories(layout.pki)
         try Files.write(Array("key: \(root)/other.key".utf8), to: "\(layout.pki)/own.yaml")
-        options.givenFlags["--audit-policy-file"] = "\(layout.pki)/own.yaml"
+        options.apiServer.audit.policyFile = "\(layout.pki)/own.yaml"
         func allows(_ role: ProcessRole, _ request: Deputy.Request) -> Bool {
             var grants = FileGrants(options, role: role)
             return grants.allows(request)

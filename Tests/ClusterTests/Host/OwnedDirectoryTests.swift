@@ -18,7 +18,7 @@ struct OwnedDirectoryTests {
         )
         options.dataDirectory = "\(self.root)/\(data)"
         options.stateDirectory = "\(self.root)/\(state)"
-        options.kubeconfigPath = "\(self.root)/kubeconfig"
+        options.kubeconfig = "\(self.root)/kubeconfig"
         return options
     }
 
@@ -37,7 +37,7 @@ struct OwnedDirectoryTests {
     }
 
     private func claim(_ options: ClusterOptions) throws {
-        for directory in OwnedDirectory.all(options) { try directory.claim(flags: options.flags) }
+        for directory in OwnedDirectory.all(options) { try directory.claim(for: options.record) }
     }
 
     private func remove(_ options: ClusterOptions) throws -> [String] {
@@ -157,14 +157,14 @@ struct OwnedDirectoryTests {
         let options = try self.options()
         var file = Kubeconfig()
         file.clusters["martlet"] = .init(server: "https://127.0.0.1:6443", certificateAuthorityPEM: "x")
-        try file.write(to: options.kubeconfigPath)
+        try file.write(to: options.kubeconfig)
         #expect(try ResetPlan(options).kubeconfig == nil)
         try self.claim(options)
-        #expect(try ResetPlan(options).kubeconfig == options.kubeconfigPath)
+        #expect(try ResetPlan(options).kubeconfig == options.kubeconfig)
         try self.write("data/pki/ca.crt")
-        #expect(try ResetPlan(options).kubeconfig == options.kubeconfigPath)
+        #expect(try ResetPlan(options).kubeconfig == options.kubeconfig)
         file.clusters["martlet"]?.certificateAuthorityPEM = "y"
-        try file.write(to: options.kubeconfigPath)
+        try file.write(to: options.kubeconfig)
         #expect(try ResetPlan(options).kubeconfig == nil)
     }
 

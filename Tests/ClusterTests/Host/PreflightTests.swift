@@ -2,6 +2,7 @@ import ArgumentParser
 import Core
 import KubernetesAPI
 import Linux
+import Settings
 import Testing
 
 @testable import Cluster
@@ -45,8 +46,8 @@ struct PreflightTests {
 
     @Test func onePortForTwoIsAnError() throws {
         var options = try Self.options()
-        options.kubeletPort = options.securePort
-        let problem = "--secure-port and --kubelet-port are both 6443: choose another for one of them"
+        options.kubelet.port = options.apiServer.port
+        let problem = "--kubelet-port 6443 is also --secure-port: choose another for one of them"
         #expect(PortPlan(options).problems { _, _, _ in nil } == [problem])
     }
 
@@ -55,17 +56,19 @@ struct PreflightTests {
             "--secure-port": "6443", "--node-ip": "192.0.2.1", "--feature-gates": "", "--dns-port": "10053",
         ]
         let asked = [
-            "--secure-port": "7443", "--node-ip": "192.0.2.7", "--feature-gates": "A=true", "--dns-port": "1",
+            "--secure-port": "7443", "--node-ip": "192.0.2.7", "--feature-gates": "AllBeta=true", "--dns-port": "1",
         ]
-        func differences(_ arguments: String...) throws -> [String] {
-            let given = Set(try CommandLineSettings(arguments).flags.keys)
-            return RunningCluster.differences(asked: asked, running: running, among: given)
+        func differences(_ line: String) throws -> [String] {
+            NodeDocument(saved: running).differences(
+                from: NodeDocument(saved: asked),
+                among: try NodeDocument(arguments: line).entries.keys
+            )
         }
-        #expect(try differences("martlet", "up", "--detach").isEmpty)
-        #expect(try differences("up", "--secure-port", "7443") == ["--secure-port is 6443, not 7443"])
+        #expect(try differences("").isEmpty)
+        #expect(try differences("--secure-port 7443") == ["--secure-port is 6443, not 7443"])
         #expect(
-            try differences("up", "--feature-gates=A=true", "--dns-port", "1")
-                == ["--dns-port is 10053, not 1", "--feature-gates is not set, not A=true"]
+            try differences("--feature-gates=AllBeta=true --dns-port 1")
+                == ["--dns-port is 10053, not 1", "--feature-gates is not set, not AllBeta=true"]
         )
     }
 
@@ -74,10 +77,12 @@ struct PreflightTests {
         options.dataDirectory = "/tmp/martlet-test-\(UInt32.random(in: 0...UInt32.max))"
         try Files.makeDirectories(ClusterLayout(options).store)
         defer { try? Files.removeTree(options.dataDirectory) }
-        try DirectoryMarker(wasMade: true, flags: options.flags).write(in: options.dataDirectory)
-        try options.checkUnchanged(["--service-cidr"])
+        try DirectoryMarker(wasMade: true, record: options.record).write(in: options.dataDirectory)
+        try options.checkUnchanged(options.networking.$serviceCIDRs)
         options.serviceRange = try #require(CIDR("10.32.0.0/16"))
-        let error = #expect(throws: BootstrapError.self) { try options.checkUnchanged(["--service-cidr"]) }
+        let error = #expect(throws: BootstrapError.self) {
+            try options.checkUnchanged(options.networking.$serviceCIDRs)
+        }
         #expect(error.map { "\($0)" }?.contains("made with --service-cidr 10.96.0.0/12") == true)
     }
 
@@ -85,8 +90,8 @@ struct PreflightTests {
         let plain = ["--dns-port": "1"]
         let more = ["--dns-port": "1", "--local-volumes": "false"]
         let lines = [(plain, more), (more, plain)].flatMap {
-            RunningCluster.differences(asked: $0, running: $1, among: ["--local-volumes"])
+            NodeDocument(saved: $1).differences(from: NodeDocument(saved: $0), among: NodeSettings.schema.settings)
         }
-        #expect(lines == ["--local-volumes is false, not the default", "--local-volumes is not set, not false"])
+        #expect(lines == ["--local-volumes is false, not true", "--local-volumes is true, not false"])
     }
 }

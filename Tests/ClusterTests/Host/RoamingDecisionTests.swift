@@ -1,4 +1,5 @@
 import Core
+import Settings
 import Testing
 
 @testable import Cluster
@@ -57,7 +58,7 @@ struct RoamingDecisionTests {
         let ranges = used.split(separator: " ").compactMap { CIDR(String($0)) }
         let networks = HostNetworks(uses: ranges.map { .init(range: $0, description: "") })
         let free = RangeKind.allCases.compactMap { networks.freeRanges($0, for: options) }
-        #expect(free.map(FamilyList.text).joined(separator: " ") == expected)
+        #expect(free.map(\.flagText).joined(separator: " ") == expected)
     }
 
     @Test func gatewaysAndTheEndsOfNetworksAreReserved() {

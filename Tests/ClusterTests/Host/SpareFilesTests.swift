@@ -49,10 +49,10 @@ struct SpareFilesTests {
         let fixture = try BackupFixture()
         defer { withExtendedLifetime(fixture) {} }
         let options = try fixture.options()
-        let saved = SavedFlags(dataDirectory: options.dataDirectory)
-        try saved.write(["--node-name": "one"])
+        let saved = SavedSettings(dataDirectory: options.dataDirectory)
+        try saved.write(NodeRecord(flags: ["--node-name": "one"]))
         var keeper = SpareFileKeeper(options, logger: Logger(label: ""))
-        try saved.write(["--node-name": "two"])
+        try saved.write(NodeRecord(flags: ["--node-name": "two"]))
         try keeper.pass()
         try Files.write([], to: saved.spare.path)
         try keeper.pass()
@@ -80,18 +80,18 @@ struct SpareFilesTests {
     @Test func damagedSettingsAreNeverUsed() throws {
         let directory = FileManager.default.temporaryDirectory.path + "/spare-\(UUID().uuidString)"
         defer { try? Files.removeTree(directory) }
-        let saved = SavedFlags(dataDirectory: directory)
+        let saved = SavedSettings(dataDirectory: directory)
         let path = directory + "/node-flags"
         let flags = ["--node-name": "one", "--role": "worker"]
-        try saved.write(flags)
+        try saved.write(NodeRecord(flags: flags))
         let sound = try Files.read(path)
         for damaged in [[], Array(sound.dropLast(14)), sound.dropLast(2) + Array("x\n".utf8)] {
             try Files.write(damaged, to: path)
-            #expect(saved.flags == flags)
+            #expect(saved.record.flags == flags)
             #expect(saved.damage != nil)
         }
         // An earlier version writes no checksum, and leaves the copy out of date.
         try Files.write(Array("--role=single\n".utf8), to: path)
-        #expect(saved.flags == ["--role": "single"])
+        #expect(saved.record.flags == ["--role": "single"])
     }
 }

@@ -1,6 +1,7 @@
 import Core
 import Identity
 import KubernetesAPI
+import Settings
 import Testing
 import Wire
 
@@ -29,15 +30,16 @@ struct ClusterDecisionTests {
             """
         let file = try KubeadmConfiguration(yaml: Array(yaml.utf8), for: .initialization)
         #expect(
-            file.flags == [
-                "--node-ip": "192.0.2.1", "--secure-port": "7443", "--token-ttl": "1h",
+            file.settings.flags == [
+                "--node-ip": "192.0.2.1", "--secure-port": "7443",
                 "--apiserver-cert-extra-sans": "a.example,192.0.2.9", "--audit-log-maxage": "3",
                 "--skip-phases": "addon/kube-proxy,mark-control-plane",
                 "--container-runtime-endpoint": "unix:///run/other.sock",
             ]
         )
+        #expect(file.arguments == ["--token-ttl=1h"])
         #expect(file.ignored == ["InitConfiguration.bootstrapTokens[1].ttl"] && file.refused.isEmpty)
-        #expect(try KubeadmConfiguration(yaml: Array(yaml.utf8), for: .join).flags.isEmpty)
+        #expect(try KubeadmConfiguration(yaml: Array(yaml.utf8), for: .join).settings.isEmpty)
     }
 
     @Test(arguments: ["kind: InitConfiguration", "{apiVersion: kubeadm.k8s.io/v1beta2, kind: InitConfiguration}", "[]"])
@@ -66,11 +68,6 @@ struct ClusterDecisionTests {
     func onlyOneStepSkipsVersions(old: Int, new: Int, isAllowed: Bool) {
         let objections = VersionSkew.objections(from: old, to: new, controlPlanes: ["a": old], workers: ["b": 32])
         #expect(objections.isEmpty == isAllowed)
-    }
-
-    @Test func anUpgradeForcesNoNewCluster() {
-        let line = "martlet\0up\0--audit-log-path\0\0--force-new-cluster\0--ready-descriptor\03\0-v\0"
-        #expect(NodeUpgrade.lasting(Array(line.utf8)) == ["up", "--audit-log-path", "", "-v"])
     }
 
     @Test func aMemberDepartsOnlyAfterAnUnbrokenSilence() {

@@ -29,7 +29,9 @@ struct ImageTravelTests {
         }
         let nodes = [node("own"), node("a"), node("down", isReady: false), node("b", address: "b"), node("first")]
         let endpoint = HTTPEndpoint.tcp(host: "192.0.2.1", port: 10250)
-        let expected = ["first", "a"].map { ImagePeer(name: $0, endpoint: endpoint, isControlPlane: $0 == "first") }
+        let expected = ["first", "a"].map {
+            ImagePeer(name: $0, endpoint: endpoint, isControlPlane: $0 == "first", isTrusted: $0 == "first")
+        }
         #expect(ImageSources.peers(among: nodes, of: "own") == expected)
     }
 }

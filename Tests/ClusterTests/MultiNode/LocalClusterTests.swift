@@ -3,6 +3,7 @@ import Core
 import Foundation
 import Identity
 import Linux
+import Settings
 import Testing
 
 @testable import Cluster
@@ -17,7 +18,7 @@ struct LocalClusterTests {
             serviceRange: try #require(CIDR("10.96.0.0/12"))
         )
         options.dataDirectory = directory
-        options.localNodes = try LocalCluster.Flags.parse(["--nodes", "2"]).shape(families: [.ipv4])
+        options.localNodes.count = 2
         return options
     }
 
@@ -37,10 +38,9 @@ struct LocalClusterTests {
         ("0.0.0.0:81:80,82", "127.0.0.1", "0.0.0.0:81:80 127.0.0.1:82:82 127.0.0.1:6443:6443"),
     ])
     func chosenPortsJoinOrReplaceTheUsualOnes(chosen: String, address: String?, expected: String) throws {
-        let publication = try PortPublication(ports: chosen, address: address)
+        let publication = PortPublication(chosen: try .init(flagText: chosen), address: address)
         #expect(publication.ports(served: [80, 6443]).map(\.description).joined(separator: " ") == expected)
-        let flags = publication.flags
-        #expect(try PortPublication(ports: flags["--publish"], address: flags["--publish-address"]) == publication)
+        #expect(try [PublishedPort](flagText: publication.chosen.flagText) == publication.chosen)
     }
 
     @Test(arguments: [
@@ -48,14 +48,14 @@ struct LocalClusterTests {
         "80:81,80:82", "80,127.0.0.1:80:81", "99999999999999999999",
     ])
     func wrongPortsAreRefused(text: String) {
-        #expect(throws: BootstrapError.self) { try PortPublication(ports: text, address: nil) }
+        #expect(throws: BootstrapError.self) { try ClusterOptions(arguments: "--nodes 2 --publish \(text)") }
     }
 
     @Test func theAPIServersCertificateHasTheNamesOfTheHost() throws {
         try Self.withHost { host, node in
             try ClusterLayout(host).hostNames.write(["laptop", "198.51.100.7"])
             #expect(!ClusterCertificate.apiServer.profile(node).dnsNames.contains("laptop"))
-            try DirectoryMarker(wasMade: true, flags: host.flags).write(in: host.dataDirectory)
+            try DirectoryMarker(wasMade: true, record: host.record).write(in: host.dataDirectory)
             let profile = ClusterCertificate.apiServer.profile(node)
             #expect(profile.dnsNames.contains("laptop") && profile.ipAddresses.contains("198.51.100.7"))
             #expect(!ClusterCertificate.kubeletServer.profile(node).dnsNames.contains("laptop"))

@@ -1,5 +1,6 @@
 import Core
 import KubernetesAPI
+import Settings
 import Testing
 import Wire
 
@@ -26,7 +27,7 @@ struct NodeRightsTests {
         ]
         var advice: String?
         do {
-            try options.checkIsNotReserved(byControlPlanes: flags)
+            try options.checkIsNotReserved(byControlPlanes: NodeDocument(saved: flags))
         } catch {
             advice = "\(error)".split(separator: " ").last.map(String.init)
         }

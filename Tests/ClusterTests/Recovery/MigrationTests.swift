@@ -1,5 +1,6 @@
 import Documents
 import KubernetesAPI
+import Settings
 import Testing
 import Wire
 
@@ -47,7 +48,7 @@ struct MigrationTests {
             Self.server + "oidc-client-id": "shop",
             Self.server + "service-account-issuer": "https://kubernetes.default.svc.shop.local",
         ]
-        #expect(settings.flags == flags)
+        #expect(settings.settings.flags == flags)
         #expect(settings.dropped == ["kube-apiserver --goaway-chance"])
     }
 
@@ -73,7 +74,7 @@ struct MigrationTests {
             "--service-cidr": "10.8.0.0/16", "--feature-gates": "ImageVolume=true", "--network-backend": "none",
             "--skip-phases": "addon/kube-proxy", Self.server + "service-account-issuer": "a,b",
         ]
-        #expect(settings.flags == flags)
+        #expect(settings.settings.flags == flags)
         #expect(settings.dropped == ["kube-apiserver --tls-cert-file", "kube-apiserver --feature-gates Other=true"])
         #expect(settings.address == "192.0.2.9" && settings.encryptionPath == "/enc.yaml")
     }
@@ -93,7 +94,7 @@ struct MigrationTests {
             "--kubelet-arg=max-pods": "200", "--apiserver-cert-extra-sans": "a.test",
             Self.server + "service-account-issuer": issuer, Self.server + "api-audiences": "\(issuer),k3s",
         ]
-        #expect(settings.flags == flags)
+        #expect(settings.settings.flags == flags)
         #expect(settings.dropped == ["k3s --selinux"])
     }
 
@@ -111,7 +112,7 @@ struct MigrationTests {
                 """
             return [node.underlying, try Message(CoreV1.Pod.schema, json: Array(pod.utf8))]
         }
-        #expect(try self.settings(objects, of: distribution).flags[Self.server + "oidc-client-id"] == "server")
+        #expect(try self.settings(objects, of: distribution).settings.flags[Self.server + "oidc-client-id"] == "server")
     }
 
     @Test func theTextsOfKubeadmAreKept() {

@@ -54,12 +54,7 @@ struct EvictionChoiceTests {
 
     @Test func messageSaysWhatWasShortAndWhoUsedIt() throws {
         var machine = EvictionMachine(
-            thresholds: try EvictionThreshold.parse(
-                hard: "memory.available<10%",
-                soft: "",
-                softGrace: "",
-                minReclaim: ""
-            ),
+            thresholds: [EvictionThreshold(signal: .memoryAvailable, value: .share(0.1))],
             transitionPeriod: .zero
         )
         let usage = NodeUsage(readings: [.memoryAvailable: NodeUsage.Reading(available: 50 << 20, capacity: 1000 << 20)]

@@ -13,15 +13,6 @@ struct EvictionMachineTests {
         NodeUsage(readings: [signal: NodeUsage.Reading(available: available, capacity: capacity)])
     }
 
-    private static func thresholds(
-        hard: String = "",
-        soft: String = "",
-        grace: String = "",
-        reclaim: String = ""
-    ) throws -> [EvictionThreshold] {
-        try EvictionThreshold.parse(hard: hard, soft: soft, softGrace: grace, minReclaim: reclaim)
-    }
-
     /// Sizes are in GiB.
     @Test(
         arguments: [
@@ -44,7 +35,7 @@ struct EvictionMachineTests {
 
     @Test func hardThresholdActsAtOnceAndItsConditionLingers() throws {
         var machine = EvictionMachine(
-            thresholds: try Self.thresholds(hard: "memory.available<100"),
+            thresholds: [EvictionThreshold(signal: .memoryAvailable, value: .amount(Quantity(100)))],
             transitionPeriod: .seconds(300)
         )
         #expect(machine.observe(Self.usage(.memoryAvailable, 100), now: Self.start) == nil)
@@ -62,7 +53,7 @@ struct EvictionMachineTests {
 
     @Test func softThresholdWaitsForItsGraceWithoutABreak() throws {
         var machine = EvictionMachine(
-            thresholds: try Self.thresholds(soft: "nodefs.available<10%", grace: "nodefs.available=1m"),
+            thresholds: [EvictionThreshold(signal: .nodeFSAvailable, value: .share(0.1), grace: .seconds(60))],
             transitionPeriod: .zero
         )
         let low = Self.usage(.nodeFSAvailable, 99)
@@ -77,7 +68,13 @@ struct EvictionMachineTests {
 
     @Test func whatWasMetStaysMetUntilEnoughIsWonBack() throws {
         var machine = EvictionMachine(
-            thresholds: try Self.thresholds(hard: "pid.available<100", reclaim: "pid.available=50"),
+            thresholds: [
+                EvictionThreshold(
+                    signal: .pidAvailable,
+                    value: .amount(Quantity(100)),
+                    minReclaim: .amount(Quantity(50))
+                )
+            ],
             transitionPeriod: .zero
         )
         #expect(machine.observe(Self.usage(.pidAvailable, 120), now: Self.start) == nil)
@@ -89,7 +86,10 @@ struct EvictionMachineTests {
 
     @Test func memoryComesFirst() throws {
         var machine = EvictionMachine(
-            thresholds: try Self.thresholds(hard: "nodefs.inodesFree<5%,memory.available<1Ki"),
+            thresholds: [
+                EvictionThreshold(signal: .nodeFSInodesFree, value: .share(0.05)),
+                EvictionThreshold(signal: .memoryAvailable, value: .amount(Quantity(1024, format: .binarySI))),
+            ],
             transitionPeriod: .zero
         )
         var usage = Self.usage(.nodeFSInodesFree, 0)
@@ -102,50 +102,5 @@ struct EvictionMachineTests {
         var machine = EvictionMachine(thresholds: EvictionThreshold.defaults, transitionPeriod: .zero)
         #expect(machine.observe(NodeUsage(), now: Self.start) == nil)
         #expect(machine.pressures.isEmpty)
-    }
-
-    struct Flag: Sendable {
-        var hard = ""
-        var soft = ""
-        var grace = ""
-        var reclaim = ""
-        var error: String
-    }
-
-    @Test(arguments: [
-        Flag(hard: "memory.available", error: "--eviction-hard: \"memory.available\" must be of the form signal<value"),
-        Flag(
-            hard: "disk<1",
-            error: "--eviction-hard: unknown signal \"disk\", must be one of memory.available, nodefs.available, "
-                + "nodefs.inodesFree, imagefs.available, imagefs.inodesFree, pid.available"
-        ),
-        Flag(
-            hard: "memory.available<1,memory.available<2",
-            error: "--eviction-hard: memory.available is given twice"
-        ),
-        Flag(
-            hard: "memory.available<100%",
-            error: "--eviction-hard: \"100%\" must be a percentage above 0% and below 100%"
-        ),
-        Flag(
-            hard: "memory.available<lots",
-            error: "--eviction-hard: \"lots\" must be a quantity like 100Mi or a percentage"
-        ),
-        Flag(
-            soft: "pid.available<10",
-            error: "--eviction-soft-grace-period: must be specified for the soft eviction threshold pid.available"
-        ),
-        Flag(
-            soft: "pid.available<10",
-            grace: "pid.available=soon",
-            error: "--eviction-soft-grace-period: \"soon\" of pid.available must be a positive duration like 1m30s"
-        ),
-    ])
-    func wrongFlagsAreNamed(flag: Flag) {
-        #expect {
-            try Self.thresholds(hard: flag.hard, soft: flag.soft, grace: flag.grace, reclaim: flag.reclaim)
-        } throws: { error in
-            "\(error)" == flag.error
-        }
     }
 }

@@ -16,7 +16,7 @@ struct ShutdownPlanTests {
     }
 
     @Test func criticalPodsEndLast() throws {
-        let periods = try ShutdownPeriod.periods(total: .seconds(30), critical: .seconds(10))
+        let periods = ShutdownPeriod.periods(total: .seconds(30), critical: .seconds(10))
         let pods = [
             self.pod("dns", priority: 2_000_000_000, grace: 60), self.pod("web", grace: 60),
             self.pod("quick", priority: 5, grace: 1), self.pod("low", priority: -7),
@@ -93,28 +93,15 @@ struct ShutdownPlanTests {
     }
 
     @Test func prioritiesMayHavePeriodsOfTheirOwn() throws {
-        let periods = try ShutdownPeriod.parse("100000=10s,10000=3m,0=1m")
-        #expect(periods.map(\.priority) == [0, 10_000, 100_000])
+        let periods = [(0, 60), (10_000, 180), (100_000, 10)].map {
+            ShutdownPeriod(priority: $0, duration: .seconds($1))
+        }
         let pods = [("a", 9_999), ("b", 10_000), ("c", 2_000_000_000), ("d", -1)].map {
             self.pod($0.0, priority: Int32($0.1))
         }
         let steps = ShutdownPlan(pods, periods, hasOtherNodes: true).steps
         #expect(steps.map { $0.stops.map(\.uid) } == [["a", "d"], ["b"], ["c"]])
         #expect(steps.map(\.limit) == [.seconds(60), .seconds(180), .seconds(10)])
-    }
-
-    @Test(arguments: ["5", "x=1s", "0=-1s", "0=1s,0=2s", "0=soon"]) func nonsenseIsRefused(_ text: String) {
-        #expect(throws: ShutdownFlagError.self) { try ShutdownPeriod.parse(text) }
-    }
-
-    @Test func periodsMustFitEachOther() throws {
-        #expect(throws: ShutdownFlagError.self) {
-            try ShutdownPeriod.periods(total: .seconds(5), critical: .seconds(6))
-        }
-        #expect(throws: ShutdownFlagError.self) {
-            try ShutdownPeriod.periods(total: .milliseconds(5), critical: .zero)
-        }
-        #expect(try ShutdownPeriod.periods(total: .zero, critical: .zero).isEmpty)
     }
 
     @Test func aPodThatTheShutdownEndsSaysSo() throws {

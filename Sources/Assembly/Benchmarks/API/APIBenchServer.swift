@@ -105,8 +105,8 @@ final class APIBenchServer {
             serviceRange: services
         )
         options.dataDirectory = self.directory
-        options.securePort = port
-        options.kubeconfigPath = self.kubeconfig
+        options.apiServer.port = port
+        options.kubeconfig = self.kubeconfig
         let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
         let layout = ClusterLayout(options)
         try EncryptionKeys.make(layout.encryption)

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Cluster
 internal import Core
+internal import Identity
 internal import KubernetesClient
 internal import Linux
 internal import Logging
@@ -47,7 +48,10 @@ struct ScaleBenchCommand: AsyncParsableCommand {
         }
         let store: APIBenchServer.Storage = self.apiServers.map { .etcd(apiServers: $0) } ?? .large
         try await APIBenchServer.with(port: self.port, store: store, logger: logger) { server in
-            let first = try ClientConfiguration(ClientFlags.connection(server.kubeconfig), userAgent: "martlet-bench")
+            let first = try ClientConfiguration(
+                Kubeconfig.connection(at: server.kubeconfig),
+                userAgent: "martlet-bench"
+            )
             let servers = (0..<(self.apiServers ?? 1)).map { number in
                 var configuration = first
                 configuration.endpoint = .tcp(host: "127.0.0.1", port: self.port + number)

@@ -1,5 +1,6 @@
 internal import Cluster
 internal import Documents
+internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
@@ -23,7 +24,7 @@ struct HollowCluster: Sendable {
         logger: Logger,
         _ body: (HollowCluster) async throws -> Value
     ) async throws -> Value {
-        let configuration = try ClientConfiguration(ClientFlags.connection(kubeconfig), userAgent: "martlet-bench")
+        let configuration = try ClientConfiguration(Kubeconfig.connection(at: kubeconfig), userAgent: "martlet-bench")
         let cluster = HollowCluster(client: try KubernetesClient(configuration, logger: logger), nodeCount: nodes)
         return try await cluster.client.shutdown {
             try await cluster.prepare()

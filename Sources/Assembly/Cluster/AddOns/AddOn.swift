@@ -1,19 +1,14 @@
 internal import ControllerRuntime
 internal import KubernetesClient
+internal import Settings
 
 /// An optional part of a cluster that is built into Martlet, where other distributions install a chart or a manifest.
 ///
-/// A value holds the add-on's validated settings. Its methods are called even while it is disabled, since it may have
+/// It is a section of `NodeSettings`. Its methods are called even while it is disabled, since it may have
 /// to remove what it created earlier.
-protocol AddOn: Hashable, Sendable {
+protocol AddOn: NodeBoundSection {
     /// One reconciliation pass, which creates the missing objects and corrects the changed ones.
     typealias Keeper = @Sendable () async throws -> Void
-
-    /// The add-on's keys in the configuration file.
-    static var settings: [Setting] { get }
-
-    /// The flags that produce this value, by name. The value is nil for a flag that should not be recorded.
-    var flags: [String: String?] { get }
 
     /// Creates the objects that the user may replace. It is called once at each start of a control plane.
     func install(on controlPlane: ControlPlaneNode) async throws
@@ -37,6 +32,8 @@ protocol AddOn: Hashable, Sendable {
 }
 
 extension AddOn {
+    func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {}
+
     func install(on controlPlane: ControlPlaneNode) async throws {}
     func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? { nil }
     func controllers(_ options: ClusterOptions) -> [any Controller] { [] }

@@ -58,8 +58,8 @@ struct DNSObjects: Sendable {
         service.spec.clusterIP = self.options.dnsServiceAddress
         service.spec.type = .clusterIP
         service.spec.ports = [
-            Self.port("dns", transport: .udp, number: 53, target: self.options.addOns.dns.port),
-            Self.port("dns-tcp", transport: .tcp, number: 53, target: self.options.addOns.dns.port),
+            Self.port("dns", transport: .udp, number: 53, target: self.options.dns.port),
+            Self.port("dns-tcp", transport: .tcp, number: 53, target: self.options.dns.port),
         ]
         return service
     }
@@ -75,7 +75,7 @@ struct DNSObjects: Sendable {
                 DiscoveryV1.EndpointPort {
                     $0.name = name
                     $0.protocol = transport
-                    $0.port = Int32(self.options.addOns.dns.port)
+                    $0.port = Int32(self.options.dns.port)
                 }
             }
             $0.endpoints = [

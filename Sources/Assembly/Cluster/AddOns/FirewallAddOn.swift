@@ -1,4 +1,3 @@
-internal import ArgumentParser
 internal import Core
 internal import Ingress
 internal import KubernetesAPI
@@ -7,25 +6,19 @@ internal import Linux
 internal import Logging
 internal import Logs
 internal import Proxy
+internal import Settings
 
 /// Lets the cluster's own traffic through the firewalls that other programs keep on the machine.
 struct FirewallAddOn: AddOn {
-    /// The flag that switches it off.
-    struct Flags: ParsableArguments {
-        @Option(help: "Let the cluster's own traffic through the machine's firewalls, such as ufw: true or false.")
-        var manageFirewall = true
-
-        var addOn: FirewallAddOn { FirewallAddOn(isEnabled: self.manageFirewall) }
-    }
-
-    static let settings = Setting.section(.node, [("networking.manageFirewall", "manage-firewall", .flag)])
-
-    var isEnabled = true
-
-    var flags: [String: String?] { ["--manage-firewall": self.isEnabled ? nil : "false"] }
+    @Setting(
+        "Let the cluster's own traffic through the machine's firewalls, such as ufw.",
+        key: "networking.manageFirewall",
+        flag: "manage-firewall"
+    )
+    var enabled = true
 
     func components(on node: NodeComponents) async -> [NodeComponents.Component] {
-        guard !self.isEnabled else { return [("firewall", { try await Self.run(on: node) })] }
+        guard !self.enabled else { return [("firewall", { try await Self.run(on: node) })] }
         let logger = node.logger.of("firewall")
         await ControlPlaneNode.attempt(logger) {
             try await self.removeFromHost(node.options)
@@ -130,11 +123,11 @@ private struct FirewallPasses {
         traffic.serviceRanges = options.serviceRanges + self.added.ranges
         if !options.hasExternalNetwork { traffic.nodePodRanges = options.nodePodRanges }
         traffic.publishedPorts = self.ingress.ports
-        traffic.podPorts = Set([options.kubeletPort] + (options.isWorker ? [] : [options.securePort]))
+        traffic.podPorts = Set([options.kubelet.port] + (options.isWorker ? [] : [options.apiServer.port]))
         guard options.isMultiNode else { return traffic }
         traffic.tunnel = options.tunnelName
-        traffic.backend = options.networkBackend
-        traffic.nodePorts = [options.kubeletPort]
+        traffic.backend = options.networking.backend
+        traffic.nodePorts = [options.kubelet.port]
         traffic.admit(nodes)
         return traffic
     }

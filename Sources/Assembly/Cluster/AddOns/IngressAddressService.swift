@@ -2,6 +2,7 @@ internal import Core
 internal import Ingress
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Settings
 
 /// The Service through which the ingress gets addresses from the load balancers' pool (`--ingress-addresses`).
 ///
@@ -26,7 +27,7 @@ struct IngressAddressService {
             service.metadata.namespace = Self.key.namespace
             service.metadata.name = Self.key.name
             service.metadata.labels[Self.proxyLabel] = Self.key.name
-            service.metadata.annotations["metallb.io/loadBalancerIPs"] = FamilyList.text(addresses).nonEmpty
+            service.metadata.annotations["metallb.io/loadBalancerIPs"] = addresses.flagText.nonEmpty
             service.spec.type = .loadBalancer
             service.spec.ipFamilyPolicy = .preferDualStack
             service.spec.externalTrafficPolicy = .cluster

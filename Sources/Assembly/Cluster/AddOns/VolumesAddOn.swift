@@ -1,42 +1,25 @@
-internal import ArgumentParser
 internal import ControllerRuntime
 internal import Controllers
 internal import KubernetesClient
 internal import LocalVolumes
+internal import Settings
 
 /// Dynamic provisioning: a CSI driver in each node's process backs PVCs with directories on that node.
 struct VolumesAddOn: AddOn {
-    /// The flags of local volumes.
-    struct Flags: ParsableArguments {
-        @Option(help: "Provision claims as directories on their nodes, by a default StorageClass: true or false.")
-        var localVolumes = true
+    static let scope: SettingScope? = .cluster
 
-        @Option(help: "Install the VolumeSnapshot CRDs and a class for local volumes: true or false.")
-        var volumeSnapshots = false
-
-        var addOn: VolumesAddOn { VolumesAddOn(isEnabled: self.localVolumes, hasSnapshots: self.volumeSnapshots) }
-    }
-
-    static let settings = Setting.section(
-        .cluster,
-        [("volumes.local", "local-volumes", .flag), ("volumes.snapshots", "volume-snapshots", .flag)]
-    )
-
-    var isEnabled = true
-    /// True if the CRDs of VolumeSnapshots are made at the start.
-    var hasSnapshots = false
-
-    var flags: [String: String?] {
-        ["--local-volumes": self.isEnabled ? nil : "false", "--volume-snapshots": self.hasSnapshots ? "true" : nil]
-    }
+    @Setting("Provision claims as directories on their nodes, by a default StorageClass.", flag: "local-volumes")
+    var local = true
+    @Setting("Install the VolumeSnapshot CRDs and a class for local volumes.", flag: "volume-snapshots")
+    var snapshots = false
 
     func install(on controlPlane: ControlPlaneNode) async throws {
-        guard self.hasSnapshots else { return }
+        guard self.snapshots else { return }
         try await SnapshotDefinitions.install(controlPlane.ownClient, clock: controlPlane.clock)
     }
 
     func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? {
-        guard self.isEnabled else { return nil }
+        guard self.local else { return nil }
         let caches = try informers.map(StorageObjects.Caches.init)
         let account = LocalVolumeControllers.account
         let rules = LocalVolumeControllers.rules
@@ -47,10 +30,10 @@ struct VolumesAddOn: AddOn {
         }
     }
 
-    func controllers(_ options: ClusterOptions) -> [any Controller] { self.isEnabled ? LocalVolumeControllers.all : [] }
+    func controllers(_ options: ClusterOptions) -> [any Controller] { self.local ? LocalVolumeControllers.all : [] }
 
     func components(on node: NodeComponents) -> [NodeComponents.Component] {
-        guard self.isEnabled else { return [] }
+        guard self.local else { return [] }
         return [("local-volumes", { try await Self.runDriver(on: node) })]
     }
 

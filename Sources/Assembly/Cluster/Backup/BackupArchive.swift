@@ -7,7 +7,7 @@ struct BackupArchive {
     /// The store's revision.
     let revision: Int64
 
-    var flags: [String: String] { self.file.flags }
+    var record: NodeRecord { self.file.record }
     /// The names of the control plane's own volumes and snapshots in the archive.
     var volumes: [String] { self.file.volumes(of: self.file.nodeName) }
 

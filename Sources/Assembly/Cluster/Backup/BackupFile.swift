@@ -2,6 +2,7 @@ internal import Archives
 internal import Core
 internal import Linux
 internal import LocalVolumes
+internal import Settings
 internal import Store
 
 /// A backup of which every byte has been verified: a tar archive, readable only by root, of all that a node cannot
@@ -27,7 +28,8 @@ struct BackupFile {
     static let recordName = "record"
     private static let nodesName = ".nodes"
 
-    let flags: [String: String]
+    /// The settings of the node that made the backup.
+    let record: NodeRecord
     /// The other control planes at the time of the backup.
     let peers: [StoreMembership.Peer]
     /// The keys and the store's revision; nil in the backup of a worker.
@@ -40,7 +42,7 @@ struct BackupFile {
     private let key: BackupKey?
 
     /// The name of the node that made the backup.
-    var nodeName: String { self.flags["--node-name"] ?? "" }
+    var nodeName: String { self.record.settings[\.node.$name] ?? "" }
 
     /// Reads a backup to its end. Throws an error that says what is wrong with it.
     /// - Parameters:
@@ -67,9 +69,9 @@ struct BackupFile {
         } else {
             self.volumeFault = lacking.isEmpty ? nil : "it lacks the data of \(OwnedDirectory.list(lacking))"
         }
-        let flags = SavedFlags.flags(in: texts[Self.flagsName] ?? "")
-        self.cluster = NodeRole(flags: flags) == .worker ? nil : (try Self.keys(in: texts), try revision())
-        self.flags = flags
+        let record = NodeRecord(text: texts[Self.flagsName] ?? "")
+        self.cluster = record.role == .worker ? nil : (try Self.keys(in: texts), try revision())
+        self.record = record
         self.peers = StoreMembership.peers(in: (texts[Self.membersName] ?? "").split(separator: "\n").map(String.init))
         self.items = items.sorted()
         self.path = path
@@ -78,7 +80,7 @@ struct BackupFile {
 
     /// True if a file says that it is the backup of a worker. Only its beginning is read.
     static func isOfWorker(_ path: String, key: BackupKey?) throws -> Bool {
-        try BackupReader.reading(path, key: key) { NodeRole(flags: try $0.leadingFlags()) == .worker }
+        try BackupReader.reading(path, key: key) { try $0.leadingRecord().role == .worker }
     }
 
     /// True if a file is empty or begins as a backup does, so that another backup may replace it.

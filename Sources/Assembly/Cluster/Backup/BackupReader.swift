@@ -72,10 +72,10 @@ final class BackupReader {
     }
 
     /// Reads only the first file, and returns the flags in it, which no sum has confirmed.
-    func leadingFlags() throws -> [String: String] {
-        guard let entry = try self.tar.next(), entry.path == BackupFile.flagsName else { return [:] }
+    func leadingRecord() throws -> NodeRecord {
+        guard let entry = try self.tar.next(), entry.path == BackupFile.flagsName else { return NodeRecord() }
         try Self.withBuffer { try self.take(entry, through: $0) }
-        return SavedFlags.flags(in: String(decoding: self.texts[entry.path] ?? [], as: UTF8.self))
+        return NodeRecord(text: String(decoding: self.texts[entry.path] ?? [], as: UTF8.self))
     }
 
     /// Runs `body` with the tar archive of the volumes, which has no entries if the backup has no volumes.

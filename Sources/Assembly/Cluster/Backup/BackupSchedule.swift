@@ -1,44 +1,8 @@
-internal import ArgumentParser
 internal import Core
 
 /// A schedule that writes backups into a directory at an interval, and keeps only the newest ones.
 /// `BackupScheduler` follows it.
 struct BackupSchedule: Hashable, Sendable {
-    /// The flags that configure a node's scheduled backups.
-    struct Flags: ParsableArguments {
-        @Option(help: "Directory for scheduled backups of this node; by default none are made.")
-        var backupDir: String?
-        @Option(help: "Time between scheduled backups.") var backupInterval = "24h"
-        @Option(help: "Number of scheduled backups to keep.") var backupRetention = 7
-        @Option(help: "Include this node's local volumes, without which a worker makes no backups: true or false.")
-        var backupVolumes = false
-        @Option(help: "Encrypt scheduled backups with the key in this file.") var backupKeyFile: String?
-        @Option(help: "Shell command that is given each scheduled backup as $1, such as: rclone copy \"$1\" remote:")
-        var backupCommand: String?
-
-        func schedule() throws -> BackupSchedule? {
-            guard let directory = self.backupDir else {
-                guard self.backupVolumes || self.backupKeyFile != nil || self.backupCommand != nil else { return nil }
-                let flags = "--backup-volumes, --backup-key-file and --backup-command"
-                throw BootstrapError(.badOption, "\(flags) are for scheduled backups, which need --backup-dir")
-            }
-            guard let seconds = DurationText.decode(self.backupInterval).map({ $0 / 1_000_000_000 }), seconds > 0 else {
-                throw BootstrapError(.badOption, "--backup-interval \(self.backupInterval) is no duration such as 24h")
-            }
-            guard self.backupRetention > 0 else {
-                throw BootstrapError(.badOption, "--backup-retention \(self.backupRetention) would keep no backup")
-            }
-            return BackupSchedule(
-                directory: directory,
-                intervalSeconds: seconds,
-                retention: self.backupRetention,
-                includesVolumes: self.backupVolumes,
-                keyFile: self.backupKeyFile,
-                command: self.backupCommand
-            )
-        }
-    }
-
     /// The prefix of those output lines of `martlet backup` that are copied to the log.
     static let warningPrefix = "Warning: "
     /// The end of the warning about a volume whose data are not on its node.
@@ -57,7 +21,7 @@ struct BackupSchedule: Hashable, Sendable {
     /// longer has. The node starts in any case, since the cluster can run without backups.
     static func reviewAtStart(for options: ClusterOptions, console: Console) {
         guard let schedule = options.backupSchedule else {
-            if options.flags["--backup-dir"] != nil {
+            if options.backups.directory != nil {
                 console.line("Note: a worker has only volumes to back up, and does that with --backup-volumes true.")
             }
             return FindingRecord(ClusterLayout(options), .backup).write([])

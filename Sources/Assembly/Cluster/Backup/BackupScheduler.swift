@@ -6,9 +6,6 @@ internal import Logs
 
 /// The component that follows a `BackupSchedule`, and records its failures for `martlet status`.
 struct BackupScheduler: Sendable {
-    /// The pause between two passes begins short, so that a restart shows its effect soon, and then doubles.
-    private static let pauseSecondsMin: Int64 = 5
-    private static let pauseSecondsMax: Int64 = 60
     /// The exit status with which timeout(1) says that the time was up.
     private static let timedOutStatus: Int32 = 124
     /// The backups' directory may be a share that hangs.
@@ -36,10 +33,10 @@ struct BackupScheduler: Sendable {
 
     /// Makes passes until cancelled.
     func run() async throws {
-        var pause = Self.pauseSecondsMin
+        // The pause begins short, so that a restart shows its effect soon.
+        var pause = Backoff(first: .seconds(5), max: .seconds(60))
         while true {
-            try await self.clock.tick(every: .seconds(min(pause, self.schedule.intervalSeconds)))
-            pause = min(2 * pause, Self.pauseSecondsMax)
+            try await self.clock.tick(every: min(pause.next(), .seconds(self.schedule.intervalSeconds)))
             try await self.pass()
         }
     }

@@ -4,6 +4,7 @@ internal import Crypto
 internal import Glibc
 internal import Linux
 internal import LocalVolumes
+internal import Settings
 internal import Store
 
 /// Makes the `BackupFile` of a running control plane, or of a worker.
@@ -88,8 +89,11 @@ struct BackupWriter {
             try bytes.withUnsafeBytes(tar.write)
             digests[name] = SHA256.hash(data: bytes)
         }
-        let flags = self.options.flags.filter { snapshot != nil || $0.key == "--role" || $0.key == "--node-name" }
-        try add(BackupFile.flagsName, Array(SavedFlags.text(flags).utf8))
+        var record = self.options.record
+        if snapshot == nil {
+            record = NodeRecord(settings: record.settings.filter { $0.isAt("node.name") }, role: record.role)
+        }
+        try add(BackupFile.flagsName, Array(record.text.utf8))
         if let snapshot {
             for (name, text) in try SharedKeys(directory: self.layout.pki).files.sorted(by: { $0.key < $1.key }) {
                 try add("pki/\(name)", Array(text.utf8))

@@ -56,7 +56,9 @@ package struct ManualBackup {
     /// Prints the warnings, and what else the backup lacks.
     private func report(_ warnings: [String], _ options: ClusterOptions, nodes: [ClusterOptions]) {
         let console = Console()
-        let keys = options.userEncryptionPath.map { ["its Secrets cannot be read without \($0), which is not in it"] }
+        let keys = options.apiServer.encryptionConfigFile.map {
+            ["its Secrets cannot be read without \($0), which is not in it"]
+        }
         for warning in warnings + (keys ?? []) { console.line(BackupSchedule.warningPrefix + warning) }
         if !self.volumes, nodes.contains(where: { VolumeDirectory(root: ClusterLayout($0).volumes).holdsData }) {
             let owner = nodes.count == 1 ? "this node's" : "the nodes'"
@@ -123,7 +125,7 @@ package struct ManualBackup {
     {
         do {
             let logger = self.logger
-            let volumes = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
+            let volumes = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
                 try await $0.list(CoreV1.PersistentVolume.self).items
             }
             let saved = nodes.map { ($0.nodeName, Set(file.volumes(of: $0.nodeName))) }

@@ -4,6 +4,7 @@ internal import KubernetesClient
 internal import Linux
 internal import LocalVolumes
 package import Logging
+internal import Settings
 
 /// The start of a control plane from a backup (`martlet restore`). This type plans the restore and asks for
 /// confirmation, and `Restoration` writes the files.
@@ -12,11 +13,11 @@ package struct NodeRestore {
     private let keyFile: String?
     /// True if the backup also replaces the volumes that this machine still has.
     private let volumes: Bool
-    private let confirmation: ConfirmationFlag
+    private let confirmation: Confirmation
     private let logger: Logger
 
     /// Takes the path of the archive and the choices of the command line. Nothing is read before `run`.
-    package init(path: String, keyFile: String?, volumes: Bool, confirmation: ConfirmationFlag, logger: Logger) {
+    package init(path: String, keyFile: String?, volumes: Bool, confirmation: Confirmation, logger: Logger) {
         self.path = path
         self.keyFile = keyFile
         self.volumes = volumes
@@ -57,6 +58,11 @@ package struct NodeRestore {
                 confirmation: self.confirmation
             ).run(configuration, console: console)
         }
+        guard own.localShape == nil else {
+            throw own.localNodes.$count.refusal(
+                "is only for `martlet up`: make that cluster first, and then restore into it"
+            )
+        }
         let installed = try await self.installedNode(own)
         let snapshot = "\(ClusterLayout(own).store).db"
         defer { try? Files.remove(snapshot) }
@@ -65,19 +71,19 @@ package struct NodeRestore {
             return try BackupArchive(path: self.path, key: key, unpackingSnapshotTo: snapshot, hashesSnapshot: false)
         }
         try await archive.warnOfFaults(on: console, replacesNode: installed != nil)
-        let plan = try self.plan(archive, own: own, isNamed: configuration.isAsked("--node-name"), installed: installed)
-        var flags = try Self.flags(configuration, own: own, backup: archive.flags)
-        flags["--node-name"] = plan.nodeName
-        let options = try ClusterOptions(flags: flags)
+        let plan = try self.plan(archive, own: own, isNamed: configuration.isAsked(\.node.$name), installed: installed)
+        var record = try Self.record(configuration, own: own, backup: archive.record)
+        record.settings[\.node.$name] = plan.nodeName
+        let options = try ClusterOptions(record)
         if options.isMultiNode { try options.checkIsOnNetwork() }
-        try Self.checkAskedFlags(configuration, own: own, against: options)
+        try Self.checkAskedSettings(configuration, own: own, against: options)
         try await RivalSearch(archive: archive, options: options, installed: installed, logger: logger).check()
-        configuration.adopt(flags, insteadOf: own.flags)
+        configuration.adopt(record, insteadOf: own.document)
         try configuration.assume(options.role)
-        if archive.flags["--etcd-servers"] != nil {
+        if archive.record.settings[\.store.etcd.$servers] != nil {
             console.line("The backup is of an external etcd. The restored cluster has the built-in store instead.")
         }
-        if own.backupSchedule == nil, archive.flags["--backup-dir"] != nil {
+        if own.backupSchedule == nil, archive.record.settings[\.backups.$directory] != nil {
             console.line(Self.remark(onScheduleOf: options))
         }
         if plan.nodeName != own.nodeName, plan.nodeName != installed?.nodeName {
@@ -120,16 +126,15 @@ package struct NodeRestore {
     private static func ownOptions(_ configuration: inout ClusterConfiguration) throws -> ClusterOptions {
         configuration.forgetLostAddress()
         // This role allows all settings, and the backup supplies the real one. A cluster of --nodes has no role.
-        configuration.flags["--role"] = configuration.flags["--nodes"] == nil ? NodeRole.controlPlane.rawValue : nil
+        configuration.record.role = configuration.settings[\.localNodes.$count] == nil ? .controlPlane : nil
         let own = try configuration.options()
         guard let external = own.externalStore else { return own }
-        let error = BootstrapError(
+        throw BootstrapError(
             .badOption,
             "Martlet cannot restore \(external.name). The file store.db in the backup is a snapshot for "
                 + "`etcdutl snapshot restore`. Without --etcd-servers, in another --data-dir, the backup goes into "
-                + "the built-in store"
+                + "the built-in store" + external.$servers.note
         )
-        throw configuration.explaining(error)
     }
 
     /// Returns the options of the node on this machine. If there is none, runs the preflight checks, claims the
@@ -150,7 +155,7 @@ package struct NodeRestore {
         let layout = ClusterLayout(own)
         let isMember = installed?.isWorker == true || archive.keys.isOfCluster(in: layout.pki)
         return try RestorePlan(
-            formerName: archive.flags["--node-name"] ?? own.nodeName,
+            formerName: archive.record.settings[\.node.$name] ?? own.nodeName,
             givenName: isNamed ? own.nodeName : nil,
             ownName: isMember ? installed?.nodeName : nil,
             saved: archive.volumes,
@@ -160,16 +165,18 @@ package struct NodeRestore {
     }
 
     /// Throws if the backup overrides what the command line or the configuration file asks for.
-    private static func checkAskedFlags(
+    private static func checkAskedSettings(
         _ configuration: ClusterConfiguration,
         own: ClusterOptions,
         against restored: ClusterOptions
     ) throws {
-        let asked = own.flags
-        for (name, value) in restored.sharedFlags.sorted(by: { $0.key < $1.key }) where configuration.isAsked(name) {
-            guard let wanted = asked[name], wanted != value else { continue }
-            let text = "the backup has \(name) \(value), not \(wanted): leave the flag out. Nothing was changed"
-            throw configuration.explaining(BootstrapError(.badOption, text))
+        let asked = own.document
+        let shared = restored.sharedSettings
+        for (setting, entry) in shared.entries.sorted(by: { $0.key < $1.key }) where configuration.isAsked(setting) {
+            guard entry.value != asked.value(of: setting) else { continue }
+            let values = "\(setting.form.text(of: entry.value)), not \(setting.form.text(of: asked.value(of: setting)))"
+            let text = "the backup has \(setting.flag) \(values): leave the flag out. Nothing was changed"
+            throw BootstrapError(.badOption, text + configuration.settings.setting(setting).note)
         }
     }
 
@@ -186,10 +193,12 @@ package struct NodeRestore {
         guard archive.keys.isOfCluster(in: pki) else {
             return ["Warning: the backup is of another cluster than this one."]
         }
-        let before = installed.sharedFlags
-        let after = restored.sharedFlags
-        var lines = Set(before.keys).union(after.keys).sorted().filter { before[$0] != after[$0] }.map {
-            "The flag \($0) changes from \(before[$0] ?? "its default") to \(after[$0] ?? "its default")."
+        let before = installed.sharedSettings
+        let after = restored.sharedSettings
+        let changed = NodeSettings.schema.settings.filter { before.value(of: $0) != after.value(of: $0) }.sorted()
+        var lines = changed.map { setting in
+            let texts = [before, after].map { $0.flags[setting.flag] ?? "its default" }
+            return "The flag \(setting.flag) changes from \(texts[0]) to \(texts[1])."
         }
         if keys.files["ca.key"] != archive.keys.files["ca.key"] {
             let others = ", and every other node must be stopped and joined again with --trust-new-ca"
@@ -232,7 +241,7 @@ package struct NodeRestore {
         console: Console,
         logger: Logger
     ) async throws {
-        let (volumes, nodes) = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
+        let (volumes, nodes) = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
             (try await $0.list(CoreV1.PersistentVolume.self).items, try await $0.list(CoreV1.Node.self).items)
         }
         if !plan.kept.isEmpty { console.line(RestorePlan.keptRemark) }
@@ -253,51 +262,47 @@ package struct NodeRestore {
         )
     }
 
-    /// Returns the flags to save: this machine's, overridden by those that the backup's control planes shared.
-    private static func flags(
-        _ configuration: ClusterConfiguration,
-        own: ClusterOptions,
-        backup: [String: String]
-    ) throws -> [String: String] {
-        let former = try ClusterOptions(flags: backup.filter { !$0.key.hasPrefix("--etcd-") })
+    /// Returns the settings to save: this machine's, overridden by those that the backup's control planes shared.
+    private static func record(_ configuration: ClusterConfiguration, own: ClusterOptions, backup: NodeRecord) throws
+        -> NodeRecord
+    {
+        var backup = backup
+        backup.settings.remove { $0.isAt("store.etcd") }
+        let former = try ClusterOptions(backup)
         // The ingress node selector is kept, because without it every node could read the TLS keys again.
-        var flags = own.flags.filter { flag, _ in
-            !Setting.scope(of: flag).isShared || configuration.isAsked(flag) || flag == "--ingress-node-selector"
-        }
-        let shared = former.controlPlaneFlags.merging(
-            backup.filter { ClusterOptions.clusterWideFlags.contains($0.key) }
-        ) { $1 }
+        let selector = own.ingress.$nodeSelector.descriptor
+        var settings = own.document.filter { !$0.scope.isShared || configuration.isAsked($0) || $0 == selector }
         // The configuration file may override the backup, except for settings that the cluster's objects depend on.
-        for (flag, value) in shared
-        where configuration.fileOrigin(of: flag) == nil || ClusterConfiguration.isNeeded(flag, in: .worker) {
-            flags[flag] = value
+        for shared in [former.controlPlaneSettings, former.clusterSettings] {
+            settings.merge(
+                shared.filter { !configuration.isFromFile($0) || ClusterConfiguration.isNeeded($0, in: .worker) }
+            )
         }
-        let endpoint = "--control-plane-endpoint"
-        let vip = "--control-plane-vip"
-        let hasMoved = configuration.isAsked(endpoint) || configuration.isAsked(vip)
+        let hasMoved =
+            configuration.isAsked(\.controlPlane.$endpoint) || configuration.isAsked(\.controlPlane.$virtualIP)
         // The backups of a trial must not go where those of the real cluster go.
         if own.backupSchedule == nil, !hasMoved {
-            flags.merge(backup.filter { $0.key.hasPrefix("--backup-") }) { own, _ in own }
+            settings.merge(backup.settings.filter { $0.isAt("backups") && settings.entries[$0] == nil })
         }
-        flags["--has-store"] = "true"
-        flags["--kubeadm-cluster"] = nil
         // The node's address is of the backup's IP family, which may not be this machine's first.
-        let isKept = configuration.isAsked("--node-ip") || own.families == former.families
-        let address = isKept ? configuration.flags["--node-ip"] : nil
-        flags["--node-ip"] = address
-        let node = try ClusterOptions(flags: flags.filter { $0.key != "--control-plane-vip" })
-        flags["--node-ip"] = node.flags["--node-ip"]
-        if hasMoved {
-            flags[vip] = configuration.isAsked(vip) ? own.flags[vip] : nil
-            flags[endpoint] =
-                configuration.isAsked(endpoint)
-                ? own.flags[endpoint] : flags[vip].map { "\($0.asURLHost):\(node.securePort)" }
-        } else if former.role == .single {
-            flags["--role"] = NodeRole.single.rawValue
-            flags["--node-ip"] = address
+        let isKept = configuration.isAsked(\.node.$ips) || own.families == former.families
+        settings[\.node.$ips] = isKept ? configuration.settings[\.node.$ips] : nil
+        if !hasMoved, former.role == .single { return NodeRecord(settings: settings, role: .single, hasStore: true) }
+        var virtualIP = settings[\.controlPlane.$virtualIP]
+        if hasMoved { virtualIP = configuration.isAsked(\.controlPlane.$virtualIP) ? own.controlPlane.virtualIP : nil }
+        settings[\.controlPlane.$virtualIP] = nil
+        let node = try ClusterOptions(NodeRecord(settings: settings, role: own.role))
+        settings[\.controlPlane.$virtualIP] = virtualIP
+        settings[\.node.$ips] = node.document[\.node.$ips]
+        if configuration.isAsked(\.controlPlane.$endpoint) {
+            settings[\.controlPlane.$endpoint] = own.endpoint
+        } else if hasMoved {
+            settings[\.controlPlane.$endpoint] = virtualIP.map {
+                ControlPlaneEndpoint(host: $0.description, port: node.apiServer.port)
+            }
         } else if former.endpoint == former.ownEndpoint {
-            flags[endpoint] = node.ownEndpoint.description
+            settings[\.controlPlane.$endpoint] = node.ownEndpoint
         }
-        return flags
+        return NodeRecord(settings: settings, role: own.role, hasStore: true)
     }
 }

@@ -37,7 +37,7 @@ struct Restoration {
                 .stopWithPods()
         }
         try await Preflight(options: options, replacesCluster: true).check()
-        try OwnedDirectory.state(options).claim(flags: options.flags)
+        try OwnedDirectory.state(options).claim(for: options.record)
         try await ProcessLock(path: layout.pidFile).holding {
             try self.replace(store, as: options, now: SystemWallClock().now())
             try volumes.adopt(console: self.console)
@@ -55,14 +55,14 @@ struct Restoration {
 
     private func replace(_ store: StoreDirectory, as options: ClusterOptions, now: Instant) throws {
         let layout = ClusterLayout(options)
-        if let aside = try store.retire(keys: layout.pki, flags: self.installed?.flags ?? [:], now: now) {
+        if let aside = try store.retire(keys: layout.pki, record: self.installed?.record ?? NodeRecord(), now: now) {
             let kept = self.installed?.isWorker == true ? "keys" : "store and its keys"
             self.console.line("The former \(kept) are kept in \(aside).")
         }
         // With these flags `martlet up` refuses to start until there is a store again.
         try self.configuration.save()
         try DataDiskRecord.beginAnew(options)
-        try OwnedDirectory.data(options).claim(flags: options.flags)
+        try OwnedDirectory.data(options).claim(for: options.record)
         try layout.otherMembers.write([])
         try WorkerIdentity(options: options, logger: self.logger).forget()
         try self.archive.keys.write(to: layout.pki)

@@ -56,14 +56,14 @@ struct RivalSearch {
 
     /// Returns the address of an API server that has a quorum, and lists a control plane with this machine's address.
     private func controlPlaneThatKnowsThisMachine() async -> String? {
-        guard let former = try? ClusterOptions(flags: self.archive.flags), former.role != .single else { return nil }
+        guard let former = try? ClusterOptions(self.archive.record), former.role != .single else { return nil }
         let peers = self.archive.file.peers.compactMap { HTTPURL(origin: $0.url)?.host }
-        let servers = ([former.nodeAddress] + peers).map { ControlPlaneEndpoint(host: $0, port: former.securePort) }
+        let servers = ([former.nodeAddress] + peers).map { ControlPlaneEndpoint(host: $0, port: former.apiServer.port) }
         let others = ([former.endpoint].compactMap(\.self) + servers).filter { $0.host != self.options.nodeAddress }
         let answers = await others.mapAtOnce { server in
             // A server that does not answer, or has other keys by now, cannot be told from one that is gone.
             let nodes = (try? await self.nodes(at: server)) ?? []
-            let urls = nodes.compactMap { $0.storePeer(port: self.options.storePort)?.url }
+            let urls = nodes.compactMap { $0.storePeer(port: self.options.store.port)?.url }
             return urls.contains(self.options.storeClientURL) ? "\(server)" : nil
         }
         return answers.compactMap(\.self).first

@@ -58,12 +58,12 @@ struct StoreDirectory {
     /// keys that its Secrets are encrypted with.
     /// - Returns: the directory that has them; nil if there was nothing to keep.
     @discardableResult
-    func retire(keys: String, flags: [String: String], now: Instant) throws -> String? {
+    func retire(keys: String, record: NodeRecord, now: Instant) throws -> String? {
         let aside = self.aside(now: now)
         if Files.exists(keys) {
             try Self.copyKeys(from: keys, to: "\(aside)/pki")
             try SpareKeys(directory: keys).copy(besides: "\(aside)/pki")
-            try SavedFlags(dataDirectory: aside).write(flags)
+            try SavedSettings(dataDirectory: aside).write(record)
             try Descriptor(path: aside, [.readOnly, .directory]).syncFileSystem()
         }
         try self.moveOut(to: aside)

@@ -1,38 +1,39 @@
 internal import Core
 internal import Linux
 internal import Logging
+internal import Settings
 
 /// The restore of a worker's backup, which holds only volumes: on that worker, or on a machine that is to replace it.
 struct WorkerRestore {
     /// The settings that say which node is meant. No other has a meaning here.
-    private static let locatingFlags = ["--data-dir", "--state-dir", "--kubeconfig", "--node-name"]
+    private static let locating = NodeSettings.locating + [NodeSettings.descriptor(\.node.$name)]
 
     let path: String
     let keyFile: String?
     /// True if the backup also replaces the volumes that the machine still has.
     let replaces: Bool
-    let confirmation: ConfirmationFlag
+    let confirmation: Confirmation
     let console: Console
     let logger: Logger
 
     /// Puts the volumes back. The node is stopped meanwhile only if volumes that it has are replaced.
     func run(_ configuration: ClusterConfiguration) async throws {
-        let given = configuration.commandLine.flags
-        if let flag = given.keys.filter({ !Self.locatingFlags.contains($0) }).min() {
+        let given = configuration.commandLine
+        if let flag = given.entries.keys.filter({ !Self.locating.contains($0) }).min()?.flag {
             throw BootstrapError(.badOption, "\(self.path) holds only the volumes of a worker: leave out \(flag)")
         }
         let file = try await self.console.step("archive") {
             try BackupFile(path: self.path, key: self.keyFile.map(BackupKey.init), snapshot: nil)
         }
         for fault in await file.faults() { self.console.line("Warning: the backup is incomplete: \(fault).") }
-        let directory = configuration.flags["--data-dir"] ?? SettingsFile.dataDirectory
+        let directory = configuration.dataDirectory
         let last = try? InstalledNode.options(in: directory)
         if let cluster = last.flatMap(LocalCluster.init) {
             return try await self.run(on: cluster.node(named: file.nodeName))
         }
         // A reset that keeps the volumes leaves the settings of the last start behind.
         let installed = last.flatMap { Files.exists(ClusterLayout($0).pki) ? $0 : nil }
-        for name in [installed?.nodeName, given["--node-name"]].compactMap(\.self) where name != file.nodeName {
+        for name in [installed?.nodeName, given[\.node.$name]].compactMap(\.self) where name != file.nodeName {
             throw BootstrapError(
                 .badOption,
                 "the backup's volumes are bound to the node \(file.nodeName), and the node \(name) could not use them: "
@@ -91,7 +92,7 @@ struct WorkerRestore {
         try await ClusterTeardown(options: node, plan: ResetPlan(node), console: self.console, logger: self.logger)
             .stopWithPods()
         // After a reboot, there is no directory for the lock.
-        try OwnedDirectory.state(node).claim(flags: node.flags)
+        try OwnedDirectory.state(node).claim(for: node.record)
     }
 
     /// Runs the command on a local node.

@@ -1,44 +1,45 @@
-internal import ArgumentParser
 internal import Core
 internal import Documents
+internal import KubernetesAPI
 internal import Linux
+internal import Settings
 
 /// A phase of `kubeadm init` that `--skip-phases` can leave out.
-enum InitPhase: String, CaseIterable, Sendable {
+enum InitPhase: String, CaseIterable, SettingValue {
     case preflight
     case uploadCertificates = "upload-certs"
     case markControlPlane = "mark-control-plane"
     case bootstrapToken = "bootstrap-token"
+    case addOns = "addon"
     case dns = "addon/coredns"
     case proxy = "addon/kube-proxy"
     case showJoinCommand = "show-join-command"
 }
 
-/// kubeadm's configuration file, translated to flags. It reads `kubeadm.k8s.io/v1beta4`, and v1beta3 where that is the
-/// same. It does no I/O.
-package struct KubeadmConfiguration: Equatable {
+/// kubeadm's configuration file, translated to settings. It reads `kubeadm.k8s.io/v1beta4`, and v1beta3 where that is
+/// the same. It does no I/O.
+package struct KubeadmConfiguration {
     /// The command that reads the file.
     package enum Command {
         case initialization, join
     }
 
     /// The pseudo-flag for the address that `martlet join` takes as its argument.
-    static let joinEndpoint = "endpoint"
+    private static let joinEndpoint = "endpoint"
 
-    /// The flags for the fields that apply; the elements of a list are separated by commas.
-    private(set) var flags: [String: String] = [:]
+    /// The settings for the fields that apply.
+    package private(set) var settings = NodeDocument()
+    /// The arguments of the command itself, such as its token.
+    package private(set) var arguments: [String] = []
     /// The fields that are ignored because that is harmless, as `Kind.path`.
     private(set) var ignored: [String] = []
     /// One line for each field that cannot be honoured, and may concern storage or security.
     private(set) var refused: [String] = []
-    /// True if the file asks to join as a control plane.
-    private(set) var joinsControlPlane = false
     private let command: Command
 
-    /// - Parameter directory: the base of relative paths.
-    init(yaml: [UInt8], for command: Command, directory: String = "/") throws {
+    init(yaml: [UInt8], for command: Command, path file: String = "/kubeadm.yaml") throws {
         self.command = command
-        var phases: [String] = []
+        var phases: Set<InitPhase> = []
         for document in try YAMLReader.documents(yaml) where document != .null {
             guard let kind = document["kind"]?.string, let version = document["apiVersion"]?.string else {
                 throw BootstrapError(.badOption, "a document of the configuration has no kind or no apiVersion")
@@ -50,22 +51,23 @@ package struct KubeadmConfiguration: Equatable {
                 self.ignored.append(kind)
                 continue
             }
-            if kind == "JoinConfiguration", document["controlPlane"]?.object != nil { self.joinsControlPlane = true }
+            if kind == "JoinConfiguration", document["controlPlane"]?.object != nil {
+                self.arguments.append("--control-plane")
+            }
             guard kind != "KubeletConfiguration" else {
-                try self.readKubelet(document, directory: directory)
+                self.readKubelet(document, from: file)
                 continue
             }
             for (path, value) in try Self.leaves(of: document, at: kind)
             where path != "\(kind).kind" && path != "\(kind).apiVersion" {
                 if let phase = Self.addons[path] {
-                    if value == "true" { phases.append(phase.rawValue) }
+                    if value == "true" { phases.insert(phase) }
                 } else {
                     try self.read(value, at: path)
                 }
             }
         }
-        if let listed = self.flags["--skip-phases"] { phases.append(listed) }
-        self.flags["--skip-phases"] = phases.isEmpty ? nil : phases.joined(separator: ",")
+        if !phases.isEmpty { self.settings[\.$skipPhases] = phases.union(self.settings[\.$skipPhases] ?? []) }
     }
 
     private mutating func read(_ value: String, at path: String) throws {
@@ -87,42 +89,45 @@ package struct KubeadmConfiguration: Equatable {
             return self.leaveOut(path, isHarmless: isHarmless)
         }
         let name = String(field.dropFirst(prefix.count))
-        let setting: Setting?
         do {
-            setting = try Setting.named(name, of: component, value: value)
+            try self.set(component.flag(name), to: value)
         } catch {
             // Nearly all API server flags affect access control or storage, so they are not safe to ignore.
             let isHarmless = name == "v" || component != .apiServer && !Self.isSensitive(name)
-            return isHarmless ? self.ignored.append(path) : self.refused.append("\(path): \(error)")
+            isHarmless ? self.ignored.append(path) : self.refused.append("\(path): \(name) \(error.objection)")
         }
-        if let setting { try self.set(setting.flag, to: value) }
     }
 
-    private mutating func readKubelet(_ document: JSONValue, directory: String) throws {
-        var reader = SettingsFile.Reader(directory: directory)
-        for member in document.object?.members ?? [] {
-            var value = member.value
-            // kubeadm fills in the path of its own CA here, and Martlet's CA replaces that.
-            if value["x509"]?["clientCAFile"] == "/etc/kubernetes/pki/ca.crt", var object = value.object {
-                object["x509"] = nil
-                value = .object(object)
-            }
-            try reader.read(value, at: "kubelet.\(member.key)")
+    private mutating func readKubelet(_ document: JSONValue, from file: String) {
+        var object = document.object ?? JSONObject()
+        // kubeadm fills in the path of its own CA here, and Martlet's CA replaces that.
+        if var authentication = object["authentication"]?.object,
+            authentication["x509"]?["clientCAFile"] == "/etc/kubernetes/pki/ca.crt"
+        {
+            authentication["x509"] = nil
+            object["authentication"] = .object(authentication)
         }
-        for (flag, value) in reader.flags.sorted(by: { $0.key < $1.key }) { try self.set(flag, to: value) }
-        for (path, value) in reader.unknown {
-            let field = String(path.dropFirst("kubelet.".count))
+        var kubelet = NodeDocument()
+        kubelet.read(object, from: NodeDocument.Source(path: file, directory: Files.parent(file), section: "kubelet"))
+        for (key, value, _) in kubelet.unknown {
+            let field = String(key.trimmingPrefix("kubelet."))
             // A false `enable…` field turns something off for security, so it must not count as unset.
-            let isUnset = KubeletConfigurationFile.isEmpty(value) && !field.hasPrefix("enable")
+            let isUnset = value.isZeroValue && !field.hasPrefix("enable")
             if !isUnset { self.leaveOut("KubeletConfiguration.\(field)", isHarmless: !Self.isSensitive(field)) }
         }
+        self.settings.otherProblems.add(kubelet.otherProblems)
+        for (setting, entry) in kubelet.entries where !entry.value.isNull {
+            self.settings.add(entry.value, to: setting, origin: entry.origin)
+        }
     }
 
-    private mutating func set(_ flag: String, to value: String) throws {
+    private mutating func set(_ flag: String, to value: String) throws(InvalidSetting) {
+        if flag == Self.joinEndpoint { return self.arguments.append(value) }
+        guard !Self.commandFlags.contains(flag) else { return self.arguments.append("\(flag)=\(value)") }
+        let addresses = self.settings[\.node.$ips]
+        try self.settings.add(flag: flag, text: value)
         // The kubelet's two addresses take precedence over the API server's single address.
-        if flag == "--node-ip", self.flags[flag]?.contains(",") == true { return }
-        guard let setting = Setting.byFlag[flag] else { return self.flags[flag] = value }
-        try self.flags.add(setting, value: value)
+        if addresses?.count == 2 { self.settings[\.node.$ips] = addresses }
     }
 
     private mutating func leaveOut(_ path: String, isHarmless: Bool) {
@@ -134,7 +139,7 @@ package struct KubeadmConfiguration: Equatable {
         switch value {
         case .null, .string(""), .array([]): []
         case .object(let object): try object.members.flatMap { try Self.leaves(of: $0.value, at: "\(path).\($0.key)") }
-        case .array where path.hasSuffix(".taints"): [(path, try Setting.Form.taints.text(of: value, at: path) ?? "")]
+        case .array where path.hasSuffix(".taints"): [(path, [CoreV1.Taint].form.text(of: value))]
         // The components run on the host, so a volume that is mounted at its host path needs no translation.
         case .array(let items)
         where path.hasSuffix(".extraVolumes") && items.allSatisfy { $0["hostPath"] == $0["mountPath"] }: []
@@ -159,7 +164,7 @@ package struct KubeadmConfiguration: Equatable {
         return words.contains(where: name.lowercased().contains)
     }
 
-    private static let extraArguments: [String: Setting.Component] = [
+    private static let extraArguments: [String: NodeSettings.Component] = [
         "apiServer.extraArgs.": .apiServer, "controllerManager.extraArgs.": .controllerManager,
         "nodeRegistration.kubeletExtraArgs.": .kubelet,
     ]
@@ -179,6 +184,8 @@ package struct KubeadmConfiguration: Equatable {
         "caCertificateValidityPeriod": "87600h0m0s", "bootstrapTokens[0].usages": "signing,authentication",
         "bootstrapTokens[0].groups": "system:bootstrappers:kubeadm:default-node-token",
     ]
+
+    private static let commandFlags = ["--token", "--token-ttl", "--certificate-key", "--discovery-token-ca-cert-hash"]
 
     private static let addons: [String: InitPhase] = [
         "ClusterConfiguration.dns.disabled": .dns, "ClusterConfiguration.proxy.disabled": .proxy,
@@ -226,24 +233,16 @@ package struct KubeadmConfiguration: Equatable {
     ]
 }
 
-/// The flags that `init` and `join` share with kubeadm.
-package struct KubeadmFlags: ParsableArguments {
-    @Flag(help: "Run the checks, print the node's settings, and change nothing.") var dryRun = false
-
-    /// Creates the flags for the argument parser to fill in.
-    package init() {}
-
-    /// Returns the arguments after the command's name. If `--config` names a kubeadm configuration file, it is replaced
-    /// by the flags for that file's fields, and the other arguments override those.
-    package static func arguments(for command: KubeadmConfiguration.Command) throws -> [String] {
-        var given = Array(CommandLine.arguments.dropFirst(2))
-        guard let path = try CommandLineSettings(given).filePath else { return given }
+extension KubeadmConfiguration {
+    /// Reads a file, and warns of the fields that are ignored. Returns nil if it is not one of kubeadm's.
+    /// - Throws: `BootstrapError` if it cannot be read, or has fields that cannot be honoured.
+    package static func read(_ path: String, for command: Command) throws -> KubeadmConfiguration? {
         let file: KubeadmConfiguration
         do {
             let yaml = try Files.read(path)
-            let versions = try YAMLReader.documents(yaml).filter { $0 != .null }.map { $0["apiVersion"]?.string ?? "" }
-            guard versions.contains(where: { $0.contains(".k8s.io/") }) else { return given }
-            file = try KubeadmConfiguration(yaml: yaml, for: command, directory: Files.parent(path))
+            let versions = try YAMLReader.documents(yaml).map { $0["apiVersion"]?.string ?? "" }
+            guard versions.contains(where: { $0.contains(".k8s.io/") }) else { return nil }
+            file = try KubeadmConfiguration(yaml: yaml, for: command, path: path)
         } catch {
             throw BootstrapError(.badOption, "--config \(path): \(error)")
         }
@@ -252,29 +251,6 @@ package struct KubeadmFlags: ParsableArguments {
             throw BootstrapError(.badOption, "\(path) has settings that cannot be honoured; remove them:\(lines)")
         }
         for field in file.ignored { Console().line("Warning: \(path): \(field) is ignored") }
-        while let index = given.firstIndex(of: "--config") { given.removeSubrange(index...index + 1) }
-        var flags = file.flags
-        var more = [flags.removeValue(forKey: KubeadmConfiguration.joinEndpoint)].compactMap(\.self)
-        if file.joinsControlPlane { more.append("--control-plane") }
-        return more + SavedFlags.arguments(flags) + given.filter { !$0.hasPrefix("--config=") }
-    }
-
-    /// Runs the preflight checks of a first start, and takes the directories.
-    /// - Returns: false after a dry run.
-    func begin(_ preflight: Preflight, _ configuration: ClusterConfiguration, console: Console) async throws -> Bool {
-        var preflight = preflight
-        try await preflight.addFirstStartChecks()
-        guard self.dryRun else {
-            try await configuration.claimMachine(preflight)
-            return true
-        }
-        do {
-            try await preflight.check()
-        } catch {
-            throw configuration.explaining(error)
-        }
-        console.line("The checks pass. Nothing was changed; the node would run with:")
-        for argument in SavedFlags.arguments(preflight.options.flags) { console.line("  \(argument)") }
-        return false
+        return file
     }
 }

@@ -17,13 +17,13 @@ package struct NodeProxies {
 
     /// Makes a command use the proxies of the node with this data directory, if there is one.
     package static func adopt(ofNodeIn dataDirectory: String) {
-        let flags = DirectoryMarker.ofCluster(in: dataDirectory)?.flags
-        if let options = flags.flatMap({ try? ClusterOptions(flags: $0) }) { options.adoptProxies() }
+        guard let marker = DirectoryMarker.ofCluster(in: dataDirectory) else { return }
+        (try? ClusterOptions(marker.record))?.adoptProxies()
     }
 
     /// Returns the proxy variables among the assignments of an `EnvironmentFile` (systemd.exec(5)).
     static func variables(in lines: [String]) -> [String: String] {
-        let all = SavedFlags.flags(in: lines.joined(separator: "\n")).mapValues { value in
+        let all = NodeRecord.flags(in: lines.joined(separator: "\n")).mapValues { value in
             let isQuoted = value.utf8.count > 1 && ["\"", "'"].contains { value.hasPrefix($0) && value.hasSuffix($0) }
             return isQuoted ? String(value.dropFirst().dropLast()) : value
         }
@@ -66,9 +66,9 @@ extension ClusterOptions {
     /// The node's proxies, with the cluster's own ranges and names exempt.
     var proxySettings: ProxySettings {
         var settings = NodeProxies(ClusterLayout(self)).settings
-        let hosts = [self.nodeName, self.endpoint?.host, self.virtualIP?.description].compactMap(\.self)
+        let hosts = [self.nodeName, self.endpoint?.host, self.controlPlane.virtualIP?.description].compactMap(\.self)
         settings.exempt(
-            (self.podRanges + self.serviceRanges).map(\.description) + [".svc", "." + self.domain],
+            (self.podRanges + self.serviceRanges).map(\.description) + [".svc", "." + self.networking.dnsDomain],
             hosts: hosts + self.nodeAddresses.map(\.description)
         )
         return settings

@@ -1,17 +1,13 @@
+internal import Settings
+
 /// The part that a machine has in its cluster.
-enum NodeRole: String, CaseIterable, Sendable {
+enum NodeRole: String, CaseIterable, SettingValue {
     /// The whole cluster, which no other machine can join. `martlet up` makes it.
     case single
     /// A control plane with its node, made by `martlet init` or `martlet join --control-plane`.
     case controlPlane
     /// A node without a control plane, made by `martlet join`.
     case worker
-
-    /// Reads the role from saved flags, or infers it from the flags of earlier versions, which did not save it.
-    init(flags: [String: String]) {
-        let unnamed: Self = flags["--control-plane-endpoint"]?.isEmpty == false ? .controlPlane : .single
-        self = flags["--role"].flatMap(Self.init(rawValue:)) ?? (flags["--worker"] == "true" ? .worker : unnamed)
-    }
 
     /// The command that gives a machine this role.
     var command: String {

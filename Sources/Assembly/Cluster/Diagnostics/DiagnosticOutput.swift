@@ -1,4 +1,3 @@
-internal import ArgumentParser
 internal import FoundationEssentials
 internal import Linux
 
@@ -7,7 +6,7 @@ package enum DiagnosticOutput: String, CaseIterable, Sendable {
     case text, json
 
     /// The exit status if something needs attention. A command that could not do its work exits with 1.
-    static let attention = ExitCode(2)
+    static let attention = ExitStatus(2)
 
     static func json(_ value: some Encodable) throws -> String {
         let encoder = JSONEncoder()
@@ -24,7 +23,7 @@ extension LocalNode {
         let outcome = try await withTimeLimit(limit) {
             try await Program.required("nsenter").outcome(arguments, outputBytesMax: 16 << 20)
         }
-        guard [0, DiagnosticOutput.attention.rawValue].contains(outcome.status) else {
+        guard [0, DiagnosticOutput.attention.code].contains(outcome.status) else {
             let last = String(decoding: outcome.errors, as: UTF8.self).split(separator: "\n").last
             throw BootstrapError(.process, String(last ?? "`martlet \(command)` ended with status \(outcome.status)"))
         }

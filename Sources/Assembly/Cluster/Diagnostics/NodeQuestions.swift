@@ -20,10 +20,10 @@ struct NodeQuestions: Sendable {
 
     /// The administrator's credentials on a control plane, and the kubelet's on a worker.
     func clientConfiguration() throws -> ClientConfiguration {
-        let path = self.options.isWorker ? self.layout.kubeletKubeconfig : self.options.kubeconfigPath
-        var configuration = try ClientConfiguration(ClientFlags.connection(path), userAgent: "martlet")
+        let path = self.options.isWorker ? self.layout.kubeletKubeconfig : self.options.kubeconfig
+        var configuration = try ClientConfiguration(Kubeconfig.connection(at: path), userAgent: "martlet")
         // The kubeconfig may name a load balancer, behind which another control plane would answer for this one.
-        if self.options.role == .controlPlane, self.options.localNodes == nil {
+        if self.options.role == .controlPlane, self.options.localShape == nil {
             configuration.endpoint = self.options.ownEndpoint.client(trust: .anyone).endpoint
         }
         // A worker's kubeconfig names its balancer, which ends with the node's process.

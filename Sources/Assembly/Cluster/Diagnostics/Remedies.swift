@@ -1,9 +1,10 @@
 internal import KubernetesClient
 internal import Linux
+internal import Settings
 
 /// The steps that bring a node back, with the commands that work for this very node. It does no I/O.
 struct Remedies: Codable, Sendable {
-    var dataDirectory = ClusterOptions.defaultDataDirectory
+    var dataDirectory = NodeSettings.defaults.dataDirectory
     var nodeName = ""
     /// True if systemd runs the node.
     var isService = false
@@ -72,7 +73,7 @@ struct Remedies: Codable, Sendable {
     private func runPrinted(on node: String? = nil, adding flags: [String] = []) -> RemedyStep {
         let directory = self.dataDirectory(of: node)
         let place =
-            directory == ClusterOptions.defaultDataDirectory ? [] : ["--data-dir", RemedyStep.quoted(directory)]
+            directory == NodeSettings.defaults.dataDirectory ? [] : ["--data-dir", RemedyStep.quoted(directory)]
         return RemedyStep(action: .runPrinted, node: node, arguments: (flags + place).joined(separator: " ").nonEmpty)
     }
 

@@ -1,3 +1,5 @@
+internal import Settings
+
 /// One step of a finding's remedy, in a form that a program can follow. It does no I/O.
 struct RemedyStep: Codable, Hashable, Sendable {
     /// The thing to do.
@@ -111,7 +113,7 @@ struct RemedyStep: Codable, Hashable, Sendable {
 extension RemedyStep {
     /// Returns the step that runs a subcommand of `martlet` for the node of a data directory.
     static func martlet(_ arguments: String, in dataDirectory: String) -> Self {
-        guard dataDirectory != ClusterOptions.defaultDataDirectory else { return .run("martlet \(arguments)") }
+        guard dataDirectory != NodeSettings.defaults.dataDirectory else { return .run("martlet \(arguments)") }
         return .run("martlet \(arguments) --data-dir \(Self.quoted(dataDirectory))")
     }
 

@@ -5,21 +5,13 @@ internal import Core
 let probeTimeLimit = Duration.seconds(4)
 
 /// Runs `body`. After the limit, cancels it and throws an error with the complaint.
-package func withTimeLimit<Result: Sendable>(
+func withTimeLimit<Result: Sendable>(
     _ limit: Duration = probeTimeLimit,
     complaint: String? = nil,
     _ body: @escaping @Sendable () async throws -> Result
 ) async throws -> Result {
-    try await withThrowingTaskGroup(of: Result.self) { group in
-        group.addTask { try await body() }
-        group.addTask {
-            try await SystemWallClock().sleep(for: limit)
-            throw BootstrapError(.notReady, complaint ?? "no answer within \(limit.components.seconds) s")
-        }
-        defer { group.cancelAll() }
-        guard let result = try await group.next() else { throw CancellationError() }
-        return result
-    }
+    let error = BootstrapError(.notReady, complaint ?? "no answer within \(limit.components.seconds) s")
+    return try await SystemWallClock().withTimeout(limit, throwing: error, body)
 }
 
 /// Runs a blocking call that may never return, as on a share whose server is away. A cancelled caller leaves it behind.

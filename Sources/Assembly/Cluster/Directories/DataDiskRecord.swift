@@ -21,7 +21,7 @@ struct DataDiskRecord: Sendable {
 
     /// The file that tells a node that was set up while its disk was away from the node on that disk.
     private var mark: String { "\(self.flagsPath).\(Self.withoutDisk)" }
-    private var flagsPath: String { SavedFlags(dataDirectory: self.dataDirectory).file.path }
+    private var flagsPath: String { SavedSettings(dataDirectory: self.dataDirectory).file.path }
 
     /// The record; nil if there is none for this data directory.
     private var entry: Entry? {

@@ -1,6 +1,7 @@
 internal import Linux
+internal import Settings
 
-/// The file `.martlet`, which marks a directory as belonging to a cluster and records the flags of its last start:
+/// The file `.martlet`, which marks a directory as belonging to a cluster and records the settings of its last start:
 ///
 ///     made                          or `found`, where the directory was there before the cluster
 ///     --data-dir /var/lib/martlet   one line a flag
@@ -11,30 +12,29 @@ struct DirectoryMarker: Equatable, Sendable {
 
     /// True if the directory was created with the cluster, and is removed with it.
     var wasMade: Bool
-    /// The flags of `martlet up`, by name; empty where an earlier version wrote none.
-    var flags: [String: String]
+    /// The settings and the state of the last start.
+    var record: NodeRecord
     /// True if the cluster is gone, and only its volumes are left.
     var hasOnlyVolumes = false
 
-    init(wasMade: Bool, flags: [String: String]) {
+    var settings: NodeDocument { self.record.settings }
+
+    init(wasMade: Bool, record: NodeRecord) {
         self.wasMade = wasMade
-        self.flags = flags
+        self.record = record
     }
 
     /// Reads the file's text.
     init(text: String) {
         let lines = text.split(separator: "\n")
         self.wasMade = lines.first == "made"
-        self.flags = [:]
         self.hasOnlyVolumes = lines.contains("only volumes")
-        for line in lines where line.hasPrefix("--") {
-            let parts = line.split(separator: " ", maxSplits: 1)
-            self.flags[String(parts[0])] = parts.count > 1 ? String(parts[1]) : ""
-        }
+        let pairs = lines.filter { $0.hasPrefix("--") }.map { String($0).cut(at: " ") }
+        self.record = NodeRecord(flags: Dictionary(pairs.map { ($0.head, $0.tail ?? "") }) { $1 })
     }
 
     var text: String {
-        let lines = self.flags.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)\n" }
+        let lines = self.record.flags.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)\n" }
         return (self.wasMade ? "made\n" : "found\n") + (self.hasOnlyVolumes ? "only volumes\n" : lines.joined())
     }
 
@@ -71,23 +71,24 @@ extension ClusterOptions {
     /// Throws if these options would change the identity or data directory of the node that has run on this machine.
     func checkCanRestart() throws {
         // Certificates, local volumes and the other nodes depend on these settings.
-        if self.isMultiNode { try self.checkUnchanged(["--pod-cidr", "--service-cidr"]) }
-        if self.isMultiNode || self.givenFlags["--node-name"] != nil { try self.checkUnchanged(["--node-name"]) }
+        if self.isMultiNode { try self.checkUnchanged(self.networking.$podCIDRs, self.networking.$serviceCIDRs) }
+        if self.isMultiNode || self.node.$name.isSet { try self.checkUnchanged(self.node.$name) }
         guard DirectoryMarker.read(in: self.dataDirectory) == nil,
-            let former = DirectoryMarker.read(in: self.stateDirectory)?.flags["--data-dir"],
+            let former = DirectoryMarker.read(in: self.stateDirectory)?.settings[\.$dataDirectory],
             DirectoryMarker.read(in: former)?.hasOnlyVolumes == false
         else { return }
         throw BootstrapError(
             .badOption,
             "the node's data are in \(former), and there are none in \(self.dataDirectory). To move them, run `martlet "
                 + "stop --all` and move that directory. A second cluster needs its own --state-dir"
+                + self.settings.$stateDirectory.note
         )
     }
 
     /// Throws if a member of a store with other members would start at a new address, at which they never look for it.
     func checkKeepsMemberAddress() throws {
         guard self.role == .controlPlane, !self.forcesNewCluster, !ClusterLayout(self).otherMembers.lines.isEmpty,
-            let former = DirectoryMarker.read(in: self.dataDirectory)?.flags["--node-ip"]?.prefix(while: { $0 != "," }),
+            let former = DirectoryMarker.read(in: self.dataDirectory)?.settings[\.node.$ips]?.first?.description,
             former != self.nodeAddress
         else { return }
         throw BootstrapError(
@@ -98,14 +99,16 @@ extension ClusterOptions {
 
     /// Throws if the cluster on this machine cannot go on with these options.
     func checkFitsExistingCluster() throws {
-        if self.localNodes == nil, let count = DirectoryMarker.read(in: self.dataDirectory)?.flags["--nodes"] {
+        if self.localShape == nil,
+            let count = DirectoryMarker.read(in: self.dataDirectory)?.settings[\.localNodes.$count]
+        {
             throw BootstrapError(
                 .badOption,
                 "\(self.dataDirectory) holds a cluster of --nodes \(count): keep that, or choose other directories"
             )
         }
         // Services, certificates and running pods have addresses of the old range.
-        try self.checkUnchanged(["--service-cidr"])
+        try self.checkUnchanged(self.networking.$serviceCIDRs)
         guard let marker = DirectoryMarker.ofCluster(in: self.dataDirectory) else { return }
         if self.externalStore != nil, ClusterLayout(self).hasStore {
             throw BootstrapError(
@@ -114,7 +117,7 @@ extension ClusterOptions {
                     + "--etcd-servers: leave that out, or choose another --data-dir for a new cluster"
             )
         }
-        if self.externalStore == nil, let servers = marker.flags["--etcd-servers"] {
+        if self.externalStore == nil, let servers = marker.settings[\.store.etcd.$servers]?.flagText {
             throw BootstrapError(
                 .badOption,
                 "the cluster on this machine has its objects in an external etcd: keep --etcd-servers \(servers), or "
@@ -123,16 +126,21 @@ extension ClusterOptions {
         }
     }
 
-    /// Throws if the data directory holds a cluster that was made with another value of one of these flags.
-    func checkUnchanged(_ names: [String]) throws {
+    /// Throws if the data directory holds a cluster that was made with another value of one of these settings.
+    func checkUnchanged(_ settings: any AnySetting...) throws {
         let read = self.isWorker ? DirectoryMarker.read : DirectoryMarker.ofCluster
-        guard let marker = read(self.dataDirectory) else { return }
-        for name in names {
-            guard let value = marker.flags[name], value != self.flags[name] else { continue }
+        guard let former = read(self.dataDirectory)?.settings else { return }
+        let document = self.document
+        for setting in settings {
+            let descriptor = setting.descriptor
+            guard let value = former.entries[descriptor]?.value, value != document.value(of: descriptor) else {
+                continue
+            }
             throw BootstrapError(
                 .badOption,
-                "the cluster on this machine was made with \(name) \(value), which cannot change: give that "
-                    + "value, or `martlet reset` deletes the cluster for good"
+                "the cluster on this machine was made with \(setting.flag) \(descriptor.form.text(of: value)), "
+                    + "which cannot change: give that value, or `martlet reset` deletes the cluster for good"
+                    + setting.note
             )
         }
     }

@@ -21,7 +21,7 @@ struct OwnedDirectory: Sendable {
     let summary: String
     /// The names of the top-level entries that Martlet creates.
     let names: Set<String>
-    /// The paths that only Martlet creates. They identify the directory of an earlier version that wrote no marker.
+    /// The paths that only Martlet creates. They identify a directory whose marker is lost.
     let signs: [String]
     /// The entries that users may create before the first start.
     let prepared: Set<String>
@@ -40,7 +40,7 @@ struct OwnedDirectory: Sendable {
             return .cluster(marker, foreign: names.filter { !self.isOwn($0) })
         }
         if self.signs.contains(where: { Files.exists("\(self.path)/\($0)") }) {
-            let marker = DirectoryMarker(wasMade: kind == .directory, flags: [:])
+            let marker = DirectoryMarker(wasMade: kind == .directory, record: NodeRecord())
             return .cluster(marker, foreign: names.filter { !self.isOwn($0) })
         }
         return names.allSatisfy(self.isEmptyPlace) ? .nothing : .foreign(names)
@@ -64,9 +64,9 @@ struct OwnedDirectory: Sendable {
     }
 
     /// Marks the directory as the cluster's, and restricts other users' access to it.
-    func claim(flags: [String: String]) throws {
+    func claim(for record: NodeRecord) throws {
         try self.checkCanClaim()
-        var marker = DirectoryMarker(wasMade: Files.kind(of: self.path) == nil, flags: flags)
+        var marker = DirectoryMarker(wasMade: Files.kind(of: self.path) == nil, record: record)
         var mode = self.mode
         if case .cluster(let known, _) = try self.content() {
             marker.wasMade = known.wasMade

@@ -11,7 +11,7 @@ struct SpareFileKeeper {
     /// Reads the copies as they are now.
     init(_ options: ClusterOptions, logger: Logger) {
         let files = [
-            SavedFlags(dataDirectory: options.dataDirectory).spare,
+            SavedSettings(dataDirectory: options.dataDirectory).spare,
             SpareKeys(directory: ClusterLayout(options).pki).file,
             WorkerIdentity(options: options, logger: logger).spare,
         ]

@@ -21,7 +21,7 @@ package struct HostFirewall: Sendable {
     package var names: [String] { self.survey.names }
 
     /// False if the setting `networking.manageFirewall` leaves the firewalls to the administrator.
-    package var isManaged: Bool { self.options.addOns.firewall.isEnabled }
+    package var isManaged: Bool { self.options.firewall.enabled }
 
     /// A sentence for each firewall that lacks the cluster's rule; none if all rules are in place. A node that runs and
     /// manages its firewalls adds a missing rule within seconds, unless the sentence says why it cannot.
@@ -35,12 +35,12 @@ package struct HostFirewall: Sendable {
     /// The commands for the ports that other machines need and Martlet does not open; nil if there are none. It is not
     /// known whether the administrator has opened them already.
     package var advice: String? {
-        guard !self.options.isWorker, let api = self.command(opening: self.options.securePort) else { return nil }
+        guard !self.options.isWorker, let api = self.command(opening: self.options.apiServer.port) else { return nil }
         let text =
             "This machine has a firewall (\(self.names.joined(separator: ", "))). Unless you have done so, let other "
             + "machines reach the API server with `\(api)`."
         guard self.options.role == .controlPlane, self.options.externalStore == nil else { return text }
-        let store = [self.options.storePort, self.options.storePeerPort].compactMap { self.command(opening: $0) }
+        let store = [self.options.store.port, self.options.store.peerPort].compactMap { self.command(opening: $0) }
         return text + " Several control planes also need `\(store.joined(separator: " && "))` on each of them."
     }
 

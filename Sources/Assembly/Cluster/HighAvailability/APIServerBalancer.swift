@@ -1,4 +1,3 @@
-internal import ArgumentParser
 internal import Core
 internal import KubernetesAPI
 internal import Logging
@@ -63,7 +62,7 @@ final class APIServerBalancer: Sendable {
         self.relay.withLock { $0 = relay }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("relay") {
-                try await relay.run(host: "127.0.0.1", port: self.options.securePort) { _ in didBind() }
+                try await relay.run(host: "127.0.0.1", port: self.options.apiServer.port) { _ in didBind() }
             }
             group.addPart("health checks") { try await self.check(relay) }
             try await group.next()

@@ -6,11 +6,11 @@ package struct QuorumRecovery {
     static let joiningAdvice =
         "To join it, run `martlet stop` here, and the line that `martlet certs upload` prints there"
 
-    private let confirmation: ConfirmationFlag
+    private let confirmation: Confirmation
     private let logger: Logger
 
     /// Takes the choices of the command line. Nothing is changed before `run`.
-    package init(confirmation: ConfirmationFlag, logger: Logger) {
+    package init(confirmation: Confirmation, logger: Logger) {
         self.confirmation = confirmation
         self.logger = logger
     }

@@ -59,7 +59,7 @@ struct StoreMembership: Sendable {
                 logger: self.logger
             )
         }
-        let servers = endpoints.isEmpty ? [.tcp(host: "127.0.0.1", port: self.options.storePort)] : endpoints
+        let servers = endpoints.isEmpty ? [.tcp(host: "127.0.0.1", port: self.options.store.port)] : endpoints
         return try EtcdStore(endpoints: servers, tls: self.tls, repeatFor: .seconds(once ? 0 : 3), logger: self.logger)
     }
 

@@ -51,7 +51,7 @@ struct StoreRecord: Sendable {
 
     /// The fault that keeps the store from being opened, as far as it can be told without trying.
     func fault(of options: ClusterOptions) -> StoreFault? {
-        guard options.runsStore, options.localNodes == nil else { return nil }
+        guard options.runsStore, options.localShape == nil else { return nil }
         let isIncomplete = !self.layout.hasStore && (options.hasStore || self.exists)
         if isIncomplete, self.isEmpty { return .missing }
         guard !options.forcesNewCluster else { return nil }

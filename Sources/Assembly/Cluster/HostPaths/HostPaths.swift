@@ -1,6 +1,7 @@
 internal import Kubelet
 internal import Linux
 internal import Runtime
+internal import Settings
 
 /// The paths at which DaemonSets and tools expect a node's files. Only the machine's own cluster uses them, and only
 /// as far as they are free. Its calls block.
@@ -39,7 +40,7 @@ struct HostPaths: Sendable {
         guard Files.kind(of: self.kubelet) != nil, !self.leadsToKubelet else { return false }
         if let target = Files.linkTarget(self.kubelet) {
             // The link of an earlier version dangles once the data directory has been moved.
-            return target != "\(ClusterOptions.defaultDataDirectory)/kubelet" || Files.exists(self.kubelet)
+            return target != "\(NodeSettings.defaults.dataDirectory)/kubelet" || Files.exists(self.kubelet)
         }
         return (try? Files.names(in: self.kubelet))?.isEmpty != true
     }
@@ -97,7 +98,7 @@ struct HostPaths: Sendable {
     /// Moves the pods' logs to their usual path, unless somebody has chosen another place for them.
     func takeLogs(hasRunningPods: Bool) async throws {
         let former = self.layout.podLogs
-        let isChosen = self.options.value(of: "pod-logs-dir", for: .kubelet).map { $0 != self.logs.pods } ?? false
+        let isChosen = self.options.kubelet.podLogsDir.map { $0 != self.logs.pods } ?? false
         let pods = (try? Files.subdirectories(of: former)) ?? []
         let isPlain = Files.kind(of: former) != .link && self.mounts(at: former).isEmpty
         let canMove = !hasRunningPods && isPlain && pods == (try? Files.names(in: former)) ?? []
@@ -223,7 +224,7 @@ extension ClusterOptions {
     var hostPaths: HostPaths? {
         let isOwn =
             self.dataDirectory == SettingsFile.dataDirectory && self.stateDirectory == SettingsFile.stateDirectory
-        return isOwn && self.localNodes == nil ? HostPaths(options: self, root: "") : nil
+        return isOwn && self.localShape == nil ? HostPaths(options: self, root: "") : nil
     }
 
     /// The path by which the kubelet and the drivers know the kubelet's root directory.

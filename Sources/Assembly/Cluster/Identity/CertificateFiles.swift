@@ -1,5 +1,5 @@
 internal import Core
-internal import Identity
+package import Identity
 internal import KubernetesClient
 package import Logging
 internal import Synchronization
@@ -38,7 +38,7 @@ package final class CertificateFiles: Sendable {
     }
 
     /// Returns the certificate that `read` loads now, updated whenever it loads a different one.
-    func follow(_ read: @escaping @Sendable () throws -> KeyPair) throws -> RenewableCertificate {
+    package func follow(_ read: @escaping @Sendable () throws -> KeyPair) throws -> RenewableCertificate {
         let certificate = RenewableCertificate(try read())
         self.followed.withLock { $0.append(Followed(certificate: certificate, read: read)) }
         return certificate

@@ -10,7 +10,7 @@ extension ClusterIdentity {
             component,
             showing: self.certificate(component),
             authorityPEM: self.authority.certificatePEM,
-            port: self.options.securePort
+            port: self.options.apiServer.port
         )
     }
 
@@ -29,8 +29,8 @@ extension ClusterIdentity {
             try DeputyTask.saveKubeconfig.run(with: [bundle, pair.certificatePEM, pair.privateKeyPEM])
             return
         }
-        try AdministratorFile(path: self.options.kubeconfigPath)
-            .write(port: self.options.securePort, authorityPEM: bundle, pair: pair)
+        try AdministratorFile(path: self.options.kubeconfig)
+            .write(port: self.options.apiServer.port, authorityPEM: bundle, pair: pair)
     }
 
     /// Does the same for the running node, and records a failure for `martlet status`.
@@ -40,7 +40,7 @@ extension ClusterIdentity {
             try self.writeKubeconfig()
             record.write([])
         } catch {
-            let what = "\(self.options.kubeconfigPath) is out of date, and cannot be written"
+            let what = "\(self.options.kubeconfig) is out of date, and cannot be written"
             let step = RemedyStep.wait("make it writable; Martlet keeps trying")
             record.write([Finding(.credentialsInvalid, what, cause: "\(error)", steps: [step])])
             throw error

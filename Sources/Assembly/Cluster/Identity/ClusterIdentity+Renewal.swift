@@ -43,7 +43,7 @@ extension ClusterIdentity {
     var paths: [String] {
         let directory = ClusterLayout(self.options).pki
         let names = ClusterCertificate.allCases.flatMap { ["\($0.path).crt", "\($0.path).key"] } + SharedKeys.names
-        return names.map { "\(directory)/\($0)" } + [self.options.kubeconfigPath]
+        return names.map { "\(directory)/\($0)" } + [self.options.kubeconfig]
     }
 
     /// Issues a new certificate, even if the current one is still valid.

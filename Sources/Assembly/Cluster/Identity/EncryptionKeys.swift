@@ -98,7 +98,7 @@ package enum EncryptionKeys {
     /// - Throws: `BootstrapError` if the user's own EncryptionConfiguration has the keys.
     package static func rotate(_ path: String, ofNodeIn dataDirectory: String) async throws -> [String] {
         let installed = try? InstalledNode.options(in: dataDirectory)
-        if let file = installed?.userEncryptionPath {
+        if let file = installed?.apiServer.encryptionConfigFile {
             throw BootstrapError(.badOption, "the keys of this cluster are in \(file): add the new one there")
         }
         // Where there may be other control planes, all must know the key before any uses it.

@@ -264,6 +264,6 @@ package struct KeyRotation: Sendable {
     private func withClient<Result: Sendable>(
         _ body: @escaping @Sendable (KubernetesClient) async throws -> Result
     ) async throws -> Result {
-        try await KubernetesClient.with(kubeconfig: self.options.kubeconfigPath, logger: self.logger, body)
+        try await KubernetesClient.with(kubeconfig: self.options.kubeconfig, logger: self.logger, body)
     }
 }

@@ -37,12 +37,12 @@ package struct KubeconfigExport {
     package func run(_ options: ClusterOptions) async throws {
         try options.role.checkIsControlPlane()
         if self.merge { return Console().line(try Self.merge(options)) }
-        let admin = try Kubeconfig(path: options.kubeconfigPath)
+        let admin = try Kubeconfig(path: options.kubeconfig)
         guard var cluster = admin.clusters[AdministratorFile.clusterName],
             var credentials = admin.users[AdministratorFile.userName]
-        else { throw BootstrapError(.file, "\(options.kubeconfigPath) lacks this cluster: `martlet up` restores it") }
+        else { throw BootstrapError(.file, "\(options.kubeconfig) lacks this cluster: `martlet up` restores it") }
         // If local nodes have not published the API, the kubeconfig keeps the address at which their host reaches it.
-        let own = options.localNodes == nil ? options.endpoint ?? options.ownEndpoint : nil
+        let own = options.localShape == nil ? options.endpoint ?? options.ownEndpoint : nil
         let endpoint = self.server ?? own ?? LocalCluster(options)?.publishedEndpoint
         cluster.server = endpoint?.url ?? cluster.server
         // The server's certificate has this name, whatever address or tunnel leads to it.
@@ -50,7 +50,7 @@ package struct KubeconfigExport {
         if let name = self.user {
             let access = try UserAccess(name: name, role: self.role, namespace: self.namespace, validity: self.validity)
             let (granted, summary) = try await KubernetesClient.with(
-                kubeconfig: options.kubeconfigPath,
+                kubeconfig: options.kubeconfig,
                 logger: self.logger
             ) {
                 try await (access.grant($0), access.summary($0))

@@ -86,7 +86,7 @@ package struct NodeCertificates {
         let keys = try SharedKeys(directory: ClusterLayout(options).pki)
         let key = try certificateKey.map(CertificateKey.parse) ?? CertificateKey()
         let record = try BootstrapToken.Record(token: nil, ttl: "2h", description: "For control planes.")
-        let command = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
+        let command = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
             client in
             // A cluster that nobody can join is refused before anything is uploaded.
             _ = try await ClusterInfo(client)

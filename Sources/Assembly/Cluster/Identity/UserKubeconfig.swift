@@ -4,6 +4,7 @@ internal import Glibc
 internal import Identity
 internal import KubernetesClient
 internal import Linux
+internal import Settings
 
 /// The kubeconfig of a person who runs `martlet`, to which the cluster is added as the context `martlet-local`.
 ///
@@ -44,14 +45,14 @@ struct UserKubeconfig: Equatable, Sendable {
     /// True if users get the context automatically. It is false on a worker, and if the administrator's kubeconfig has
     /// a custom path, which means that the user manages it.
     static func isOffered(by options: ClusterOptions) -> Bool {
-        !options.isWorker && options.kubeconfigPath == ClusterOptions.defaultKubeconfigPath
+        !options.isWorker && options.kubeconfig == NodeSettings.defaults.kubeconfig
     }
 
     /// Gives the invoking user the context, if it is offered. A failure is only a warning, since the cluster runs all
     /// the same.
     /// - Returns: a sentence that tells the user how to reach the cluster.
     static func offer(_ options: ClusterOptions) -> String {
-        let fallback = "export KUBECONFIG=\(options.kubeconfigPath)"
+        let fallback = "export KUBECONFIG=\(options.kubeconfig)"
         guard Self.isOffered(by: options), let file = Self.invoking,
             !file.isAdministratorFile(of: options)
         else { return fallback }
@@ -64,7 +65,7 @@ struct UserKubeconfig: Equatable, Sendable {
 
     /// True if this is the file that the cluster itself writes, by whatever path.
     func isAdministratorFile(of options: ClusterOptions) -> Bool {
-        guard let own = Files.identity(of: self.path), let other = Files.identity(of: options.kubeconfigPath) else {
+        guard let own = Files.identity(of: self.path), let other = Files.identity(of: options.kubeconfig) else {
             return false
         }
         return own == other
@@ -74,7 +75,7 @@ struct UserKubeconfig: Equatable, Sendable {
     /// - Returns: a sentence that tells the user how to reach the cluster.
     func add(_ options: ClusterOptions) throws -> String {
         let layout = ClusterLayout(options)
-        let admin = try Kubeconfig(path: options.kubeconfigPath)
+        let admin = try Kubeconfig(path: options.kubeconfig)
         var own = Kubeconfig()
         own.clusters[Self.contextName] = admin.clusters[AdministratorFile.clusterName]
         own.users[Self.contextName] = admin.users[AdministratorFile.userName]

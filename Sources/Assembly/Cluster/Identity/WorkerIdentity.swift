@@ -149,7 +149,7 @@ struct WorkerIdentity: Sendable {
 
     /// Writes the kubelet's kubeconfig, with the node's balancer as its server.
     private func write(_ kubeconfig: Kubeconfig, trusting authorityPEM: String) throws {
-        let server = "https://127.0.0.1:\(self.options.securePort)"
+        let server = "https://127.0.0.1:\(self.options.apiServer.port)"
         var cluster = Kubeconfig.Cluster(server: server, certificateAuthorityPEM: authorityPEM)
         // This name is in the certificate of every API server.
         cluster.tlsServerName = "kubernetes"

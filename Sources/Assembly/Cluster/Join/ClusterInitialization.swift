@@ -3,6 +3,7 @@ internal import Core
 package import Identity
 internal import KubernetesClient
 package import Logging
+internal import Settings
 
 /// The start of a first control plane, which other machines can then join (`martlet init`).
 package struct ClusterInitialization {
@@ -11,7 +12,7 @@ package struct ClusterInitialization {
     /// The key that encrypts the uploaded certificates.
     private let key: CertificateKey
     private let uploadCerts: Bool
-    private let kubeadm: KubeadmFlags
+    private let dryRun: Bool
     private let logger: Logger
 
     /// Takes the choices of the command line. Nothing is changed before `run`.
@@ -19,13 +20,13 @@ package struct ClusterInitialization {
         record: BootstrapToken.Record,
         key: CertificateKey,
         uploadCerts: Bool,
-        kubeadm: KubeadmFlags,
+        dryRun: Bool,
         logger: Logger
     ) {
         self.record = record
         self.key = key
         self.uploadCerts = uploadCerts
-        self.kubeadm = kubeadm
+        self.dryRun = dryRun
         self.logger = logger
     }
 
@@ -39,10 +40,10 @@ package struct ClusterInitialization {
         let layout = ClusterLayout(options)
         let console = Console()
         for choice in configuration.choices { console.line("Note: \(choice)") }
-        guard try await self.kubeadm.begin(Preflight(options: options), configuration, console: console) else { return }
+        guard try await Preflight(options: options).begin(dryRun: self.dryRun, console: console) else { return }
         let saved = configuration.saved
-        let former = (flags: saved.flags, file: saved.appliedFile)
-        configuration.adopt(options.flags, insteadOf: options.flags)
+        let former = (record: saved.record, file: saved.appliedFile)
+        configuration.adopt(options.record, insteadOf: options.document)
         try configuration.save()
         do {
             try await BackgroundProcess(layout: layout, console: console).start(
@@ -50,18 +51,18 @@ package struct ClusterInitialization {
             )
         } catch {
             guard ProcessLock.holder(path: layout.pidFile) == nil else { throw error }
-            try saved.write(former.flags)
-            try saved.write(appliedFile: former.file)
+            try saved.write(former.record)
+            try saved.write(former.file)
             throw error
         }
-        configuration.flags["--has-store"] = "true"
+        configuration.record.hasStore = true
         try configuration.save()
         try await ServiceUnit(options)?.takeOver(console: console, logger: self.logger)
         if let advice = try? HostFirewall.examine(options).advice { console.line("\n\(advice)") }
-        guard !options.skippedPhases.contains(.bootstrapToken) else { return }
-        let uploads = self.uploadCerts && !options.skippedPhases.contains(.uploadCertificates)
+        guard !options.skips(.bootstrapToken) else { return }
+        let uploads = self.uploadCerts && !options.skips(.uploadCertificates)
         let logger = self.logger
-        let command = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) { client in
+        let command = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) { client in
             while (try? await ClusterInfo(client)) == nil { try await SystemWallClock().sleep(for: .milliseconds(20)) }
             if uploads {
                 try await UploadedCertificates.upload(SharedKeys(directory: layout.pki), sealedWith: key, client)
@@ -69,20 +70,20 @@ package struct ClusterInitialization {
             try await client.create(record.secret)
             return try await ClusterInfo.joinCommand(for: record, client)
         }
-        guard !options.skippedPhases.contains(.showJoinCommand) else { return }
+        guard !options.skips(.showJoinCommand) else { return }
         if uploads {
             console.line("\nTo add a control plane within two hours, run on it as root:\n")
             console.line("\(command) \(UploadedCertificates.joinFlags(key))")
         }
         console.line("\nTo add a worker, run on it as root:\n\n\(command)")
-        if options.value(of: "anonymous-auth", for: .apiServer) == "false" {
+        if options.apiServer.authentication.anonymous == false {
             console.line("\nWarning: no machine can join while anonymous access is switched off.")
         }
     }
 
     /// Returns the options, after checking them against what is already on the machine.
     private static func options(_ configuration: inout ClusterConfiguration) throws -> ClusterOptions {
-        guard configuration.savedRole == .single, configuration.saved.flags["--nodes"] == nil else {
+        guard configuration.savedRole == .single, configuration.saved.record.settings[\.localNodes.$count] == nil else {
             throw BootstrapError(
                 .badOption,
                 "this machine is in a cluster already: `martlet up --detach` starts it, `martlet token create "
@@ -96,7 +97,8 @@ package struct ClusterInitialization {
         guard ProcessLock.holder(path: ClusterLayout(options).pidFile) == nil else {
             throw BootstrapError(.badOption, "a cluster of `martlet up` is running: run `martlet stop` first")
         }
-        try options.checkUnchanged(["--node-name", "--pod-cidr", "--service-cidr", "--cluster-domain"])
+        let network = options.networking
+        try options.checkUnchanged(options.node.$name, network.$podCIDRs, network.$serviceCIDRs, network.$dnsDomain)
         // The preflight check of the ranges can name a free one.
         if try options.rangeProblems(isJoining: false).isEmpty || options.nodeAddress == options.podGateway {
             try options.checkIsOnNetwork()

@@ -1,13 +1,14 @@
 internal import Controllers
 internal import Core
+internal import Settings
 
 extension ClusterOptions {
     /// The DNS names and IP addresses that the certificates of all API servers have.
     var sharedServerNames: [String] {
         let service = ["kubernetes", "kubernetes.default", "kubernetes.default.svc"]
-        let hosts = [self.endpoint?.host, self.virtualIP?.description].compactMap(\.self)
-        return service + ["kubernetes.default.svc.\(self.domain)", self.apiServiceAddress] + hosts
-            + self.extraServerNames
+        let hosts = [self.endpoint?.host, self.controlPlane.virtualIP?.description].compactMap(\.self)
+        return service + ["kubernetes.default.svc.\(self.networking.dnsDomain)", self.apiServiceAddress] + hosts
+            + self.apiServer.extraSANs.map(\.text)
     }
 
     /// The names and addresses for which no worker gets a serving certificate.
@@ -15,20 +16,21 @@ extension ClusterOptions {
         ReservedNames(
             serverNames: self.sharedServerNames + (self.isWorker ? [] : self.ownNames),
             ranges: self.podRanges + self.serviceRanges,
-            pool: self.addOns.balancer.pool
+            pool: self.loadBalancers.pool
         )
     }
 
     private var ownNames: [String] { [self.nodeName] + self.nodeAddresses.map(\.description) }
 
     /// Throws if the cluster would deny this worker its serving certificate, so that `join` can say so beforehand.
-    /// - Parameter flags: the flags that the cluster's control planes have in common.
-    func checkIsNotReserved(byControlPlanes flags: [String: String]) throws {
-        func list(_ flag: String) -> [String] { (flags[flag] ?? "").split(separator: ",").map(String.init) }
+    /// - Parameter settings: the settings that the cluster's control planes have in common.
+    func checkIsNotReserved(byControlPlanes settings: NodeDocument) throws {
+        let shared = settings.decode().settings
         var cluster = self
-        cluster.endpoint = flags["--control-plane-endpoint"].flatMap { ControlPlaneEndpoint(argument: $0) }
-        cluster.extraServerNames = list("--apiserver-cert-extra-sans") + list("--control-plane-vip")
-        cluster.addOns.balancer.pool = AddressPool(list("--load-balancer-pool"))
+        cluster.endpoint = shared.controlPlane.endpoint
+        cluster.controlPlane = shared.controlPlane
+        cluster.apiServer.extraSANs = shared.apiServer.extraSANs
+        cluster.loadBalancers = shared.loadBalancers
         for name in self.ownNames {
             guard let objection = cluster.reservedNames.objection(to: name) else { continue }
             let flag = name == self.nodeName ? "--node-name" : "--node-ip"

@@ -1,6 +1,7 @@
-internal import ArgumentParser
 internal import Core
+package import Documents
 internal import KubernetesAPI
+package import Settings
 
 /// The address at which nodes reach the API server: an IP address or a DNS name, and a port.
 package struct ControlPlaneEndpoint: Hashable, Sendable, CustomStringConvertible {
@@ -12,7 +13,15 @@ package struct ControlPlaneEndpoint: Hashable, Sendable, CustomStringConvertible
     var url: String { "https://\(self)" }
 }
 
-extension ControlPlaneEndpoint: ExpressibleByArgument {
+extension ControlPlaneEndpoint: SettingValue {
+    package static var form: SettingForm { .text("HOST or HOST:PORT") }
+
+    package init(json: JSONValue) throws(InvalidSetting) {
+        self = try Self.required(json.string.flatMap(Self.init(argument:)))
+    }
+
+    package var json: JSONValue { .string(self.description) }
+
     /// Parses `HOST` or `HOST:PORT`. An IPv6 address needs brackets if a port follows. The default port is 6443.
     package init?(argument: String) {
         let text = IPAddress(argument) == nil ? argument.lowercased() : argument.asURLHost

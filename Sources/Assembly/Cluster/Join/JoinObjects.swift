@@ -3,6 +3,7 @@ internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Settings
 
 /// The objects of a cluster that nodes can join: kubeadm's ConfigMaps and roles, and those for Martlet's workers.
 struct JoinObjects: Sendable {
@@ -89,9 +90,9 @@ struct JoinObjects: Sendable {
         controlPlaneEndpoint: "\(self.endpoint)"
         kubernetesVersion: \(ProductVersion.kubernetes)
         networking:
-          dnsDomain: \(self.options.domain)
-          podSubnet: \(FamilyList.text(self.options.podRanges))
-          serviceSubnet: \(FamilyList.text(self.options.serviceRanges))
+          dnsDomain: \(self.options.networking.dnsDomain)
+          podSubnet: \(self.options.podRanges.flagText)
+          serviceSubnet: \(self.options.serviceRanges.flagText)
 
         """
     }
@@ -105,7 +106,7 @@ struct JoinObjects: Sendable {
           x509: {clientCAFile: /etc/kubernetes/pki/ca.crt}
         cgroupDriver: systemd
         clusterDNS: ["\(self.options.dnsServiceAddress)"]
-        clusterDomain: \(self.options.domain)
+        clusterDomain: \(self.options.networking.dnsDomain)
         rotateCertificates: true
         serverTLSBootstrap: true
         staticPodPath: /etc/kubernetes/manifests

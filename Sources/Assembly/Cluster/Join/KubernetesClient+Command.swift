@@ -1,8 +1,9 @@
 internal import Core
-internal import Identity
+package import Identity
 package import KubernetesClient
 internal import Linux
 package import Logging
+internal import Settings
 
 extension KubernetesClient {
     /// Runs `body`, and shuts the client down however that ends.
@@ -33,10 +34,10 @@ extension KubernetesClient {
         logger: Logger,
         _ body: @escaping @Sendable (KubernetesClient) async throws -> Result
     ) async throws -> Result {
-        if !Files.exists(path), path == ClusterOptions.defaultKubeconfigPath {
+        if !Files.exists(path), path == NodeSettings.defaults.kubeconfig {
             try (try? InstalledNode.options(in: SettingsFile.dataDirectory))?.role.checkIsControlPlane()
         }
-        let configuration = try ClientConfiguration(ClientFlags.connection(path), userAgent: "martlet")
+        let configuration = try ClientConfiguration(Kubeconfig.connection(at: path), userAgent: "martlet")
         return try await Self.with(configuration, logger: logger, body)
     }
 }
@@ -48,4 +49,13 @@ func withStepTimeout<Result: Sendable>(
 ) async throws -> Result {
     let complaint = "timed out after a minute waiting for \(awaited): run this command again"
     return try await withTimeLimit(.seconds(60), complaint: complaint, body)
+}
+
+extension Kubeconfig {
+    /// Reads the current context of a kubeconfig file. Relative paths in it start at the file's directory.
+    package static func connection(at path: String) throws -> Kubeconfig.Connection {
+        let directory = path.split(separator: "/", omittingEmptySubsequences: false).dropLast()
+        return try Kubeconfig(path: path)
+            .connection(directory: directory.isEmpty ? "." : directory.joined(separator: "/"))
+    }
 }

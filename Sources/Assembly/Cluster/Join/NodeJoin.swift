@@ -4,6 +4,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 package import Logging
+internal import Settings
 internal import Transport
 
 /// The joining of this machine to a cluster, as a worker or a further control plane (`martlet join`).
@@ -11,14 +12,14 @@ package struct NodeJoin {
     /// The key of the uploaded certificates, which a control plane needs; nil for a worker.
     private let key: CertificateKey?
     private let trustNewCa: Bool
-    private let kubeadm: KubeadmFlags
+    private let dryRun: Bool
     private let logger: Logger
 
     /// Takes the choices of the command line. With a key the machine becomes a control plane, otherwise a worker.
-    package init(key: CertificateKey?, trustNewCa: Bool, kubeadm: KubeadmFlags, logger: Logger) {
+    package init(key: CertificateKey?, trustNewCa: Bool, dryRun: Bool, logger: Logger) {
         self.key = key
         self.trustNewCa = trustNewCa
-        self.kubeadm = kubeadm
+        self.dryRun = dryRun
         self.logger = logger
     }
 
@@ -71,11 +72,11 @@ package struct NodeJoin {
         let options = try self.options(&configuration, own: own, joining: endpoint, invitation.configuration)
         try options.checkIsOnNetwork()
         if options.isWorker, !options.isInKubeadmCluster {
-            try options.checkIsNotReserved(byControlPlanes: invitation.configuration.controlPlaneFlags)
+            try options.checkIsNotReserved(byControlPlanes: invitation.configuration.controlPlaneSettings)
         }
         let problems = try await ServerGreeting(from: endpoint, logger: logger).problems(asControlPlane: key != nil)
         let preflight = Preflight(options: options, found: problems, isJoining: true)
-        guard try await self.kubeadm.begin(preflight, configuration, console: console) else { return }
+        guard try await preflight.begin(dryRun: self.dryRun, console: console) else { return }
         if let advice = try? HostFirewall.examine(options).advice { console.line(advice) }
         if let warning = DataDiskRecord(dataDirectory: options.dataDirectory).warning { console.line(warning) }
         let layout = ClusterLayout(options)
@@ -110,11 +111,9 @@ package struct NodeJoin {
     ) throws -> ClusterOptions {
         configuration.forgetLostAddress()
         // Shared settings that were saved by an earlier join may be out of date.
-        configuration.flags = configuration.flags.filter { flag, _ in
-            !Setting.scope(of: flag).isShared || configuration.isAsked(flag)
-        }
+        configuration.settings.remove { [configuration] in $0.scope.isShared && !configuration.isAsked($0) }
         try configuration.assume(self.controlPlane ? .controlPlane : .worker)
-        let families = configuration.flags["--node-ip"] == nil ? IPAddress(endpoint.host).map { [$0.family] } : nil
+        let families = configuration.settings[\.node.$ips] == nil ? IPAddress(endpoint.host).map { [$0.family] } : nil
         var own = try configuration.options(preferring: families)
         if !own.isNodeAddressFixed { own.nodeAddress = own.address(towards: endpoint) ?? own.nodeAddress }
         return own
@@ -127,33 +126,37 @@ package struct NodeJoin {
         joining endpoint: ControlPlaneEndpoint,
         _ shared: SharedConfiguration
     ) throws -> ClusterOptions {
-        var flags = own.flags.filter { !Setting.scope(of: $0.key).isShared }
-        flags.merge(shared.nodeFlags) { _, shared in shared }
-        // Without the flag, a worker follows its address when that changes.
-        flags["--node-ip"] = configuration.flags["--node-ip"]
-        flags["--has-store"] = self.controlPlane ? "true" : nil
-        flags["--kubeadm-cluster"] = shared.storeURL == nil ? "true" : nil
+        let document = own.document
+        var record = NodeRecord(settings: document.filter { !$0.scope.isShared }, role: own.role)
+        record.hasStore = self.controlPlane
+        record.isInKubeadmCluster = shared.storeURL == nil
+        record.settings.merge(shared.clusterSettings)
+        // Without the setting, a worker follows its address when that changes.
+        record.settings[\.node.$ips] = configuration.settings[\.node.$ips]
         if self.controlPlane {
-            flags.merge(shared.controlPlaneFlags) { _, shared in shared }
+            record.settings.merge(shared.controlPlaneSettings)
             // A path may differ between control planes, so this machine's own path is kept.
-            for (flag, path) in own.flags where Setting.byFlag[flag]?.form == .path && flags[flag] != nil {
-                flags[flag] = path
-            }
-            var node = try ClusterOptions(flags: flags)
+            record.settings.merge(document.filter { $0.traits.contains(.path) && record.settings.entries[$0] != nil })
+            var node = try ClusterOptions(record)
             if !node.isNodeAddressFixed { node.nodeAddress = node.address(towards: endpoint) ?? node.nodeAddress }
-            flags["--node-ip"] = node.flags["--node-ip"]
-            flags["--control-plane-endpoint"] = flags["--control-plane-endpoint"] ?? node.ownEndpoint.description
+            record.settings[\.node.$ips] = node.document[\.node.$ips]
+            record.settings[\.controlPlane.$endpoint] = node.controlPlane.endpoint ?? node.ownEndpoint
         } else {
-            flags["--control-plane-endpoint"] = endpoint.description
+            record.settings[\.controlPlane.$endpoint] = endpoint
         }
-        let options = try ClusterOptions(flags: flags)
-        let asked = configuration.flags.keys.filter { configuration.isAsked($0) && $0 != "--control-plane-endpoint" }
-        let conflicts = RunningCluster.differences(asked: own.flags, running: options.flags, among: Set(asked))
+        let options = try ClusterOptions(record)
+        let asked = configuration.settings.entries.keys.filter {
+            configuration.isAsked($0) && $0 != own.controlPlane.$endpoint.descriptor
+        }
+        let conflicts = options.document.differences(from: document, among: asked)
         guard conflicts.isEmpty else {
+            let notes = asked.sorted().filter { options.document.value(of: $0) != document.value(of: $0) }.map {
+                configuration.settings.setting($0).note
+            }
             let text = "in this cluster \(conflicts.joined(separator: "; ")): leave that out, or change it there first"
-            throw configuration.explaining(BootstrapError(.badOption, text))
+            throw BootstrapError(.badOption, text + notes.joined())
         }
-        configuration.adopt(flags, insteadOf: own.flags)
+        configuration.adopt(record, insteadOf: document)
         return options
     }
 
@@ -165,8 +168,8 @@ package struct NodeJoin {
     ) async throws {
         let layout = ClusterLayout(options)
         if let former = try? SharedKeys(directory: layout.pki), former != keys {
-            let flags = DirectoryMarker.read(in: options.dataDirectory)?.flags ?? [:]
-            try StoreDirectory(layout).retire(keys: layout.pki, flags: flags, now: SystemWallClock().now())
+            let record = DirectoryMarker.read(in: options.dataDirectory)?.record ?? NodeRecord()
+            try StoreDirectory(layout).retire(keys: layout.pki, record: record, now: SystemWallClock().now())
         }
         try keys.write(to: layout.pki)
         guard options.externalStore == nil else { return }
@@ -178,8 +181,8 @@ package struct NodeJoin {
         } catch  where (error as? BootstrapError).map({ $0.code == .notReady }) ?? !Task.isCancelled {
             throw BootstrapError(
                 .notReady,
-                "cannot join the store at \(url): \(error)\nOpen the TCP ports \(options.storePort) and "
-                    + "\(options.storePeerPort) on all control planes, this one too, and run this command again. "
+                "cannot join the store at \(url): \(error)\nOpen the TCP ports \(options.store.port) and "
+                    + "\(options.store.peerPort) on all control planes, this one too, and run this command again. "
                     + "`martlet logs firewall` on one that runs shows how."
             )
         }
@@ -203,7 +206,7 @@ package struct NodeJoin {
         guard self.controlPlane || !layout.hasStore && !Files.exists(layout.encryption) else {
             throw BootstrapError(.badOption, "this machine is a control plane: run `martlet leave` first")
         }
-        return former != nil && DirectoryMarker.read(in: own.dataDirectory)?.flags["--node-name"] == own.nodeName
+        return former != nil && DirectoryMarker.read(in: own.dataDirectory)?.settings[\.node.$name] == own.nodeName
     }
 
     /// True if the node of an earlier join is running, after waiting for it to be ready. Throws if it does not become

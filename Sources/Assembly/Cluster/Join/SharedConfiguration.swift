@@ -2,6 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Proxy
+internal import Settings
 
 /// The ConfigMap `martlet-config`: the settings that nodes take from the control plane.
 struct SharedConfiguration: Sendable {
@@ -13,8 +14,8 @@ struct SharedConfiguration: Sendable {
 
     init(_ options: ClusterOptions, authorityPEM: String) {
         self.data = [
-            "node-flags": SavedFlags.text(options.flags.filter { ClusterOptions.clusterWideFlags.contains($0.key) }),
-            "control-plane-flags": SavedFlags.text(options.controlPlaneFlags),
+            "node-flags": NodeRecord.text(of: options.clusterSettings.flags),
+            "control-plane-flags": NodeRecord.text(of: options.controlPlaneSettings.flags),
             "store-url": options.storeClientURL,
             "ca.crt": authorityPEM,
         ]
@@ -30,18 +31,18 @@ struct SharedConfiguration: Sendable {
             self.data = try await read(Self.key.name)
         } catch let error as StatusError where [403, 404].contains(error.status.code) {
             let text = try await read("kubeadm-config")["ClusterConfiguration"] ?? ""
-            var flags = try KubeadmConfiguration(yaml: Array(text.utf8), for: .initialization).flags
-            flags["--network-backend"] = PodRouter.Backend.external.rawValue
-            flags["--skip-phases"] = "\(InitPhase.proxy.rawValue),\(InitPhase.dns.rawValue)"
-            self.data = ["node-flags": SavedFlags.text(flags)]
+            var settings = try KubeadmConfiguration(yaml: Array(text.utf8), for: .initialization).settings
+            settings[\.networking.$backend] = .external
+            settings[\.$skipPhases] = [.proxy, .dns]
+            self.data = ["node-flags": NodeRecord.text(of: settings.flags)]
         }
     }
 
-    var nodeFlags: [String: String] {
-        SavedFlags.flags(in: self.data["node-flags"] ?? "").filter { ClusterOptions.clusterWideFlags.contains($0.key) }
+    var clusterSettings: NodeDocument {
+        NodeRecord(text: self.data["node-flags"] ?? "").settings.filter { $0.scope == .cluster }
     }
 
-    var controlPlaneFlags: [String: String] { SavedFlags.flags(in: self.data["control-plane-flags"] ?? "") }
+    var controlPlaneSettings: NodeDocument { NodeRecord(text: self.data["control-plane-flags"] ?? "").settings }
 
     /// The client URL of one of the store's members; nil in a cluster that kubeadm made.
     var storeURL: String? { self.data["store-url"] }

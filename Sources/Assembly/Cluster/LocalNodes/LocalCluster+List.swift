@@ -2,6 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 package import Logging
+internal import Settings
 
 extension LocalCluster {
     /// The table of `martlet node list`: each machine's state, and what the API says about its Node, if it answers.
@@ -18,7 +19,7 @@ extension LocalCluster {
             return [
                 node.name, node.isControlPlane ? "control-plane" : "worker", node.state(links).rawValue,
                 readiness ?? (objects == nil ? "Unknown" : "NotJoined"),
-                object?.status.nodeInfo.kubeletVersion ?? "<unknown>", FamilyList.text(node.options.nodeAddresses),
+                object?.status.nodeInfo.kubeletVersion ?? "<unknown>", node.options.nodeAddresses.flagText,
             ]
         }
         return [["NAME", "ROLE", "MACHINE", "STATUS", "VERSION", "ADDRESSES"]] + rows

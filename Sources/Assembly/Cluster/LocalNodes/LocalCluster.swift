@@ -1,4 +1,3 @@
-internal import ArgumentParser
 internal import Core
 internal import Glibc
 internal import Identity
@@ -7,80 +6,16 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 internal import Runtime
+internal import Settings
 
 /// A cluster of several `LocalNode`s on this machine (`martlet up --nodes`), set up by `init` and `join`.
 package struct LocalCluster: Sendable {
-    /// The flags that ask for a cluster of local nodes.
-    package struct Flags: ParsableArguments {
-        @Option(help: "Run this many nodes, each in namespaces of its own and in the background: see `martlet node`.")
-        var nodes: Int?
-        @Option(help: "With --nodes: the number of control planes among them.") var controlPlanes = 1
-        @Option(
-            help: """
-                With --nodes: CIDR ranges for the nodes' IPs, one per IP family; by default 172.30.0.0/24 and \
-                fd00:172:30::/64.
-                """
-        )
-        var nodesCIDR: String?
-        @Option(
-            help: """
-                With --nodes: TCP ports of the nodes to publish on this machine beside those of the API and ingress, \
-                each as [[ADDRESS:]HOST_PORT:]NODE_PORT. One that leads to the API or to ingress moves that port.
-                """
-        )
-        var publish: String?
-        @Option(help: "With --nodes: this machine's address for published ports, such as 127.0.0.1; by default all.")
-        var publishAddress: String?
-
-        /// Creates the flags for the argument parser to fill in.
-        package init() {}
-
-        func networks() throws -> [CIDR]? { try self.nodesCIDR.map { try FamilyList.ranges($0, flag: "--nodes-cidr") } }
-
-        /// - Parameter families: the cluster's IP families.
-        func shape(families: [IPFamily]) throws -> Shape? {
-            guard let count = self.nodes else {
-                let given = [
-                    ("--control-planes", self.controlPlanes != 1), ("--nodes-cidr", self.nodesCIDR != nil),
-                    ("--publish", self.publish != nil), ("--publish-address", self.publishAddress != nil),
-                ]
-                guard let flag = given.first(where: \.1)?.0 else { return nil }
-                throw BootstrapError(.badOption, "\(flag) needs --nodes")
-            }
-            guard (1...200).contains(count), (1...count).contains(self.controlPlanes) else {
-                throw BootstrapError(.badOption, "--nodes is from 1 to 200, and --control-planes from 1 to --nodes")
-            }
-            let given = try self.networks() ?? []
-            for network in given where network.hostBits < 8 || !families.contains(network.family) {
-                let text = "--nodes-cidr \(network) has less than 256 addresses, or is of no IP family of the cluster"
-                throw BootstrapError(.badOption, text)
-            }
-            let networks = families.compactMap { family in
-                given.first { $0.family == family } ?? CIDR(family == .ipv4 ? "172.30.0.0/24" : "fd00:172:30::/64")
-            }
-            let publication = try PortPublication(ports: self.publish, address: self.publishAddress)
-            return Shape(count: count, controlPlanes: self.controlPlanes, networks: networks, publication: publication)
-        }
-    }
-
     /// The number of nodes, their networks, the primary IP family's first, and their ports on the host.
     struct Shape: Hashable, Sendable {
-        static let flagNames = ["--nodes", "--control-planes", "--nodes-cidr"] + PortPublication.flagNames
-
         var count: Int
         var controlPlanes: Int
         var networks: [CIDR]
         var publication: PortPublication
-
-        var flags: [String: String] { self.nodeFlags.merging(self.publication.flags) { $1 } }
-
-        /// The flags that the nodes are made by.
-        var nodeFlags: [String: String] {
-            [
-                "--nodes": "\(self.count)", "--control-planes": "\(self.controlPlanes)",
-                "--nodes-cidr": FamilyList.text(self.networks),
-            ]
-        }
 
         /// Returns the address at an index in each network. Index 1 is the host, 2 the virtual IP, and 10 + N node N.
         func addresses(_ index: Int) -> [IPAddress] { self.networks.compactMap { $0.address(at: index) } }
@@ -94,7 +29,7 @@ package struct LocalCluster: Sendable {
 
     /// Returns nil if the options describe a single node instead of a cluster of local nodes.
     package init?(_ options: ClusterOptions) {
-        guard let shape = options.localNodes else { return nil }
+        guard let shape = options.localShape else { return nil }
         self.options = options
         self.shape = shape
     }
@@ -128,6 +63,9 @@ package struct LocalCluster: Sendable {
         return node
     }
 
+    /// The settings that the host's process follows.
+    var shapeSettings: NodeDocument { self.options.document.filter { $0.isAt("localNodes") } }
+
     var bridge: String { "mnodes" + self.options.suffix }
     var virtualIP: String? { self.shape.controlPlanes > 1 ? self.shape.address(2) : nil }
 
@@ -137,7 +75,7 @@ package struct LocalCluster: Sendable {
     /// The address at which other machines reach the API; nil if it is not published.
     var publishedEndpoint: ControlPlaneEndpoint? {
         let ports = PublicationRecord.read(ClusterLayout(self.options))?.open ?? []
-        guard let api = ports.first(where: { $0.nodePort == self.options.securePort }) else { return nil }
+        guard let api = ports.first(where: { $0.nodePort == self.options.apiServer.port }) else { return nil }
         let named = api.address.flatMap { IPAddress($0) }
         let isAny = named.map { $0.specialRange == .unspecified } ?? true
         let host = isAny ? NodeAddress.detect(named?.family ?? self.options.podRange.family) : named
@@ -146,7 +84,7 @@ package struct LocalCluster: Sendable {
 
     private func node(_ number: Int) -> LocalNode {
         var options = self.options
-        options.localNodes = nil
+        options.localNodes = NodeSettings.defaults.localNodes
         options.endpoint = nil
         options.nodeName = "node-\(number)"
         options.nodeAddress = self.shape.address(10 + number)
@@ -154,7 +92,7 @@ package struct LocalCluster: Sendable {
         options.isSecondNodeAddressFixed = options.secondNodeAddress != nil
         options.dataDirectory += "/nodes/\(options.nodeName)"
         options.stateDirectory += "/nodes/\(options.nodeName)"
-        options.kubeconfigPath = "\(options.dataDirectory)/pki/admin.conf"
+        options.kubeconfig = "\(options.dataDirectory)/pki/admin.conf"
         return LocalNode(
             options: options,
             isControlPlane: number <= self.shape.controlPlanes,
@@ -183,22 +121,22 @@ package struct LocalCluster: Sendable {
         let directory = "\(self.options.dataDirectory)/nodes"
         // What cannot be read is not known to be blank.
         guard let nodes = try? Files.names(inOptional: directory) else { return false }
-        return nodes.allSatisfy { SavedFlags(dataDirectory: "\(directory)/\($0)").isBlank }
+        return nodes.allSatisfy { SavedSettings(dataDirectory: "\(directory)/\($0)").isBlank }
     }
 
     /// Takes down what a failed first start has made, and forgets its settings.
     private func undoFirstStart() async {
         try? await ProcessLock.endHolder(path: ClusterLayout(self.options).pidFile)
         try? await self.stop()
-        let place = self.options.flags.filter { ["--data-dir", "--state-dir", "--kubeconfig"].contains($0.key) }
-        for directory in OwnedDirectory.all(self.options) { try? directory.claim(flags: place) }
-        let saved = SavedFlags(dataDirectory: self.options.dataDirectory)
-        try? saved.write([:])
-        try? saved.write(appliedFile: [:])
+        let place = NodeRecord(settings: self.options.document.filter(NodeSettings.locating.contains))
+        for directory in OwnedDirectory.all(self.options) { try? directory.claim(for: place) }
+        let saved = SavedSettings(dataDirectory: self.options.dataDirectory)
+        try? saved.write(NodeRecord())
+        try? saved.write(SavedSettings.AppliedFile())
     }
 
     private func startNodes(console: Console) async throws {
-        console.line("Starting a cluster of \(self.shape.count) nodes in \(FamilyList.text(self.shape.networks))")
+        console.line("Starting a cluster of \(self.shape.count) nodes in \(self.shape.networks.flagText)")
         try await console.step("network") { try await self.makeNetwork(console: console) }
         let first = self.node(1)
         let fresh = self.nodes.filter { !$0.isSetUp }
@@ -208,9 +146,9 @@ package struct LocalCluster: Sendable {
             if node.isSetUp { try await console.step(node.name) { try await Self.run(node) } }
         }
         if !first.isSetUp {
-            var flags = first.options.flags.filter { !ClusterOptions.recordedFlags.contains($0.key) }
-            flags["--control-plane-vip"] = self.virtualIP
-            _ = try await console.step(first.name) { try await first.martlet(["init"] + SavedFlags.arguments(flags)) }
+            var settings = first.options.document
+            settings[\.controlPlane.$virtualIP] = self.virtualIP.flatMap { IPAddress($0) }
+            _ = try await console.step(first.name) { try await first.martlet(["init"] + settings.arguments) }
         }
         try await self.join(fresh.filter { $0.name != first.name }, through: first, console: console)
     }
@@ -238,15 +176,17 @@ package struct LocalCluster: Sendable {
         let sponsor = try self.servingControlPlane()
         let last = self.node(self.shape.count)
         let count = self.shape.count + (last.isSetUp || last.isControlPlane ? 1 : 0)
-        let arguments = ["--data-dir", self.options.dataDirectory, "--nodes", "\(count)"]
-        let configuration = try ClusterConfiguration(arguments: arguments)
+        var given = NodeDocument()
+        given[\.$dataDirectory] = self.options.dataDirectory
+        given[\.localNodes.$count] = count
+        let configuration = try ClusterConfiguration(commandLine: given)
         let grown = try LocalCluster(installed: configuration.options())
         let node = grown.node(count)
         try await grown.claim(configuration)
         try await console.step("network") { try await grown.makeNetwork(console: console) }
         try await grown.powerOn(node)
         try await grown.join([node], through: sponsor, console: console)
-        console.line("Added \(node.name) (\(FamilyList.text(node.options.nodeAddresses))).")
+        console.line("Added \(node.name) (\(node.options.nodeAddresses.flagText)).")
     }
 
     /// Checks the settings and the host, and saves the settings.
@@ -301,27 +241,32 @@ package struct LocalCluster: Sendable {
         try await node.martlet(node.options.upArguments + ["--detach"])
     }
 
-    /// Throws if the nodes that exist could not follow a change of these flags.
-    func checkFitsWhatIsThere(changed flags: Set<String>) throws {
+    /// Throws if the nodes that exist could not follow a change of these settings.
+    func checkFitsWhatIsThere(changed settings: Set<SettingDescriptor>) throws {
         let before = (try? InstalledNode.options(in: self.options.dataDirectory))
         guard let before, !self.isBlank || DirectoryMarker.ofCluster(in: self.options.dataDirectory) != nil else {
             return
         }
-        guard var shape = before.localNodes else {
+        guard let shape = before.localShape else {
             throw BootstrapError(
                 .badOption,
                 "\(self.options.dataDirectory) holds a cluster that was made without --nodes: leave the flag out, "
                     + "choose other directories, or `martlet reset` deletes it for good"
             )
         }
-        shape.count = max(shape.count, self.shape.count)
-        guard shape.nodeFlags == self.shape.nodeFlags else {
-            let flags = SavedFlags.arguments(shape.nodeFlags).joined(separator: " ")
-            throw BootstrapError(.badOption, "the cluster has \(flags), and only workers can be added to it")
+        guard shape.count <= self.shape.count, shape.controlPlanes == self.shape.controlPlanes,
+            shape.networks == self.shape.networks
+        else {
+            let flags = before.document.filter { $0.isAt("localNodes") && !$0.key.hasPrefix("localNodes.publish") }
+                .arguments
+            throw BootstrapError(
+                .badOption,
+                "the cluster has \(flags.joined(separator: " ")), and only workers can be added to it"
+            )
         }
-        // Nodes that exist start with the flags that they were set up with.
-        let asked = flags.subtracting(["--nodes"] + PortPublication.flagNames)
-        let changed = RunningCluster.differences(asked: self.options.flags, running: before.flags, among: asked)
+        // Nodes that exist start with the settings that they were set up with.
+        let asked = settings.filter { !$0.isAt("localNodes") }
+        let changed = before.document.differences(from: self.options.document, among: asked)
         guard changed.isEmpty else {
             let remedy = "`martlet reset` deletes it for good, to make another"
             throw BootstrapError(.badOption, "in this cluster \(changed.joined(separator: "; ")): \(remedy)")
@@ -333,7 +278,7 @@ package struct LocalCluster: Sendable {
         guard !nodes.isEmpty else { return }
         let token =
             ["token", "create", "--print-join-command", "--ttl", "1h"]
-            + ["--kubeconfig", sponsor.options.kubeconfigPath]
+            + ["--kubeconfig", sponsor.options.kubeconfig]
         let upload = ["certs", "upload", "--data-dir", sponsor.options.dataDirectory]
         let line = try await Self.joinCommand(nodes.contains(where: \.isControlPlane) ? upload : token, on: sponsor)
         try await Self.each(nodes) { node in
@@ -393,12 +338,12 @@ package struct LocalCluster: Sendable {
     /// Writes a copy of the first control plane's kubeconfig, with the address at which the host reaches the API.
     private func writeKubeconfig() throws {
         let first = self.node(1).options
-        try Self.kubeconfig(of: first, at: self.virtualIP ?? first.nodeAddress).write(to: self.options.kubeconfigPath)
+        try Self.kubeconfig(of: first, at: self.virtualIP ?? first.nodeAddress).write(to: self.options.kubeconfig)
     }
 
     private static func kubeconfig(of node: ClusterOptions, at host: String) throws -> Kubeconfig {
-        var kubeconfig = try Kubeconfig(path: node.kubeconfigPath)
-        let server = ControlPlaneEndpoint(host: host, port: node.securePort).url
+        var kubeconfig = try Kubeconfig(path: node.kubeconfig)
+        let server = ControlPlaneEndpoint(host: host, port: node.apiServer.port).url
         kubeconfig.clusters[AdministratorFile.clusterName]?.server = server
         return kubeconfig
     }

@@ -6,12 +6,13 @@ internal import Logging
 internal import Logs
 internal import Proxy
 internal import Runtime
+internal import Settings
 
 /// The host's process in a cluster of local nodes (`martlet node keep`). It keeps what the host does for them: the
 /// published ports, the names for the API server's certificate, NAT, and the rules in the host's firewalls.
 ///
 /// It holds the cluster's `ProcessLock`, as a node's supervisor does, and so ends with `martlet stop` and `reset`. It
-/// follows the flags in the data directory's marker, so that new nodes and ports need no restart.
+/// follows the settings in the data directory's marker, so that new nodes and ports need no restart.
 package struct LocalClusterKeeper {
     /// The components in its log.
     static let components = ["firewall", "published-ports"]
@@ -52,7 +53,7 @@ package struct LocalClusterKeeper {
         }
         let complaint = "the host's process does not follow the settings: `martlet logs published-ports` may say why"
         try await withTimeLimit(Self.startTimeout, complaint: complaint) {
-            while PublicationRecord.read(layout)?.flags != cluster.shape.flags {
+            while PublicationRecord.read(layout)?.flags != cluster.shapeSettings.flags {
                 try await SystemWallClock().sleep(for: .milliseconds(20))
             }
         }
@@ -87,7 +88,7 @@ package struct LocalClusterKeeper {
         let firewall = self.logger.of("firewall")
         await ControlPlaneNode.attempt(ports) { try self.followSettings() }
         let entries = await self.publisher.publish(self.routes(), in: &relays)
-        let record = PublicationRecord(flags: self.cluster.shape.flags, entries: entries)
+        let record = PublicationRecord(flags: self.cluster.shapeSettings.flags, entries: entries)
         await ControlPlaneNode.attempt(firewall) { try await self.keepNAT() }
         await ControlPlaneNode.attempt(firewall) { try await self.keepFirewalls(opening: record.open) }
         await ControlPlaneNode.attempt(ports) { try self.layout.hostNames.write(Self.hostNames()) }
@@ -100,8 +101,7 @@ package struct LocalClusterKeeper {
 
     private mutating func followSettings() throws {
         let directory = self.cluster.options.dataDirectory
-        let flags = DirectoryMarker.read(in: directory)?.flags.filter { Setting.isSet($0.key, to: $0.value) }
-        guard flags != self.cluster.options.givenFlags else { return }
+        guard DirectoryMarker.read(in: directory)?.record != self.cluster.options.record else { return }
         self.cluster = try LocalCluster(installed: InstalledNode.options(in: directory))
     }
 
@@ -118,9 +118,9 @@ package struct LocalClusterKeeper {
             let former = known[node.name].flatMap { $0.version == version ? $0.ports : nil }
             self.ingress[node.name] = (version, former ?? haproxy.ports)
         }
-        let served = Set(self.ingress.values.flatMap(\.ports) + [options.securePort])
+        let served = Set(self.ingress.values.flatMap(\.ports) + [options.apiServer.port])
         return self.cluster.shape.publication.ports(served: served).map { port in
-            let nodes = port.nodePort == options.securePort ? running.filter(\.isControlPlane) : running
+            let nodes = port.nodePort == options.apiServer.port ? running.filter(\.isControlPlane) : running
             return (port, nodes.map(\.options.nodeAddress))
         }
     }
@@ -141,8 +141,10 @@ package struct LocalClusterKeeper {
     private mutating func keepFirewalls(opening ports: [PublishedPort]) async throws {
         let options = self.cluster.options
         var traffic = FirewallTraffic(bridge: self.cluster.bridge, podRanges: self.cluster.shape.networks)
-        traffic.publishedPorts = Set(ports.filter { $0.nodePort != options.securePort && !$0.isLoopback }.map(\.port))
-        try await self.firewall.keep(options.addOns.firewall.isEnabled ? traffic : nil)
+        traffic.publishedPorts = Set(
+            ports.filter { $0.nodePort != options.apiServer.port && !$0.isLoopback }.map(\.port)
+        )
+        try await self.firewall.keep(options.firewall.enabled ? traffic : nil)
     }
 
     /// Returns the host's name and addresses, those that are likely to last first.
@@ -162,7 +164,8 @@ extension ClusterOptions {
     var hostDirectory: String? {
         let nodes = Files.parent(self.dataDirectory)
         guard nodes.hasSuffix("/nodes") else { return nil }
-        return DirectoryMarker.read(in: Files.parent(nodes))?.flags["--nodes"] == nil ? nil : Files.parent(nodes)
+        return DirectoryMarker.read(in: Files.parent(nodes))?.settings[\.localNodes.$count] == nil
+            ? nil : Files.parent(nodes)
     }
 
     /// The file with the names of a local node's host, at which its API is published; nil for any other node.

@@ -1,6 +1,7 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Settings
 
 /// A machine made of namespaces (network, mounts, PIDs, hostname, IPC), which runs a node like any other machine.
 ///
@@ -26,7 +27,7 @@ package struct LocalNode: Sendable {
     /// True once `init` or `join` has come far enough for `martlet up` to start it.
     var isSetUp: Bool {
         let layout = ClusterLayout(self.options)
-        return !SavedFlags(dataDirectory: self.options.dataDirectory).flags.isEmpty
+        return !SavedSettings(dataDirectory: self.options.dataDirectory).record.isEmpty
             && (self.options.isControlPlaneSetUp || Files.exists(layout.kubeletKubeconfig))
     }
 
@@ -58,12 +59,7 @@ package struct LocalNode: Sendable {
 
     /// The settings that `join` and `restore` need as arguments. The node gets the others from the cluster.
     var ownArguments: [String] {
-        let scopes: [Setting.Scope] = self.isControlPlane ? [.node, .controlPlane] : [.node]
-        return SavedFlags.arguments(
-            self.options.flags.filter {
-                scopes.contains(Setting.scope(of: $0.key)) && !ClusterOptions.recordedFlags.contains($0.key)
-            }
-        )
+        self.options.document.filter { $0.scope == .node || $0.scope == .controlPlane && self.isControlPlane }.arguments
     }
 
     /// Creates the machine if it is off, resumes it if it is paused, and connects it to the bridge.
@@ -125,7 +121,7 @@ package struct LocalNode: Sendable {
         // The kernel takes its time to remove a namespace's links.
         if if_nametoindex(self.link) != 0 { try? await Program.required("ip").run(["link", "delete", self.link]) }
         for name in [self.options.cgroupName, self.options.systemCgroupName] { try await ControlGroups.remove(name) }
-        for addOn in self.options.addOns.all { try await addOn.removeFromHost(self.options) }
+        for addOn in self.options.addOns { try await addOn.removeFromHost(self.options) }
         try Files.removeTree(self.options.stateDirectory)
         try Files.remove(self.pidFile.path)
     }

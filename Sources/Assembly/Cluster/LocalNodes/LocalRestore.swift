@@ -1,24 +1,29 @@
 internal import Core
 internal import Linux
+internal import Settings
 
 /// The restore of a cluster of local nodes: all stop, the control plane that made the backup is restored, and the
 /// others join it again. Each keeps its images, and gets the volumes back that only the backup has.
 struct LocalRestore {
     /// The settings that the nodes' machines and the host's process were made for.
-    private static let fixedFlags = ["--pod-cidr", "--service-cidr", "--secure-port"]
+    private static let fixed = [
+        NodeSettings.descriptor(\.networking.$podCIDRs), NodeSettings.descriptor(\.networking.$serviceCIDRs),
+        NodeSettings.descriptor(\.apiServer.$port),
+    ]
 
     let cluster: LocalCluster
     let path: String
     let keyFile: String?
     /// True if the backup also replaces the volumes that the nodes still have.
     let volumes: Bool
-    let confirmation: ConfirmationFlag
+    let confirmation: Confirmation
 
     /// Restores the cluster and starts it. Nothing is stopped before the archive has been verified.
     func run(_ configuration: ClusterConfiguration, console: Console) async throws {
-        let own = self.cluster.options.flags
-        let changed = configuration.commandLine.flags.filter { $0.key != "--data-dir" && $0.value != own[$0.key] }
-        if let flag = changed.keys.min() {
+        var given = configuration.commandLine
+        given[\.$dataDirectory] = nil
+        let own = self.cluster.options.document
+        if let flag = given.entries.keys.filter({ given.value(of: $0) != own.value(of: $0) }).min()?.flag {
             throw BootstrapError(.badOption, "a cluster of --nodes keeps its settings in a restore: leave out \(flag)")
         }
         let snapshot = "\(ClusterLayout(self.cluster.options).store).db"
@@ -34,7 +39,7 @@ struct LocalRestore {
         let node = try self.node(for: archive)
         let others = try self.volumesOfOthers(in: archive.file)
         let installed = (try? InstalledNode.options(in: node.options.dataDirectory)) ?? node.options
-        let restored = try ClusterOptions(flags: archive.flags)
+        let restored = try ClusterOptions(archive.record)
         for line in NodeRestore.differences(of: archive, restored, from: installed, rejoinsNodes: true) {
             console.line(line)
         }
@@ -66,16 +71,12 @@ struct LocalRestore {
 
     /// Returns the control plane that made the backup. Throws if the backup does not fit the cluster.
     private func node(for archive: BackupArchive) throws -> LocalNode {
-        let name = archive.flags["--node-name"] ?? ""
+        let name = archive.file.nodeName
         guard let node = self.cluster.nodes.first(where: { $0.name == name && $0.isControlPlane }) else {
             let text = "the backup was made on \(name), which is no control plane of this cluster of --nodes"
             throw BootstrapError(.badOption, "\(text): restore it in another --data-dir. Nothing was changed")
         }
-        let differences = RunningCluster.differences(
-            asked: archive.flags,
-            running: self.cluster.options.flags,
-            among: Set(Self.fixedFlags)
-        )
+        let differences = self.cluster.options.document.differences(from: archive.record.settings, among: Self.fixed)
         guard differences.isEmpty else {
             let remedy = "restore it into a cluster that `martlet up --nodes` has made with the backup's values"
             throw BootstrapError(.badOption, "in this cluster \(differences.joined(separator: "; ")): \(remedy)")

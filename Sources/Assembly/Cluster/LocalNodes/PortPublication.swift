@@ -2,38 +2,17 @@ internal import Core
 
 /// The settings that choose the `PublishedPort`s of a cluster of local nodes. It does no I/O.
 struct PortPublication: Hashable, Sendable {
-    static let flagNames = ["--publish", "--publish-address"]
-    private static let chosenMax = 256
-
-    private var chosen: [PublishedPort] = []
+    let chosen: [PublishedPort]
     /// The address of the ports that name none; nil for all of the host's.
-    private var address: String?
+    let address: String?
 
-    /// Parses the values of the flags. Throws for the first that is wrong.
-    init(ports: String?, address: String?) throws(BootstrapError) {
-        if let address {
-            guard let parsed = IPAddress(address) else {
-                throw BootstrapError(.badOption, "--publish-address \(address) is no IP address, such as 127.0.0.1")
-            }
-            self.address = parsed.description
+    /// The first two of the chosen ports at which the host cannot both listen.
+    var collision: (PublishedPort, PublishedPort)? {
+        for (index, port) in self.chosen.enumerated() {
+            let other = self.chosen[..<index].first { self.placed($0).collides(with: self.placed(port)) }
+            if let other { return (other, port) }
         }
-        let texts = (ports ?? "").split(separator: ",")
-        guard texts.count <= Self.chosenMax else {
-            throw BootstrapError(.badOption, "--publish takes \(Self.chosenMax) ports at most")
-        }
-        for text in texts {
-            let port = try PublishedPort(parsing: String(text))
-            if let other = self.chosen.first(where: { self.placed($0).collides(with: self.placed(port)) }) {
-                throw BootstrapError(.badOption, "--publish \(other) and \(port) have the same port of the host")
-            }
-            self.chosen.append(port)
-        }
-    }
-
-    /// The flags that are set, in their normal spelling.
-    var flags: [String: String] {
-        let ports = self.chosen.map(\.description).joined(separator: ",")
-        return ["--publish": ports, "--publish-address": self.address ?? ""].filter { !$0.value.isEmpty }
+        return nil
     }
 
     /// Returns all ports to publish, sorted.

@@ -9,7 +9,7 @@ struct PublicationRecord: Codable, Equatable, Sendable {
         var failure: String?
     }
 
-    /// The flags of the `LocalCluster.Shape` that the keeper follows.
+    /// The `LocalCluster.shapeSettings` that the keeper follows.
     var flags: [String: String]
     var entries: [Entry]
 

@@ -1,4 +1,6 @@
 internal import Core
+internal import Documents
+internal import Settings
 
 /// A TCP port of the host that leads to a port of the local nodes.
 struct PublishedPort: Codable, Hashable, Sendable, CustomStringConvertible {
@@ -22,12 +24,17 @@ struct PublishedPort: Codable, Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-extension PublishedPort {
+extension PublishedPort: SettingValue {
+    static var form: SettingForm { .text("[[ADDRESS:]HOST_PORT:]NODE_PORT") }
+
+    var json: JSONValue { .string(self.description) }
+
     /// Parses `[[ADDRESS:]HOST_PORT:]NODE_PORT[/tcp]`, as `docker run --publish` does. A port alone is the same on both
     /// sides.
-    init(parsing text: String) throws(BootstrapError) {
+    init(json: JSONValue) throws(InvalidSetting) {
+        let text = json.string ?? json.text
         guard !text.hasSuffix("/udp"), !text.hasSuffix("/sctp") else {
-            throw BootstrapError(.badOption, "--publish \(text): only TCP ports can be published")
+            throw InvalidSetting("is not TCP, and only TCP ports can be published")
         }
         let mapping = text.hasSuffix("/tcp") ? text.dropLast(4) : text[...]
         let parts = mapping.split(separator: ":", omittingEmptySubsequences: false)
@@ -39,10 +46,7 @@ extension PublishedPort {
         guard ports.count == min(parts.count, 2), let port = ports.first, let nodePort = ports.last,
             parts.count <= 2 || address != nil
         else {
-            throw BootstrapError(
-                .badOption,
-                "--publish \(text) is not [[ADDRESS:]HOST_PORT:]NODE_PORT, as in 30080, 8080:80 or 127.0.0.1:8080:80"
-            )
+            throw InvalidSetting("is not [[ADDRESS:]HOST_PORT:]NODE_PORT, as in 30080, 8080:80 or 127.0.0.1:8080:80")
         }
         self.init(address: address?.description, port: port, nodePort: nodePort)
     }

@@ -33,7 +33,7 @@ package struct NodeLog: Sendable {
         if let copy { rotation.outputs = [copy.number] }
         if LogSink.isJournalConnected, let unit = Self.ownUnit { try? self.layout.journalUnit.write([unit]) }
         let levels = try? LogLevelFile(path: self.layout.logLevel, isNew: true)
-        let sink = LogSink(format: self.options.logFormat, levels: levels) { line in
+        let sink = LogSink(format: self.options.logging.format, levels: levels) { line in
             StandardStream.write(line, to: STDERR_FILENO)
             try? copy?.writeAll(line)
         }

@@ -76,7 +76,7 @@ extension ManifestDirectory {
     /// The directory of the node that has these options.
     init(_ options: ClusterOptions) {
         let path = ClusterLayout(options).manifests
-        self.init(path: path, hasStaticPods: options.value(of: "pod-manifest-path", for: .kubelet) ?? path == path)
+        self.init(path: path, hasStaticPods: options.kubelet.staticPodPath ?? path == path)
     }
 
     /// The findings about the files of static pods. Blocks.

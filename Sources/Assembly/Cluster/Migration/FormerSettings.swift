@@ -2,18 +2,18 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Proxy
+internal import Settings
 
-/// The settings of a kubeadm or k3s cluster, translated to Martlet's flags. It does no I/O.
+/// The settings of a kubeadm or k3s cluster, translated to Martlet's. It does no I/O.
 ///
 /// Later sources override earlier ones: the API server's certificate, the distribution's configuration, the flags of
 /// the components, and the ranges that the allocators have stored.
 struct FormerSettings {
-    private static let issuer = Setting.Component.apiServer.flag("service-account-issuer")
-    private static let nodePorts = Setting.Component.apiServer.flag("service-node-port-range")
     private static let serviceName = "kubernetes.default.svc"
 
-    /// The flags for the new control plane.
-    private(set) var flags: [String: String] = [:]
+    /// The settings for the new control plane.
+    private(set) var settings = NodeDocument()
     /// The flags that have no counterpart, each after the name of its program. Their values may be secret.
     private(set) var dropped: [String] = []
     /// The address of the former API server.
@@ -28,39 +28,47 @@ struct FormerSettings {
         throws
     {
         let domains = serverNames.filter { $0.hasPrefix(Self.serviceName + ".") }
-        self.flags["--cluster-domain"] = domains.first.map { String($0.dropFirst(Self.serviceName.count + 1)) }
+        self.settings[\.networking.$dnsDomain] = domains.first.map { String($0.dropFirst(Self.serviceName.count + 1)) }
         switch distribution {
         case .kubeadm: try self.readKubeadm(cluster)
         case .k3s: try self.readK3s(cluster.k3sArguments)
         }
         let services = ["serviceips", "secondaryserviceips"].compactMap { ranges[$0]?.nonEmpty }
-        if !services.isEmpty { self.flags["--service-cidr"] = services.joined(separator: ",") }
-        if let ports = ranges["servicenodeports"]?.nonEmpty { self.flags[Self.nodePorts] = ports }
-        if self.flags[Self.nodePorts] == "30000-32767" { self.flags[Self.nodePorts] = nil }
-        let service = "\(Self.serviceName).\(self.flags["--cluster-domain"] ?? "cluster.local")"
-        self.flags[Self.issuer] = self.flags[Self.issuer] ?? "https://\(service)"
-        let audiences = Setting.Component.apiServer.flag("api-audiences")
-        if distribution == .k3s { self.flags[audiences] = self.flags[audiences] ?? "https://\(service),k3s" }
+        if !services.isEmpty { try self.set(\.networking.$serviceCIDRs, to: services.joined(separator: ",")) }
+        if let ports = ranges["servicenodeports"]?.nonEmpty { try self.set(\.apiServer.$nodePortRange, to: ports) }
+        let usual = NodeSettings.defaults
+        if self.settings[\.apiServer.$nodePortRange]?.ports == usual.apiServer.nodePortRange.ports {
+            self.settings[\.apiServer.$nodePortRange] = nil
+        }
+        let service = "\(Self.serviceName).\(self.settings[\.networking.$dnsDomain] ?? usual.networking.dnsDomain)"
+        if self.settings[\.apiServer.authentication.$serviceAccountIssuers] == nil {
+            self.settings[\.apiServer.authentication.$serviceAccountIssuers] = ["https://\(service)"]
+        }
+        if distribution == .k3s, self.settings[\.apiServer.authentication.$audiences] == nil {
+            self.settings[\.apiServer.authentication.$audiences] = ["https://\(service)", "k3s"]
+        }
         try self.addServerNames(serverNames.filter { $0 != service && !cluster.nodeNames.contains($0) })
         // The cluster's own ingress controller may need the ports of the built-in one.
-        if cluster.hasIngressClass { self.flags["--ingress"] = "false" }
+        if cluster.hasIngressClass { self.settings[\.ingress.$enabled] = false }
     }
 
     /// Keeps the names that the user has added to the certificate. Those of nodes must not be among them, because no
     /// worker may have a name of the API server.
     private mutating func addServerNames(_ names: [String]) throws {
-        let ranges = (self.flags["--service-cidr"] ?? "").split(separator: ",").compactMap { CIDR(String($0)) }
+        let ranges = self.settings[\.networking.$serviceCIDRs] ?? []
         let usual = ["kubernetes", "kubernetes.default", Self.serviceName, "localhost", "127.0.0.1", "::1"]
         let known = usual + ranges.compactMap { $0.address(at: 1)?.description }
         for name in names where !known.contains(name) && name != self.address {
-            try self.set("--apiserver-cert-extra-sans", to: name)
+            try self.set(\.apiServer.$extraSANs, to: name)
         }
     }
 
     private mutating func readKubeadm(_ cluster: FormerCluster) throws {
         let fields = ["podSubnet": "--pod-cidr", "serviceSubnet": "--service-cidr", "dnsDomain": "--cluster-domain"]
         for (field, flag) in fields {
-            if let value = cluster.kubeadm["networking"]?[field]?.string?.nonEmpty { try self.set(flag, to: value) }
+            if let value = cluster.kubeadm["networking"]?[field]?.string?.nonEmpty {
+                try self.settings.add(flag: flag, text: value)
+            }
         }
         for (name, section) in FormerCluster.components {
             for argument in cluster.arguments(of: name, section: section) { try self.read(argument, of: name) }
@@ -69,10 +77,10 @@ struct FormerSettings {
         if let endpoint = cluster.kubeadm["controlPlaneEndpoint"]?.string.flatMap(ControlPlaneEndpoint.init(argument:)),
             endpoint.host != self.address
         {
-            self.flags["--control-plane-endpoint"] = endpoint.description
+            self.settings[\.controlPlane.$endpoint] = endpoint
         }
-        if cluster.networkProvider != nil { self.flags["--network-backend"] = "none" }
-        if cluster.hasKubeProxy { self.flags["--skip-phases"] = InitPhase.proxy.rawValue }
+        if cluster.networkProvider != nil { self.settings[\.networking.$backend] = .external }
+        if cluster.hasKubeProxy { self.settings[\.$skipPhases] = [.proxy] }
     }
 
     private mutating func readK3s(_ arguments: [FormerCluster.Argument]) throws {
@@ -81,23 +89,23 @@ struct FormerSettings {
         ]
         for (name, flag, usual) in ranges {
             let given = arguments.filter { $0.name == name }.map(\.value)
-            try self.set(flag, to: given.isEmpty ? usual : given.joined(separator: ","))
+            try self.settings.add(flag: flag, text: given.isEmpty ? usual : given.joined(separator: ","))
         }
         for argument in arguments {
             switch (argument.name, argument.value) {
-            case ("flannel-backend", "none"): self.flags["--network-backend"] = "none"
-            case ("flannel-backend", "wireguard-native"): self.flags["--network-backend"] = "wireguard"
-            case ("disable-kube-proxy", "true"): self.flags["--skip-phases"] = InitPhase.proxy.rawValue
+            case ("flannel-backend", "none"): self.settings[\.networking.$backend] = .external
+            case ("flannel-backend", "wireguard-native"): self.settings[\.networking.$backend] = .wireguard
+            case ("disable-kube-proxy", "true"): self.settings[\.$skipPhases] = [.proxy]
             case ("cluster-cidr", _), ("service-cidr", _): continue
             case ("disable", let list):
-                if list.split(separator: ",").contains("servicelb") { self.flags["--load-balancers"] = "false" }
+                if list.split(separator: ",").contains("servicelb") { self.settings[\.loadBalancers.$enabled] = false }
             case (let name, let value) where name.hasSuffix("-arg"):
                 for inner in FormerCluster.arguments(in: ["--" + value]) {
                     try self.read(inner, of: String(name.dropLast("-arg".count)))
                 }
             case (let name, let value):
                 if let flag = Self.k3sFlags[name] {
-                    try self.set(flag, to: value)
+                    try self.settings.add(flag: flag, text: value)
                 } else if !Self.k3sOwn.contains(where: name.hasPrefix) {
                     self.drop(name, of: "k3s")
                 }
@@ -111,7 +119,7 @@ struct FormerSettings {
         switch (program, name) {
         case ("kube-apiserver", "advertise-address"): self.address = value
         case ("kube-apiserver", "encryption-provider-config"): self.encryptionPath = value
-        case ("kube-scheduler", "config"): try self.set("--scheduler-config", to: value)
+        case ("kube-scheduler", "config"): try self.set(\.scheduler.$configFile, to: value)
         case ("kube-apiserver", "runtime-config"):
             var gates = FeatureGates()
             var kept = [String]()
@@ -119,33 +127,27 @@ struct FormerSettings {
                 let isKnown = (try? gates.apply(runtimeConfig: version)) != nil
                 if isKnown { kept.append(version) } else { self.drop("\(name) \(version)", of: program) }
             }
-            if !kept.isEmpty { try self.set(Setting.Component.apiServer.flag(name), to: kept.joined(separator: ",")) }
+            if !kept.isEmpty { try self.set(\.apiServer.$runtimeConfig, to: kept.joined(separator: ",")) }
         case (_, "feature-gates"):
             for gate in value.split(separator: ",").map(String.init) {
                 guard (try? FeatureGates(parsing: gate))?.withoutEffect.isEmpty == true else {
                     self.drop("feature-gates \(gate)", of: program)
                     continue
                 }
-                try self.set("--feature-gates", to: gate)
+                try self.set(\.$featureGates, to: gate)
             }
         default:
             guard !Self.isBoilerplate(argument) else { return }
-            guard let component = Setting.Component(rawValue: "--\(program)-arg") else {
-                return self.drop(name, of: program)
-            }
-            let setting: Setting?
             do {
-                setting = try Setting.named(name, of: component, value: value)
+                try self.settings.add(flag: "--\(program)-arg=\(name)", text: value)
             } catch {
-                return self.drop(name, of: program)
+                self.drop(name, of: program)
             }
-            if let setting { try self.flags.add(setting, value: value) }
         }
     }
 
-    private mutating func set(_ flag: String, to value: String) throws {
-        guard let setting = Setting.byFlag[flag] else { preconditionFailure("\(flag) is a setting") }
-        try self.flags.add(setting, value: value)
+    private mutating func set<Value>(_ path: KeyPath<NodeSettings, Setting<Value>>, to text: String) throws {
+        try self.settings.add(flag: NodeSettings.descriptor(path).flag, text: text)
     }
 
     private mutating func drop(_ name: String, of program: String) {
@@ -158,7 +160,8 @@ struct FormerSettings {
         let file = argument.value.split(separator: "/").last.map(String.init) ?? ""
         let isUsualFile = argument.value.hasPrefix("/") && Self.kubeadmFiles.contains { file.hasPrefix($0 + ".") }
         // The user's own settings may name such a file too, as `--oidc-ca-file` often does.
-        let isSetting = Setting.byFlag[Setting.Component.apiServer.flag(argument.name)] != nil
+        let isSetting =
+            NodeSettings.schema.setting(flag: NodeSettings.Component.apiServer.flag(argument.name))?.passedBy != nil
         return isUsualFile && !isSetting || Self.kubeadmFlags.contains(where: argument.name.hasPrefix)
             || argument.name == "v" || argument == .init(name: "controllers", value: "*,bootstrapsigner,tokencleaner")
     }
@@ -176,7 +179,7 @@ struct FormerSettings {
     private static let k3sFlags = [
         "cluster-domain": "--cluster-domain",
         "https-listen-port": "--secure-port", "tls-san": "--apiserver-cert-extra-sans",
-        "service-node-port-range": Self.nodePorts,
+        "service-node-port-range": NodeSettings.descriptor(\.apiServer.$nodePortRange).flag,
     ]
 
     /// The prefixes of k3s' flags that only concern its own processes and files, or whose effect is in the objects.

@@ -4,6 +4,7 @@ internal import Core
 internal import KubernetesClient
 internal import Linux
 package import Logging
+internal import Settings
 internal import Store
 
 /// The start of a control plane from the etcd snapshot and the keys of a kubeadm or k3s cluster (`martlet migrate`).
@@ -11,18 +12,34 @@ internal import Store
 /// The snapshot is first restored in a temporary directory and examined there, so nothing is written to the node's
 /// directories before the user has seen the report.
 package struct Migration {
+    /// The former cluster's files.
+    package struct Source {
+        let snapshot: String
+        let pki: String
+        let encryptionProviderConfig: String?
+        let dryRun: Bool
+
+        /// Takes the arguments of `martlet migrate` that have these names.
+        package init(snapshot: String, pki: String, encryptionProviderConfig: String?, dryRun: Bool) {
+            self.snapshot = snapshot
+            self.pki = pki
+            self.encryptionProviderConfig = encryptionProviderConfig
+            self.dryRun = dryRun
+        }
+    }
+
     /// The prefix that is put before the keys of values that cannot be decoded, so that lists do not fail on them.
     static let asidePrefix = "/martlet/unreadable"
     /// The limit for a zipped snapshot: twice the largest size that etcd recommends.
     private static let snapshotBytesMax = 16 << 30
 
-    private let source: MigrationFlags
-    private let confirmation: ConfirmationFlag
+    private let source: Source
+    private let confirmation: Confirmation
     private let console = Console()
     private let logger: Logger
 
     /// Takes the choices of the command line. Nothing is read before `run`.
-    package init(_ source: MigrationFlags, confirmation: ConfirmationFlag, logger: Logger) {
+    package init(_ source: Source, confirmation: Confirmation, logger: Logger) {
         self.source = source
         self.confirmation = confirmation
         self.logger = logger
@@ -36,9 +53,7 @@ package struct Migration {
         try configuration.assume(.controlPlane)
         let own = try configuration.options()
         guard own.externalStore == nil else {
-            throw configuration.explaining(
-                BootstrapError(.badOption, "the objects move into the built-in store: leave out --etcd-servers")
-            )
+            throw own.store.etcd.$servers.refusal("cannot be used: the objects move into the built-in store")
         }
         let keys = try await FormerKeys(directory: self.source.pki, now: SystemWallClock().now())
         let parent = CurrentProcess.environment("TMPDIR")?.nonEmpty ?? "/var/tmp"
@@ -46,11 +61,11 @@ package struct Migration {
         try Files.makeRestricted(scratch)
         defer { try? Files.removeTree(scratch) }
         let (snapshot, report) = try await self.examine(in: scratch, keys: keys, own: own)
-        let adopted = report.settings.flags.filter { !configuration.isAsked($0.key) }
-        for line in report.findings(flags: adopted) { self.console.line(line) }
-        configuration.flags.merge(adopted) { $1 }
-        if !configuration.isAsked("--node-ip"), SavedFlags.isOnMachine(report.settings.address) {
-            configuration.flags["--node-ip"] = report.settings.address
+        let adopted = report.former.settings.filter { !configuration.isAsked($0) }
+        for line in report.findings(adopted: adopted) { self.console.line(line) }
+        configuration.settings.merge(adopted)
+        if !configuration.isAsked(\.node.$ips), NodeAddress.isOnMachine(report.former.address) {
+            configuration.settings[\.node.$ips] = report.former.address.flatMap { IPAddress($0) }.map { [$0] }
         }
         let options = try Self.options(configuration, for: report)
         for line in report.differences(options) + [""] { self.console.line(line) }
@@ -59,8 +74,8 @@ package struct Migration {
         try self.confirmation.ask(self.console, refusal: "nothing was changed")
         // As for a machine that joins, the ranges are not the user's choice.
         try await Preflight(options: options, isJoining: true).checkAndClaim()
-        configuration.adopt(options.flags, insteadOf: options.flags)
-        configuration.flags["--has-store"] = "true"
+        configuration.adopt(options.record, insteadOf: options.document)
+        configuration.record.hasStore = true
         try await self.install(snapshot, keys: shared, report: report, configuration: configuration, as: options)
         try await BackgroundProcess(layout: ClusterLayout(options), console: self.console).start(
             options.upArguments(asVerboseAs: CommandLine.arguments)
@@ -72,7 +87,7 @@ package struct Migration {
     private static func checkHasNoCluster(_ configuration: ClusterConfiguration) throws {
         let options = try configuration.options()
         let layout = ClusterLayout(options)
-        let isUsed = !configuration.saved.flags.isEmpty || Files.exists(layout.pki) || layout.hasStore
+        let isUsed = !configuration.saved.record.isEmpty || Files.exists(layout.pki) || layout.hasStore
         guard isUsed || ProcessLock.holder(path: layout.pidFile) != nil else { return }
         throw BootstrapError(
             .badOption,
@@ -100,10 +115,10 @@ package struct Migration {
             )
         }
         let report = try await self.withStore(in: restore.dataDirectory) { store in
-            let given = self.source.encryptionProviderConfig ?? own.userEncryptionPath
+            let given = self.source.encryptionProviderConfig ?? own.apiServer.encryptionConfigFile
             let first = try await self.survey(store, encryptionPath: given, keys: keys, own: own)
             // Only the objects tell where the configuration is that decrypts the rest of them.
-            guard given == nil, let path = keys.encryptionPath(named: first.settings.encryptionPath) else {
+            guard given == nil, let path = keys.encryptionPath(named: first.former.encryptionPath) else {
                 return first
             }
             return try await self.survey(store, encryptionPath: path, keys: keys, own: own)
@@ -145,7 +160,7 @@ package struct Migration {
             distribution: keys.distribution,
             survey: survey,
             cluster: cluster,
-            settings: try FormerSettings(
+            former: try FormerSettings(
                 cluster,
                 of: keys.distribution,
                 serverNames: keys.serverNames,
@@ -184,17 +199,15 @@ package struct Migration {
     {
         let options: ClusterOptions
         do {
-            options = try ClusterOptions(flags: configuration.flags)
-            try options.checkComponents()
+            options = try configuration.options()
+            try options.componentProblems().check()
         } catch {
             let remedy = "Copy the files that the settings above name, or override a setting on the command line."
             throw BootstrapError(.badOption, "\(error)\n\(remedy)")
         }
-        if let former = report.settings.flags["--service-cidr"],
-            try FamilyList.ranges(former, flag: "--service-cidr") != options.serviceRanges
-        {
-            let text = "the cluster's Services have addresses in \(former): leave out --service-cidr"
-            throw configuration.explaining(BootstrapError(.badOption, text))
+        if let former = report.former.settings[\.networking.$serviceCIDRs], former != options.serviceRanges {
+            let objection: SettingPhrase = "cannot be used: the cluster's Services have addresses in \(former.flagText)"
+            throw options.networking.$serviceCIDRs.refusal(objection)
         }
         for (name, ranges) in report.cluster.nodes.sorted(by: { $0.key < $1.key }) {
             for range in ranges where !options.podRanges.contains(where: { $0.contains(range) }) {

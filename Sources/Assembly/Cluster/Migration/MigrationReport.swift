@@ -2,6 +2,7 @@ internal import APIServer
 internal import Core
 internal import Documents
 internal import KubernetesAPI
+internal import Settings
 
 /// The report that `martlet migrate` prints before it changes anything. It does no I/O.
 struct MigrationReport {
@@ -11,17 +12,17 @@ struct MigrationReport {
     let distribution: Distribution
     let survey: StoreSurvey
     let cluster: FormerCluster
-    let settings: FormerSettings
+    let former: FormerSettings
     /// The path of the former EncryptionConfiguration; nil if there was none.
     let encryptionPath: String?
 
     /// The objects that were found, and the settings that are taken over.
-    func findings(flags: [String: String]) -> [String] {
+    func findings(adopted: NodeDocument) -> [String] {
         let total = self.survey.counts.values.reduce(0, +)
         let rows = self.survey.counts.sorted { $0.key < $1.key }.map { ["  \($0.key)", "\($0.value)"] }
         return ["Found a \(self.distribution) cluster with \(total) objects:"] + TextColumns(rows: rows).lines
             + ["", "Its CAs and service account keys are taken over, with these settings:"]
-            + SavedFlags.arguments(flags).map { "  \($0)" }
+            + adopted.arguments.map { "  \($0)" }
     }
 
     /// The differences on a control plane with these options.
@@ -44,7 +45,7 @@ struct MigrationReport {
                 ? "This machine is the new node \(name). With --node-name, it takes over a former node and its pods."
                 : "This machine takes over the node \(name), and starts its pods anew."
         ]
-        if let address = self.settings.address, address != options.nodeAddress {
+        if let address = self.former.address, address != options.nodeAddress {
             remarks.append("The API server moves from \(address) to \(options.nodeAddress).")
         }
         let others = self.cluster.nodes.keys.filter { $0 != name }.sorted()
@@ -55,11 +56,11 @@ struct MigrationReport {
                 : "Stop the former control planes. Workers go on if they reach this API server at the former address"
             remarks.append("The other nodes are \(OwnedDirectory.list(others)). \(remedy).")
         }
-        if !self.settings.dropped.isEmpty {
-            remarks.append("These flags are not taken over: \(self.settings.dropped.joined(separator: ", ")).")
+        if !self.former.dropped.isEmpty {
+            remarks.append("These flags are not taken over: \(self.former.dropped.joined(separator: ", ")).")
         }
-        if self.settings.flags["--pod-cidr"] == nil {
-            remarks.append("No pod CIDR was found. It will be \(FamilyList.text(options.podRanges)).")
+        if self.former.settings[\.networking.$podCIDRs] == nil {
+            remarks.append("No pod CIDR was found. It will be \(options.podRanges.flagText).")
         }
         return remarks
     }
@@ -74,12 +75,12 @@ struct MigrationReport {
             ),
             (options.hasExternalNetwork, "The built-in pod network is off, in favour of \(provider)."),
             (!options.hasExternalNetwork, "The built-in pod network replaces the former one."),
-            (options.skippedPhases.contains(.proxy), "The built-in service proxy is off, in favour of the cluster's."),
+            (options.skips(.proxy), "The built-in service proxy is off, in favour of the cluster's."),
             (self.cluster.hasDNS, "The built-in DNS server is not used until you delete the Service kube-dns."),
-            (!options.addOns.ingress.isEnabled, "The built-in ingress is off, in favour of the cluster's."),
-            (options.addOns.ingress.isEnabled, "The built-in ingress serves Ingresses at the nodes' addresses."),
-            (options.addOns.balancer.isEnabled, "Services of type LoadBalancer get addresses from Martlet."),
-            (options.addOns.volumes.isEnabled, "The StorageClass standard is added, as the default if there is none."),
+            (!options.ingress.enabled, "The built-in ingress is off, in favour of the cluster's."),
+            (options.ingress.enabled, "The built-in ingress serves Ingresses at the nodes' addresses."),
+            (options.loadBalancers.enabled, "Services of type LoadBalancer get addresses from Martlet."),
+            (options.volumes.local, "The StorageClass standard is added, as the default if there is none."),
             (self.encryptionPath == nil, "Secrets will be encrypted at rest."),
             (self.distribution == .k3s, "The server CA also signs new client certificates. Former ones stay valid."),
             (self.distribution == .k3s, "HelmCharts and Addons are no longer reconciled. What they installed stays."),
@@ -96,7 +97,8 @@ struct MigrationReport {
         if let count = self.survey.counts["persistentvolumes"] {
             remarks.append("The data of PersistentVolumes (\(count)) are not in the snapshot, and stay where they are.")
         }
-        for (resource, gate) in self.survey.gates.sorted(by: { $0.key < $1.key }) where !options.features.has(gate) {
+        for (resource, gate) in self.survey.gates.sorted(by: { $0.key < $1.key }) where !options.featureGates.has(gate)
+        {
             remarks.append("\(resource) are kept, but only served with --feature-gates \(gate.rawValue)=true.")
         }
         for (prefix, count) in self.survey.unserved.sorted(by: { $0.key < $1.key }) {

@@ -2,6 +2,7 @@ internal import Controllers
 internal import Core
 internal import Linux
 internal import Proxy
+internal import Settings
 
 /// The addresses that the machine uses apart from one cluster, which that cluster's ranges would hide from it.
 struct HostNetworks {
@@ -24,8 +25,8 @@ struct HostNetworks {
     static func read(besides options: ClusterOptions, hasStarted: Bool) throws -> HostNetworks {
         var networks = try Self.readWithoutServices(besides: options, hasStarted: hasStarted)
         // Local nodes have their Services in their own namespaces, and a kube-proxy may be this cluster's own.
-        let proxies = (options.localNodes == nil ? OtherServiceProxy.all(besides: options.tableName) : [])
-            .filter { !$0.isKubeProxy || !options.skippedPhases.contains(.proxy) }
+        let proxies = (options.localShape == nil ? OtherServiceProxy.all(besides: options.tableName) : [])
+            .filter { !$0.isKubeProxy || !options.skips(.proxy) }
         for proxy in proxies {
             networks.uses += proxy.addresses.compactMap { address in
                 CIDR(address: address, prefixLength: address.family.bits).map {
@@ -70,11 +71,11 @@ struct HostNetworks {
 
     /// Returns the node ports for a further cluster; nil for the first one, which has the default. The rules of other
     /// clusters do not tell their ranges of ports, so the range follows from the Service CIDR, which no other has.
-    func freeNodePorts(serviceRange: CIDR) -> String? {
+    func freeNodePorts(serviceRange: CIDR) -> PortRange? {
         guard self.hasOtherCluster else { return nil }
         let candidates = RangeKind.services.candidates(serviceRange.family)
         let first = 28_000 - 2000 * (candidates.firstIndex(of: serviceRange) ?? candidates.count)
-        return "\(first)-\(first + 1999)"
+        return PortRange(first...first + 1999)
     }
 
     /// The first use of an address in the range; nil if the range is free.
@@ -83,7 +84,7 @@ struct HostNetworks {
     /// Returns the cluster's ranges of one kind, with a free candidate in the place of each that is in use. Returns nil
     /// if there is no such candidate.
     func freeRanges(_ kind: RangeKind, for options: ClusterOptions) -> [CIDR]? {
-        let others = (kind == .pods ? options.serviceRanges : options.podRanges) + (options.localNodes?.networks ?? [])
+        let others = (kind == .pods ? options.serviceRanges : options.podRanges) + (options.localShape?.networks ?? [])
         let wanted = kind.ranges(of: options)
         let free = wanted.compactMap { range in
             ([range] + kind.candidates(range.family)).first {
@@ -108,18 +109,21 @@ extension ClusterOptions {
         // A CNI provider's links and routes cannot be told from the machine's.
         guard !self.hasExternalNetwork else { return [] }
         let marker = DirectoryMarker.read(in: self.dataDirectory)
-        let exists = marker?.flags["--nodes"] != nil || DirectoryMarker.ofCluster(in: self.dataDirectory) != nil
-        let former = exists || self.isWorker ? marker?.flags ?? [:] : [:]
-        let new = RangeKind.allCases.filter { former[$0.flag] != FamilyList.text($0.ranges(of: self)) }
+        let exists =
+            marker?.settings[\.localNodes.$count] != nil || DirectoryMarker.ofCluster(in: self.dataDirectory) != nil
+        let former = exists || self.isWorker ? marker?.settings : nil
+        let new = RangeKind.allCases.filter { former?[$0.setting] != $0.ranges(of: self) }
         guard !new.isEmpty else { return [] }
         let networks = try HostNetworks.read(besides: self, hasStarted: isJoining)
         return new.flatMap { kind in
             let free = isJoining ? nil : networks.freeRanges(kind, for: self)
             let remedy =
-                free.map { "use \(kind.flag) \(FamilyList.text($0)) instead" }
+                free.map { "use \(kind.flag) \($0.flagText) instead" }
                 ?? "remove that if another cluster left it. If this machine can do without those addresses, add "
                 + "--ignore-preflight-errors \(Preflight.Check.ranges.rawValue)"
-            return networks.collisions(kind, of: self).map { "\($0): \(remedy)" }
+            return networks.collisions(kind, of: self).map {
+                "\($0): \(remedy)" + self.settings[keyPath: kind.setting].note
+            }
         }
     }
 }
@@ -128,25 +132,27 @@ extension ClusterConfiguration {
     /// Sets those ranges of a new cluster whose defaults the machine's networks use. They are saved like any other
     /// setting, and so stay the same when the networks change.
     mutating func avoidHostNetworks() throws {
-        let unset = RangeKind.allCases.filter { self.flags[$0.flag] == nil }
-        guard self.saved.flags["--role"] == nil else { return }
+        let unset = RangeKind.allCases.filter { self.settings.entries[NodeSettings.descriptor($0.setting)] == nil }
+        guard self.saved.record.role == nil else { return }
         let options = try self.options()
         // A first start that was interrupted has made a store, but has saved no settings.
-        let former = DirectoryMarker.ofCluster(in: options.dataDirectory)?.flags
+        let former = DirectoryMarker.ofCluster(in: options.dataDirectory)?.settings
         let networks = try HostNetworks.read(besides: options, hasStarted: false)
         for kind in unset {
-            let chosen =
-                former == nil ? networks.freeRanges(kind, for: options).map(FamilyList.text) : former?[kind.flag]
-            guard let chosen, chosen != FamilyList.text(kind.ranges(of: options)) else { continue }
-            self.flags[kind.flag] = chosen
-            self.choices += networks.collisions(kind, of: options).map { "The default \($0), so it is \(chosen) here." }
+            let chosen = former == nil ? networks.freeRanges(kind, for: options) : former?[kind.setting]
+            guard let chosen, chosen != kind.ranges(of: options) else { continue }
+            self.settings[kind.setting] = chosen
+            self.choices += networks.collisions(kind, of: options).map {
+                "The default \($0), so it is \(chosen.flagText) here."
+            }
         }
-        let flag = Setting.Component.apiServer.flag("service-node-port-range")
         let free = try self.options().serviceRanges.first.flatMap(networks.freeNodePorts)
-        guard self.flags[flag] == nil, let ports = former == nil ? free : former?[flag] else { return }
-        self.flags[flag] = ports
+        guard self.settings[\.apiServer.$nodePortRange] == nil,
+            let ports = former == nil ? free : former?[\.apiServer.$nodePortRange]
+        else { return }
+        self.settings[\.apiServer.$nodePortRange] = ports
         self.choices.append(
-            "Another cluster on this machine may use the default node ports, so they are \(ports) here."
+            "Another cluster on this machine may use the default node ports, so they are \(ports.flagText) here."
         )
     }
 }

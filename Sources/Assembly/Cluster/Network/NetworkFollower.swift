@@ -1,6 +1,7 @@
 internal import Core
 internal import Linux
 internal import Logging
+internal import Settings
 
 /// Keeps a node's addresses in step with its machine's, and logs the changes of the network that it cannot follow.
 ///
@@ -54,14 +55,14 @@ final class NetworkFollower {
         guard let primary = addresses.first else { return }
         self.logger.notice(
             "the node's address has changed, restarting its processes",
-            metadata: ["from": "\(FamilyList.text(self.options.nodeAddresses))", "to": "\(FamilyList.text(addresses))"]
+            metadata: ["from": "\(self.options.nodeAddresses.flagText)", "to": "\(addresses.flagText)"]
         )
         self.options.nodeAddress = primary.description
         self.options.secondNodeAddress = addresses.dropFirst().first
         // Other commands, such as `certs renew`, take the address from the markers.
         for directory in [self.options.dataDirectory, self.options.stateDirectory] {
             guard var marker = DirectoryMarker.read(in: directory) else { continue }
-            marker.flags["--node-ip"] = self.options.flags["--node-ip"]
+            marker.record.settings[\.node.$ips] = self.options.document[\.node.$ips]
             do {
                 try marker.write(in: directory)
             } catch {
@@ -88,7 +89,7 @@ final class NetworkFollower {
 
     private func reportLostAddress() {
         guard self.options.isNodeAddressFixed, let address = IPAddress(self.options.nodeAddress) else { return }
-        let isLost = address.localSource != address && !SavedFlags.isOnMachine(self.options.nodeAddress)
+        let isLost = address.localSource != address && !NodeAddress.isOnMachine(self.options.nodeAddress)
         defer { self.isAddressLost = isLost }
         if isLost, !self.isAddressLost {
             self.logger.error("the machine has lost the node's address \(address): \(self.options.lostAddressRemedy)")

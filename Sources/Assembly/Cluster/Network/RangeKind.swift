@@ -1,11 +1,16 @@
 internal import Core
+internal import Settings
 
 /// One of the two address ranges that a cluster has in each IP family.
 enum RangeKind: CaseIterable {
     case pods
     case services
 
-    var flag: String { self == .pods ? "--pod-cidr" : "--service-cidr" }
+    var setting: KeyPath<NodeSettings, Setting<[CIDR]?>> {
+        self == .pods ? \.networking.$podCIDRs : \.networking.$serviceCIDRs
+    }
+
+    var flag: String { NodeSettings.descriptor(self.setting).flag }
 
     /// The default range, followed by those that take its place if the machine's networks use it. They lie in
     /// different blocks, since a company's network may take a whole block. None overlaps one of the other kind.

@@ -1,5 +1,6 @@
 internal import Core
 internal import Linux
+internal import Settings
 
 /// An address of the machine's networks that no load balancer may take, because other machines rely on it.
 struct ReservedAddress {
@@ -30,15 +31,16 @@ struct ReservedAddress {
 extension ClusterOptions {
     /// The problem of a new load balancer pool that has a reserved address. A pool in use never prevents a start.
     func poolProblems() throws -> [String] {
-        let flag = "--load-balancer-pool"
-        guard let pool = self.addOns.balancer.pool,
-            DirectoryMarker.read(in: self.dataDirectory)?.flags[flag] != pool.description
+        guard let pool = self.loadBalancers.pool,
+            DirectoryMarker.read(in: self.dataDirectory)?.settings[\.loadBalancers.$pool] != pool
         else { return [] }
         let links = try HostLinks().links.values
         let networks = links.flatMap(\.networks).sorted { $0.address.number < $1.address.number }
         let reserved = ReservedAddress.all(networks: networks, routes: Files.line("/proc/net/route") ?? "")
         return reserved.filter { pool.contains($0.address) }.prefix(1).map {
-            "\(flag) \(pool) contains \($0.address), \($0.purpose): give a range of free addresses as FIRST-LAST"
+            self.loadBalancers.$pool.problem(
+                "contains \($0.address), \($0.purpose): give a range of free addresses as FIRST-LAST"
+            )
         }
     }
 }

@@ -130,7 +130,7 @@ enum AdminPolicyDefinitions {
 extension ControlPlaneNode {
     /// Installs the CRDs if they are enabled. It runs only at startup, before the node, as the user may replace them.
     func installAdminPolicyDefinitions() async {
-        guard self.options.hasAdminNetworkPolicy else { return }
+        guard self.options.networking.adminNetworkPolicy else { return }
         await Self.attempt(self.logger) { try await AdminPolicyDefinitions.install(self.ownClient) }
     }
 }

@@ -1,5 +1,6 @@
 internal import Linux
 internal import Runtime
+internal import Settings
 
 /// The paths of a cluster's files.
 package struct ClusterLayout: Hashable, Sendable {
@@ -76,7 +77,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The PID file, which the cluster's process holds locked.
     package var pidFile: String { "\(self.stateDirectory)/martlet.pid" }
     /// True for the machine's usual node. Further clusters and local nodes have their logs in their state directories.
-    var isUsualNode: Bool { self.stateDirectory == ClusterOptions.defaultStateDirectory }
+    var isUsualNode: Bool { self.stateDirectory == NodeSettings.defaults.stateDirectory }
     /// The log of a node that systemd does not run.
     package var logFile: String { "\(self.isUsualNode ? Self.logDirectory : self.stateDirectory)/martlet.log" }
     /// The `LogLevelFile` of the running node.
@@ -112,11 +113,12 @@ extension ClusterOptions {
             address: layout.runtimeSocket,
             root: self.dataDirectory,
             state: self.stateDirectory,
-            foreignShimPath: self.foreignShimPath,
-            ociRuntime: self.ociRuntime,
+            foreignShimPath: self.runtime.shim,
+            ociRuntime: self.runtime.ociRuntime,
+            handlers: self.runtime.handlers,
             cniConfDir: self.networkDirectory,
             cgroupParent: "/" + self.cgroupName,
-            registryConfigPath: self.registryConfigPath
+            registryConfigPath: self.runtime.registryConfigPath
         )
         if !self.hasExternalNetwork { configuration.ignoredNetworkPlugins = HostPathConflict.providerPlugins }
         if let paths = self.hostPaths, paths.hasNetworkNamespaces {

@@ -63,7 +63,8 @@ extension ClusterOptions {
         if !self.isSecondNodeAddressFixed {
             second = self.detectSecondAddress(beside: (primary ?? current).description, keeping: second)
         }
-        if second == nil, let former = self.secondNodeAddress, self.isMultiNode || SavedFlags.isOnMachine("\(former)") {
+        if second == nil, let former = self.secondNodeAddress, self.isMultiNode || NodeAddress.isOnMachine("\(former)")
+        {
             second = former
         }
         return [primary ?? current, second].compactMap(\.self)

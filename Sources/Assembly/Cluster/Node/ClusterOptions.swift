@@ -1,44 +1,33 @@
-package import APIServer
 package import Core
-package import KubernetesAPI
-internal import Logs
 internal import Proxy
-internal import Runtime
+internal import Settings
 
-/// All options of a cluster on one machine. Several clusters can share a machine if their directories and ports differ.
-package struct ClusterOptions: Hashable, Sendable {
-    /// The path of the administrator's kubeconfig unless `--kubeconfig` names another.
-    package static let defaultKubeconfigPath = "/etc/martlet/admin.kubeconfig"
-    static let defaultDataDirectory = "/var/lib/martlet"
-    static let defaultStateDirectory = "/run/martlet"
-    static let defaultRegistryConfigPath = "/etc/martlet/certs.d"
+/// A node as one value: its settings, what the machine has decided where those leave a choice, and its recorded state.
+/// The settings read as if they were its own properties, as in `options.ingress.httpPort`.
+///
+/// Several clusters can share a machine if their directories and ports differ.
+@dynamicMemberLookup
+package struct ClusterOptions: Sendable {
+    /// Options are copied often, and the settings have some two hundred members.
+    private final class SharedSettings: Sendable {
+        let value: NodeSettings
 
-    /// The directory for persistent data, which must survive a reboot.
-    package var dataDirectory = Self.defaultDataDirectory
-    /// The directory for runtime state, which need not survive a reboot: sockets and sandboxes.
-    package var stateDirectory = Self.defaultStateDirectory
-    /// The path to which the admin kubeconfig is written.
-    package var kubeconfigPath = Self.defaultKubeconfigPath
-    /// The registry mirror configuration: a directory laid out like containerd's `certs.d`.
-    package var registryConfigPath = Self.defaultRegistryConfigPath
+        init(_ value: NodeSettings) { self.value = value }
+    }
+
+    private var shared = SharedSettings(.defaults)
     /// The node's name; by default the machine's.
     package var nodeName: String
     /// The node's address of the cluster's primary IP family.
     package var nodeAddress: String
     /// The node's address of the other family in a dual-stack cluster, if it has one.
     var secondNodeAddress: IPAddress?
-    /// The API server's port.
-    package var securePort = 6443
-    /// The port where the store speaks etcd's protocol.
-    package var storePort = 2379
-    /// The port at which the store's members reach each other.
-    var storePeerPort = 2380
-    /// The kubelet's port.
-    package var kubeletPort = 10250
-    /// The ports of the service proxy's health and metrics endpoints.
-    var proxyPorts = ProxyPorts()
-    var serviceRouting = ServiceRouting()
-    var metrics = MetricsListener()
+    /// True if `nodeAddress` was given, and not detected.
+    var isNodeAddressFixed = false
+    /// True if `secondNodeAddress` was given. A detected one is never saved, because an IPv6 prefix may change daily.
+    var isSecondNodeAddressFixed = false
+    /// The API server's address for other nodes; nil for a cluster that none can join.
+    var endpoint: ControlPlaneEndpoint?
     /// The cluster's pod CIDR of the primary IP family.
     package var podRange: CIDR
     /// The Service CIDR of the primary IP family.
@@ -47,84 +36,17 @@ package struct ClusterOptions: Hashable, Sendable {
     var secondPodRange: CIDR?
     /// The Service CIDR of the other family, in a dual-stack cluster.
     var secondServiceRange: CIDR?
-    /// The cluster's domain.
-    package var domain = "cluster.local"
-    /// True if the runtime's default seccomp profile applies to containers that specify none.
-    package var seccompDefault = true
-    /// The maximum number of processes and threads in one pod; -1 for no limit.
-    package var podProcessesMax: Int64 = 4096
-    /// The number of terminated pods to keep before the oldest are deleted; 0 for no limit. It is lower than
-    /// Kubernetes' 12,500, because a single node may hold the containers of all of them.
-    package var terminatedPodThreshold = 1000
-    /// The scheduler's KubeSchedulerConfiguration file; empty for the defaults.
-    package var schedulerConfigPath = ""
-    /// The settings of DNS, volumes, ingress and load balancers.
-    var addOns = AddOns()
-    /// True if the AdminNetworkPolicy CRDs are installed at startup, and nodes enforce those policies.
-    var hasAdminNetworkPolicy = false
-    /// False if the API server, the store and the controllers are to run as root, and without confinement.
-    var dropsRoot = true
+    /// The node's pod CIDRs, once the control plane has assigned them.
+    var assignedPodRanges: [CIDR] = []
+    /// The machine's role in its cluster.
+    var role = NodeRole.single
+    /// See `NodeRecord`.
+    var hasStore = false
+    /// See `NodeRecord`.
+    var isInKubeadmCluster = false
     /// True if the store is to restart as a single-member cluster from its local data, after a lost quorum or a damaged
     /// log. Everything after the damage is discarded.
     package var forcesNewCluster = false
-    /// The validity period of the components' certificates; they are renewed after two thirds of it.
-    package var certificateValidity = Duration.seconds(365 * 86_400)
-    /// The feature gates of all components.
-    package var features = FeatureGates()
-    /// The API server's admission plugins.
-    package var admission = AdmissionOptions.cluster
-    /// The API server's audit logging settings; nil: no audit log.
-    package var audit: APIServer.AuditConfiguration?
-    /// The flags from which these options were parsed, by name. The components' own flags are stored only here.
-    var givenFlags: [String: String] = [:]
-    /// The format of the node's log.
-    var logFormat = LogFormat.text
-    /// The machine's role in its cluster.
-    var role = NodeRole.single
-    /// The etcd cluster that takes the place of the built-in store, if any.
-    var externalStore: ExternalStore?
-    /// The size of the built-in store above which writes are refused; nil for the store's default.
-    var storeQuotaBytes: Int?
-    /// The Raft timing of the built-in store. A new leader is there within one to two election timeouts.
-    var storeTiming = StoreTiming.cluster
-    /// The container runtime that takes the place of the built-in one, if any.
-    var externalRuntime: ExternalRuntime?
-    /// The OCI runtime that the built-in runtime calls; nil to let it choose.
-    var ociRuntime: String?
-    /// The containerd shim that the built-in runtime uses instead of its own, if any.
-    var foreignShimPath: String?
-    /// The mode in which images travel between nodes.
-    var imageSharing = ImageSharing.strict
-    /// The labels and taints of the Node.
-    var marks = NodeMarks()
-    /// The API server's address for other nodes; nil for a cluster that none can join.
-    var endpoint: ControlPlaneEndpoint?
-    /// True if `nodeAddress` was given, and not detected.
-    var isNodeAddressFixed = false
-    /// True if `secondNodeAddress` was given. A detected one is never saved, because an IPv6 prefix may change daily.
-    var isSecondNodeAddressFixed = false
-    /// True if a cloud controller manager initializes the node.
-    var hasCloudProvider = false
-    /// The pod network between nodes.
-    var networkBackend = PodRouter.Backend.auto
-    /// The node's pod CIDRs, once the control plane has assigned them.
-    var assignedPodRanges: [CIDR] = []
-    /// The address that the control plane with the store's leader holds, for clients outside the cluster.
-    var virtualIP: IPAddress?
-    /// Further DNS names and IP addresses in the API server's certificate.
-    var extraServerNames: [String] = []
-    /// The phases of kubeadm that are left out.
-    var skippedPhases: Set<InitPhase> = []
-    /// The preflight checks whose failures are ignored, in lower case.
-    var ignoredChecks: Set<String> = []
-    /// True once the store has been set up: an empty store directory is then an error, never a new cluster.
-    var hasStore = false
-    /// True on a worker whose control plane kubeadm made.
-    var isInKubeadmCluster = false
-    /// The schedule of backups; nil for none.
-    var backupSchedule: BackupSchedule?
-    /// The nodes that run in namespaces of this machine; nil if the machine is a node itself.
-    var localNodes: LocalCluster.Shape?
     /// True if the API server's socket listens already, handed over by `martlet upgrade`.
     var inheritsListener = false
 
@@ -134,6 +56,37 @@ package struct ClusterOptions: Hashable, Sendable {
         self.nodeAddress = nodeAddress
         self.podRange = podRange
         self.serviceRange = serviceRange
+    }
+
+    /// The node's settings.
+    var settings: NodeSettings {
+        get { self.shared.value }
+        set { self.shared = SharedSettings(newValue) }
+    }
+
+    /// One of the settings, or a section of them.
+    package subscript<Value>(dynamicMember path: WritableKeyPath<NodeSettings, Value>) -> Value {
+        get { self.shared.value[keyPath: path] }
+        set { self.settings[keyPath: path] = newValue }
+    }
+
+    /// The built-in add-ons, whether they are enabled or not.
+    var addOns: [any AddOn] { self.settings.sections.compactMap { $0 as? any AddOn } }
+
+    /// True if a cloud controller manager initializes the node.
+    var hasCloudProvider: Bool { self.node.cloudProvider != nil }
+
+    /// The validity period of the components' certificates; they are renewed after two thirds of it.
+    var certificateValidity: Duration { .seconds(self.certificateValiditySeconds) }
+
+    /// The preflight checks whose failures are ignored, in lower case.
+    var ignoredChecks: Set<String> {
+        self.skips(.preflight) ? ["all"] : Set(self.ignorePreflightErrors.map { $0.lowercased() })
+    }
+
+    /// True if a phase of kubeadm is left out.
+    func skips(_ phase: InitPhase) -> Bool {
+        self.skipPhases.contains(phase) || self.skipPhases.contains(.addOns) && [.dns, .proxy].contains(phase)
     }
 
     /// True on a node that has joined, and runs no control plane.
@@ -166,10 +119,8 @@ package struct ClusterOptions: Hashable, Sendable {
     /// The name suffix that tells this cluster's kernel objects from other clusters'; empty for the default
     /// directories.
     package var suffix: String {
-        if self.stateDirectory == Self.defaultStateDirectory { return "" }
-        // FNV-1a: stable across runs, unlike Swift's own hashes.
-        let hash = self.stateDirectory.utf8.reduce(UInt32(2_166_136_261)) { ($0 ^ UInt32($1)) &* 16_777_619 }
-        return "-" + String(hash, radix: 36)
+        if self.stateDirectory == NodeSettings.defaults.stateDirectory { return "" }
+        return "-" + String(FNV1a.hash32(self.stateDirectory.utf8), radix: 36)
     }
 
     /// The name of the nftables table.
@@ -191,20 +142,21 @@ package struct ClusterOptions: Hashable, Sendable {
     package var systemCgroupName: String { self.cgroupName + "-system" }
 
     /// The address of this machine's own API server.
-    var ownEndpoint: ControlPlaneEndpoint { ControlPlaneEndpoint(host: self.nodeAddress, port: self.securePort) }
+    var ownEndpoint: ControlPlaneEndpoint { ControlPlaneEndpoint(host: self.nodeAddress, port: self.apiServer.port) }
 
     /// The URL of this machine's store for the other control planes' commands.
-    var storeClientURL: String { "https://\(self.nodeAddress.asURLHost):\(self.storePort)" }
+    var storeClientURL: String { "https://\(self.nodeAddress.asURLHost):\(self.store.port)" }
 
     /// The URL of this machine's store for the other members.
-    var storePeerURL: String { "https://\(self.nodeAddress.asURLHost):\(self.storePeerPort)" }
+    var storePeerURL: String { "https://\(self.nodeAddress.asURLHost):\(self.store.peerPort)" }
 
     /// True if the pod network is left to a CNI provider.
-    var hasExternalNetwork: Bool { self.networkBackend == .external && self.localNodes == nil }
+    var hasExternalNetwork: Bool { self.networking.backend == .external && self.localShape == nil }
 
-    /// The cluster's address ranges, each with its flag.
-    var ranges: [(flag: String, range: CIDR)] {
-        self.podRanges.map { ("--pod-network-cidr", $0) } + self.serviceRanges.map { ("--service-cidr", $0) }
+    /// The cluster's address ranges, each with its setting.
+    var ranges: [(setting: Setting<[CIDR]?>, range: CIDR)] {
+        self.podRanges.map { (self.networking.$podCIDRs, $0) }
+            + self.serviceRanges.map { (self.networking.$serviceCIDRs, $0) }
     }
 
     /// Throws unless other machines can reach the node's address.
@@ -216,12 +168,12 @@ package struct ClusterOptions: Hashable, Sendable {
                     + "to a network, or use `martlet up` for a cluster of one node"
             )
         }
-        for (flag, range) in self.ranges {
+        for (setting, range) in self.ranges {
             guard let address = self.nodeAddresses.first(where: range.contains) else { continue }
             throw BootstrapError(
                 .badOption,
-                "the node's IP \(address) lies in the cluster's \(flag) \(range): choose another address with "
-                    + "--node-ip or, for a new cluster, another range"
+                "the node's IP \(address) lies in the cluster's \(setting.flag) \(range): choose another address with "
+                    + "--node-ip or, for a new cluster, another range" + setting.note
             )
         }
     }

@@ -13,7 +13,7 @@ extension ControlPlaneClients {
     var controllers: [NodeComponents.Component] {
         [("controller-manager", self.runControllerManager), ("scheduler", self.runScheduler)]
             + [("manifests", self.keepManifests)]
-            + self.options.addOns.all.flatMap { $0.components(on: self) }
+            + self.options.addOns.flatMap { $0.components(on: self) }
     }
 
     /// Returns the components of the node's process.
@@ -66,17 +66,14 @@ extension ControlPlaneClients {
             logger: logger
         )
         configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
-        configuration.clusterCIDRs = self.options.podRanges
-        configuration.features = self.options.features
         configuration.signingAuthority = try self.signingAuthority()
-        try self.options.controllerFlags().apply(to: &configuration)
-        configuration.terminatedPodThreshold = self.options.terminatedPodThreshold
+        self.options.apply(to: &configuration)
         if self.options.isMultiNode {
             let approver = KubeletServingApprover(reserved: self.options.reservedNames)
             configuration.additionalControllers = [BootstrapSigner(), TokenCleaner(), approver]
         }
         configuration.additionalControllers.append(SleepController())
-        configuration.additionalControllers += self.options.addOns.all.flatMap { $0.controllers(self.options) }
+        configuration.additionalControllers += self.options.addOns.flatMap { $0.controllers(self.options) }
         configuration.leaderElectionIdentity = self.candidate
         configuration.isOnlyCandidate = self.isOnlyControlPlane
         try await ComponentServer(
@@ -97,7 +94,7 @@ extension ControlPlaneClients {
             clientCAPEM: self.authorityPEM,
             clientCertificates: .optional
         )
-        return self.options.metrics.address.map { (.tcp(host: $0, port: port), tls) }
+        return self.options.metricsAddress.map { (.tcp(host: $0, port: port), tls) }
     }
 
     private func keepManifests() async throws {
@@ -119,8 +116,8 @@ extension ControlPlaneClients {
             logger: self.logger.of("scheduler")
         )
         configuration.hostName = self.options.nodeName
-        configuration.settings = try SchedulerSettings(self.options)
-        configuration.settings.features = self.options.features
+        configuration.settings = try self.options.scheduler.read()
+        configuration.settings.features = self.options.featureGates
         configuration.leaderElectionIdentity = self.candidate
         configuration.isOnlyCandidate = self.isOnlyControlPlane
         try await ComponentServer(

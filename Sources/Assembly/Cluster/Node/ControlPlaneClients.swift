@@ -45,7 +45,12 @@ final class ControlPlaneClients: Sendable {
         self.credentials = credentials
         self.certificates = certificates
         self.ownClient = try KubernetesClient(
-            ClientConfiguration(own, showing: shown, authorityPEM: credentials.authorityPEM, port: options.securePort),
+            ClientConfiguration(
+                own,
+                showing: shown,
+                authorityPEM: credentials.authorityPEM,
+                port: options.apiServer.port
+            ),
             logger: process.logger
         )
     }
@@ -116,7 +121,7 @@ final class ControlPlaneClients: Sendable {
 
     func clientConfiguration(_ component: ClusterCertificate) throws -> ClientConfiguration {
         let shown = try self.certificate(component)
-        let port = self.options.securePort
+        let port = self.options.apiServer.port
         return ClientConfiguration(component, showing: shown, authorityPEM: self.authorityPEM, port: port)
     }
 

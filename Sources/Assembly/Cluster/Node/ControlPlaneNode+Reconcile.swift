@@ -33,7 +33,7 @@ extension ControlPlaneNode {
         for (place, keep) in try self.keepers(nil).enumerated() {
             await Self.attempt(self.logger, task: "objects-\(place)", keep)
         }
-        for addOn in self.options.addOns.all {
+        for addOn in self.options.addOns {
             await Self.attempt(self.logger, task: "\(type(of: addOn))") { try await addOn.install(on: self) }
         }
     }
@@ -47,7 +47,7 @@ extension ControlPlaneNode {
             try await PolicyObjects.retireFormerRole(self.ownClient, caches: caches)
         }
         let bindings: AddOn.Keeper = { try await DefaultObjects.keepBindings(self.ownClient, cache: caches?.bindings) }
-        let addOns = try self.options.addOns.all.compactMap { try $0.keeper(on: self, informers: informers) }
+        let addOns = try self.options.addOns.compactMap { try $0.keeper(on: self, informers: informers) }
         let role = try ControllerRole(account: SleepController.name, rules: SleepController.rules, informers: informers)
         let sleep: AddOn.Keeper = { try await role.keep(self.ownClient) }
         let past = DefaultObjects.historyRole
@@ -92,7 +92,7 @@ extension ControlPlaneNode {
             let others = member.members.filter { $0.id != member.memberID }
             await Self.attempt(logger) { try self.saveOthers(of: member) }
             self.store.formerMembers = nodes.list().filter { !member.members.contains(where: $0.runs) }
-                .compactMap { $0.storePeer(port: self.options.storePort) }
+                .compactMap { $0.storePeer(port: self.options.store.port) }
             await Self.attempt(logger) {
                 var missing: Set<UInt64> = []
                 for other in others where member.isLeader && nodes.get(ObjectKey(name: other.name))?.runs(other) != true

@@ -163,7 +163,11 @@ extension ControlPlaneNode {
     func prepareEncryption(for store: any KeyValueStore) async throws {
         try await StoreError.retrying(clock: self.clock, logger: self.logger) {
             try await EncryptionKeys.prepare(self.layout.encryption, for: store)
-            try await EncryptionKeys.checkChange(in: self.layout, to: self.options.userEncryptionPath, for: store)
+            try await EncryptionKeys.checkChange(
+                in: self.layout,
+                to: self.options.apiServer.encryptionConfigFile,
+                for: store
+            )
         }
     }
 
@@ -179,7 +183,7 @@ extension ControlPlaneNode {
             try BackupSeries.end(of: options)
         }
         var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)
-        configuration.quotaBytes = self.options.storeQuotaBytes ?? configuration.quotaBytes
+        configuration.quotaBytes = self.options.store.quotaBytes
         configuration.forcesNewCluster = options.forcesNewCluster
         if self.options.isMultiNode { configuration.cluster = StoreClusterConfiguration(self.identity) }
         return try await StoreMember.open(configuration, logger: self.logger.of("store"))
@@ -206,7 +210,7 @@ extension ControlPlaneNode {
                 if self.clock.steady() - said > .seconds(5) {
                     said = self.clock.steady()
                     let remedy =
-                        "start the other control planes, and open port \(self.options.storePeerPort) on all of them; "
+                        "start the other control planes, and open port \(self.options.store.peerPort) on all of them; "
                         + "if one has a new address or has not finished its join, stop it and join it anew; if they "
                         + "are lost for good, run `martlet recover`"
                     self.logger.warning("waiting for a quorum: \(remedy)", metadata: [LogKey.error: "\(error)"])
@@ -226,7 +230,7 @@ extension ControlPlaneNode {
 
     private func servePeers(of member: StoreMember) async throws {
         var configuration = StoreServer.Configuration(listen: [])
-        configuration.listenToPeers = [.tcp(host: self.options.nodeAddress, port: self.options.storePeerPort)]
+        configuration.listenToPeers = [.tcp(host: self.options.nodeAddress, port: self.options.store.peerPort)]
         configuration.peerTLS = self.storeServerTLS
         try await StoreServer.servePeers(configuration, member: member, logger: self.logger.of("store"))
     }
@@ -235,14 +239,14 @@ extension ControlPlaneNode {
     func runStoreServer(_ member: StoreMember) async throws {
         let hosts = ["127.0.0.1"] + (self.options.role == .single ? [] : [self.options.nodeAddress])
         var configuration = StoreServer.Configuration(
-            listen: hosts.map { .tcp(host: $0, port: self.options.storePort) },
+            listen: hosts.map { .tcp(host: $0, port: self.options.store.port) },
             tls: self.storeServerTLS
         )
-        if let host = self.options.metrics.address {
-            configuration.listenForMetrics = [.tcp(host: host, port: MetricsListener.storePort)]
+        if let host = self.options.metricsAddress {
+            configuration.listenForMetrics = [.tcp(host: host, port: MetricsSection.storePort)]
         }
         configuration.name = self.options.nodeName
-        configuration.advertisedURLs = hosts.suffix(1).map { "https://\($0.asURLHost):\(self.options.storePort)" }
+        configuration.advertisedURLs = hosts.suffix(1).map { "https://\($0.asURLHost):\(self.options.store.port)" }
         let server = try StoreServer(configuration, member: member, logger: self.logger.of("store"))
         // The port is bound only after this, since nothing would close it if the store ended meanwhile.
         try await member.publish(name: configuration.name, clientURLs: configuration.advertisedURLs)
@@ -264,7 +268,7 @@ extension StoreClusterConfiguration {
         )
         // A cluster that is restored at the same address must not be taken for the old one by its members.
         self.token = BootstrapToken().text
-        identity.options.storeTiming.apply(to: &self)
+        identity.options.store.apply(to: &self)
         self.tls = identity.storeTLS(showing: .store)
     }
 }

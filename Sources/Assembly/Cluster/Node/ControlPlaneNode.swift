@@ -46,7 +46,7 @@ final class ControlPlaneNode: Sendable {
             let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
             do {
                 try identity.keepKubeconfig()
-            } catch let error where Files.exists(options.kubeconfigPath) {
+            } catch let error where Files.exists(options.kubeconfig) {
                 // The path has worked before. The cluster does not need the file, and the renewal tries again.
                 logger.error("failed to save kubeconfig", metadata: [LogKey.error: "\(error)"])
             }
@@ -120,7 +120,7 @@ final class ControlPlaneNode: Sendable {
     {
         var configuration = try self.apiServerConfiguration()
         if let member { configuration.shouldWithdraw = { FullDiskWatch(options: self.options, member: member).isFull } }
-        if self.options.servesDashboard {
+        if self.options.dashboard.enabled {
             configuration.dashboard = try self.dashboard(issuers: configuration.openIDIssuers)
         }
         let server = try APIServer(configuration: configuration, store: store, logger: self.logger.of("apiserver"))
@@ -144,7 +144,7 @@ final class ControlPlaneNode: Sendable {
 
     /// Has the deputy open the API server's port if that needs privileges, and an upgrade has not handed it on.
     private func prepareLowPort() throws {
-        let port = self.options.securePort
+        let port = self.options.apiServer.port
         guard port < ProcessJail.firstFreePort, !InheritedListeners.has(port: port),
             let listener = try DeputyTask.listen.run()
         else { return }
@@ -154,7 +154,7 @@ final class ControlPlaneNode: Sendable {
     /// Runs `body`, and holds the virtual IP while this is the leader. The address is kept until `body` has ended,
     /// because the last responses are sent from it.
     private func withVirtualIP(_ body: () async throws -> Void) async throws {
-        guard self.options.virtualIP != nil else { return try await body() }
+        guard self.options.controlPlane.virtualIP != nil else { return try await body() }
         let logger = self.logger.of("virtual-ip")
         // An unstructured task outlives cancellation, which would otherwise remove the address too early.
         let holding = Task {
@@ -188,7 +188,7 @@ final class ControlPlaneNode: Sendable {
                 clientCertificates: .unverified
             )
         )
-        configuration.addresses = [.tcp(host: self.options.anyAddress, port: self.options.securePort)]
+        configuration.addresses = [.tcp(host: self.options.anyAddress, port: self.options.apiServer.port)]
         configuration.serviceAccountKey = self.identity.serviceAccountKey
         try self.options.apply(to: &configuration)
         configuration.clock = self.clock
@@ -211,9 +211,9 @@ final class ControlPlaneNode: Sendable {
         return DashboardHandler(
             .served(
                 path: APIServer.dashboardPath,
-                login: try self.options.dashboardFlags().login(at: issuers, logger: logger)
+                login: try self.options.dashboard.login(at: issuers, logger: logger)
             ),
-            backend: try ServedDashboard(port: self.options.securePort, authorityPEM: authority, logger: logger),
+            backend: try ServedDashboard(port: self.options.apiServer.port, authorityPEM: authority, logger: logger),
             context: self.options.nodeName
         )
     }

@@ -71,7 +71,7 @@ extension ClusterOptions {
         // A reboot removes the state directory. The runtime makes it again, and it must not look foreign afterwards.
         let state = OwnedDirectory.state(self)
         if let marker = DirectoryMarker.read(in: self.dataDirectory), case .nothing = try state.content() {
-            try state.claim(flags: marker.flags)
+            try state.claim(for: marker.record)
         }
         try await RuntimeShutdown.run(self.runtimeConfiguration, logger: logger)
     }

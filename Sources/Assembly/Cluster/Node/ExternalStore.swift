@@ -1,80 +1,60 @@
 internal import APIServer
-package import ArgumentParser
 internal import Core
 package import Logging
+package import Settings
 package import Store
 internal import Transport
 
 /// An etcd cluster that holds the objects in place of the built-in store.
-package struct ExternalStore: Hashable, Sendable {
-    /// The flags of kube-apiserver that name an etcd cluster and the credentials for it.
-    package struct Flags: ParsableArguments {
-        /// The URLs of the etcd servers, separated by commas.
-        @Option(help: "URLs of an etcd cluster to use instead of the built-in store, separated by commas.")
-        package var etcdServers: String?
-        @Option(help: "CA bundle for verifying etcd (PEM).") var etcdCafile: String?
-        @Option(help: "Client certificate for etcd (PEM).") var etcdCertfile: String?
-        @Option(help: "Private key for --etcd-certfile.") var etcdKeyfile: String?
-
-        /// Creates the flags for the argument parser to fill in.
-        package init() {}
-
-        /// Returns the etcd cluster that the flags name, or nil if they name none. Throws if they are inconsistent.
-        package func store() throws -> ExternalStore? {
-            let texts = (self.etcdServers ?? "").split(separator: ",").map(String.init)
-            let urls = try texts.map { text in
-                if let url = HTTPURL(origin: text) { return url }
-                throw BootstrapError(.badOption, "--etcd-servers: \(text) is not a URL of scheme, host and port")
-            }
-            guard Set(urls.map(\.isSecure)).count < 2 else {
-                throw BootstrapError(.badOption, "--etcd-servers must be all http or all https")
-            }
-            let isSecure = urls.first?.isSecure == true
-            guard isSecure || (self.etcdCafile ?? self.etcdCertfile ?? self.etcdKeyfile) == nil else {
-                let flags = "--etcd-cafile, --etcd-certfile and --etcd-keyfile"
-                throw BootstrapError(.badOption, "\(flags) need --etcd-servers with https")
-            }
-            guard !urls.isEmpty else { return nil }
-            return ExternalStore(
-                urls: texts,
-                isSecure: isSecure,
-                authorityPath: self.etcdCafile,
-                certificatePath: self.etcdCertfile,
-                keyPath: self.etcdKeyfile
-            )
-        }
-    }
-
+package struct ExternalStore: SettingsSection {
     /// The etcd key that records which cluster owns the etcd.
     private static let ownerKey = Array("/martlet/cluster-id".utf8)
 
-    let urls: [String]
-    let isSecure: Bool
-    let authorityPath: String?
-    let certificatePath: String?
-    let keyPath: String?
+    @Setting(
+        "URLs of an etcd cluster to use instead of the built-in store.",
+        flag: "etcd-servers",
+        traits: .neverEmpty,
+        rule: SettingRule { texts in
+            let urls = texts.compactMap { HTTPURL(origin: $0) }
+            guard urls.count == texts.count else { return "is not a URL of scheme, host and port" }
+            return Set(urls.map(\.isSecure)).count < 2 ? nil : "must be all http or all https"
+        }
+    )
+    package var servers: [String] = []
+    @Setting("CA bundle for verifying etcd (PEM).", flag: "etcd-cafile", traits: .file) var caFile: String?
+    @Setting("Client certificate for etcd (PEM).", flag: "etcd-certfile", traits: .file) var certFile: String?
+    @Setting("Private key of that certificate.", flag: "etcd-keyfile", traits: .file) var keyFile: String?
+
+    private var isSecure: Bool { self.servers.first.flatMap { HTTPURL(origin: $0) }?.isSecure == true }
+
+    package func validate(_ problems: inout SettingProblems) {
+        for setting in [self.$caFile, self.$certFile, self.$keyFile] where setting.isSet && !self.isSecure {
+            problems.add(setting, "needs \(self.$servers) with https")
+        }
+        if self.isSecure, self.caFile == nil { problems.add(self.$servers, "needs \(self.$caFile)") }
+    }
 
     /// The store's name in messages.
-    var name: String { "the etcd at \(self.urls.joined(separator: ", "))" }
+    var name: String { "the etcd at \(self.servers.joined(separator: ", "))" }
 
     /// Returns a client whose certificate is reloaded by `files`. The caller must shut it down.
     /// - Parameter urls: the servers to use; nil for all.
     func client(of urls: [String]? = nil, _ files: CertificateFiles, logger: Logger) throws -> EtcdStore {
-        let endpoints = (urls ?? self.urls).compactMap { HTTPURL(origin: $0)?.endpoint }
+        let endpoints = (urls ?? self.servers).compactMap { HTTPURL(origin: $0)?.endpoint }
         return try EtcdStore(endpoints: endpoints, tls: self.tls(files), logger: logger)
     }
 
-    /// Throws if a file that the flags name is missing.
+    /// Throws if a file that the settings name is missing.
     func checkFiles() throws { _ = try self.tls(CertificateFiles(Logger(label: "martlet"))) }
 
     private func tls(_ files: CertificateFiles) throws -> TLSClientConfiguration? {
         guard self.isSecure else { return nil }
-        let authority = try RequiredFile.read(self.authorityPath, flag: "--etcd-cafile")
+        let authority = try RequiredFile.read(self.caFile, flag: self.$caFile.flag)
         var tls = TLSClientConfiguration(trust: .authorities(pem: authority))
-        guard self.certificatePath != nil || self.keyPath != nil else { return tls }
+        guard self.certFile != nil || self.keyFile != nil else { return tls }
         tls.certificate = try files.certificate(
-            (self.certificatePath, "--etcd-certfile"),
-            key: (self.keyPath, "--etcd-keyfile")
+            (self.certFile, self.$certFile.flag),
+            key: (self.keyFile, self.$keyFile.flag)
         )
         return tls
     }

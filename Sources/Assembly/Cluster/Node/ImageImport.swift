@@ -43,7 +43,7 @@ package final class ImageImport: Sendable {
     /// Tells the user of a worker, on standard error, what the other nodes need in order to take its images.
     package static func remarkOnSharing(in dataDirectory: String) {
         guard let options = try? InstalledNode.options(in: dataDirectory), options.isWorker, options.sharesImages,
-            options.imageSharing == .strict
+            options.runtime.imageSharing == .strict
         else { return }
         Console(standardError: true).line(
             "Other nodes take images from this worker only if it is trusted. If it is not yet, run on a control plane: "

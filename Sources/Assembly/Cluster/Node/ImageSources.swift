@@ -28,7 +28,7 @@ struct ImageSources: Sendable {
 
     /// Returns the runtime's settings. The nodes are listed for each pull, so that an idle node does no work.
     func peers(tls: TLSClientConfiguration) -> ImagePeers {
-        ImagePeers(mode: self.options.imageSharing, nodeName: self.options.nodeName, tls: tls) {
+        ImagePeers(mode: self.options.runtime.imageSharing, nodeName: self.options.nodeName, tls: tls) {
             let nodes = try await withTimeLimit(Self.listTimeout) {
                 try await self.client.list(CoreV1.Node.self, ListOptions(resourceVersion: "0")).items
             }
@@ -69,6 +69,7 @@ extension ClusterOptions {
     /// True if the node serves images to other nodes and fetches from them. In a kubeadm cluster, a node may not list
     /// the others, and their serving certificates cannot be verified.
     var sharesImages: Bool {
-        self.imageSharing != .disabled && self.isMultiNode && self.externalRuntime == nil && !self.isInKubeadmCluster
+        self.runtime.imageSharing != .disabled && self.isMultiNode && self.externalRuntime == nil
+            && !self.isInKubeadmCluster
     }
 }

@@ -77,4 +77,9 @@ package enum NodeAddress {
             address.family == family && address.isGlobalUnicast && !ranges.contains { $0.contains(address) }
         }
     }
+
+    /// True if one of the machine's links has the address.
+    static func isOnMachine(_ address: String?) -> Bool {
+        address.flatMap { try? HostLinks().link(withAddress: $0) } != nil
+    }
 }

@@ -164,7 +164,7 @@ struct NodeComponents: Sendable {
             all.insert(("runtime", { try await self.runRuntime(attachments) }), at: 0)
         }
         if let attachments { all.append(("network-policy", { try await self.runPolicyEnforcer(attachments) })) }
-        if !self.options.skippedPhases.contains(.proxy) {
+        if !self.options.skips(.proxy) {
             all.append(("proxy", self.runProxy))
         } else if !self.options.hasExternalNetwork {
             all.append(("pod-egress", self.keepPodEgress))
@@ -173,7 +173,7 @@ struct NodeComponents: Sendable {
             all.append(("pod-router", self.runPodRouter))
         }
         // A kubeadm control plane has none of the add-ons' controllers and objects.
-        for addOn in self.options.addOns.all where !self.options.isInKubeadmCluster {
+        for addOn in self.options.addOns where !self.options.isInKubeadmCluster {
             all += try await addOn.components(on: self)
         }
         return all
@@ -198,7 +198,7 @@ struct NodeComponents: Sendable {
         if self.options.hasIPv6 { try IPv6Settings.enableForwarding() }
         guard !self.options.hasExternalNetwork else { return }
         try await PodBridge(options: self.options).ensure()
-        let backend = self.options.role == .single ? nil : self.options.networkBackend
+        let backend = self.options.role == .single ? nil : self.options.networking.backend
         let network = try NetworkTemplate.bridge(
             name: self.options.tableName,
             bridge: self.options.bridgeName,
@@ -218,18 +218,18 @@ struct NodeComponents: Sendable {
 
     private func runPodRouter() async throws {
         var configuration = PodRouter.Configuration(
-            backend: self.options.networkBackend,
+            backend: self.options.networking.backend,
             nodeAddresses: self.options.nodeAddresses,
             podRanges: self.options.podRanges,
             nodePodRanges: self.options.nodePodRanges,
             tunnel: self.options.tunnelName
         )
-        if self.options.networkBackend == .wireguard {
+        if self.options.networking.backend == .wireguard {
             configuration.wireGuardKey = try WireGuardKey(path: self.layout.wireGuardKey).privateKey
         }
         let logger = self.logger.of("pod-router")
         var router = PodRouter(configuration, client: try self.client(.proxy), clock: self.clock, logger: logger)
-        if self.options.serviceRouting.probesNodes {
+        if self.options.proxy.probeNodes {
             router.prober = NodeProber(
                 nodeName: self.options.nodeName,
                 unreachable: self.unreachableNodes,
@@ -248,13 +248,13 @@ struct NodeComponents: Sendable {
             nodePodRanges: self.options.nodePodRanges,
             bridge: self.options.bridgeName
         )
-        compiler.hasAdminPolicies = self.options.hasAdminNetworkPolicy
-        if self.options.addOns.dns.isEnabled, let service = IPAddress(self.options.dnsServiceAddress),
+        compiler.hasAdminPolicies = self.options.networking.adminNetworkPolicy
+        if !self.options.skips(.dns), let service = IPAddress(self.options.dnsServiceAddress),
             let address = IPAddress(self.options.nodeAddress)
         {
-            compiler.dns = .init(service: service, address: address, port: self.options.addOns.dns.port)
+            compiler.dns = .init(service: service, address: address, port: self.options.dns.port)
         }
-        if self.options.addOns.ingress.isEnabled {
+        if self.options.ingress.enabled {
             compiler.ingress = IngressPeer(userName: HAProxyProcess.userName, podRanges: self.options.podRanges)
         }
         try await PolicyEnforcer(
@@ -321,12 +321,12 @@ struct NodeComponents: Sendable {
         )
         configuration.healthPort = self.options.proxyPorts.health
         configuration.metricsPort = self.options.proxyPorts.metrics
-        configuration.metricsAddress = self.options.metrics.address ?? configuration.metricsAddress
+        configuration.metricsAddress = self.options.metricsAddress ?? configuration.metricsAddress
         configuration.tableName = self.options.tableName
         configuration.nodeClient = try self.client(.kubelet)
         configuration.nodePortRanges = self.options.nodePortRanges
         configuration.unreachableNodes = self.unreachableNodes
-        if self.options.isMultiNode, self.options.addOns.dns.isEnabled {
+        if self.options.isMultiNode, !self.options.skips(.dns) {
             configuration.localSlices = [DNSObjects(options: self.options).slice]
         }
         try await ServiceProxy(

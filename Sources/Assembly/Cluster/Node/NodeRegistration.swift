@@ -8,6 +8,7 @@ internal import Logging
 internal import Logs
 internal import Proxy
 internal import Runtime
+internal import Settings
 
 /// A node's own Node object in a cluster of several: the source of its pod CIDR, and the place where it reports which
 /// keys it uses.
@@ -39,7 +40,7 @@ struct NodeRegistration: Sendable {
     /// - Returns: the options with the node's pod CIDR.
     func register() async throws -> ClusterOptions {
         var options = self.options
-        var pause = Duration.milliseconds(10)
+        var backoff = Backoff(first: .milliseconds(10), max: .seconds(5))
         while true {
             var reason = "no pod CIDR yet: the controllers have no leader, or a range of --pod-cidr is used up"
             do {
@@ -58,8 +59,7 @@ struct NodeRegistration: Sendable {
                 reason = "\(error)"
             }
             self.logger.failed(to: "register node", self.options.nodeName, cause: reason, logAfter: .seconds(10))
-            try await self.clock.sleep(for: pause)
-            pause = min(pause * 3 / 2, .seconds(5))
+            try await self.clock.sleep(for: backoff.next())
         }
     }
 
@@ -72,7 +72,7 @@ struct NodeRegistration: Sendable {
             guard let node = nodes.get(key) else { return }
             let ranges = self.podRanges(of: node)
             if self.options.needsPodRange, !ranges.isEmpty, ranges != registered.assignedPodRanges {
-                throw BootstrapError(.notReady, "the node's pod CIDR has changed to \(FamilyList.text(ranges))")
+                throw BootstrapError(.notReady, "the node's pod CIDR has changed to \(ranges.flagText)")
             }
             await ControlPlaneNode.attempt(self.logger) { try await self.mark(node) }
         }
@@ -121,7 +121,7 @@ struct NodeRegistration: Sendable {
             node = self.options.marks.tainting(self.appliesMarks ? self.labelling(node) : node)
             if self.options.hasCloudProvider {
                 // The kubelet will find that the Node exists, and is not allowed to add the taint then.
-                node.awaitCloudProvider(providedIPs: FamilyList.text(self.options.nodeAddresses))
+                node.awaitCloudProvider(providedIPs: self.options.nodeAddresses.flagText)
             }
             return try await self.client.create(node)
         }
@@ -132,7 +132,7 @@ struct NodeRegistration: Sendable {
         var node = self.options.marks.labelling(node)
         guard !self.options.isWorker else { return node }
         // A control plane that is not to be marked as one must still serve ingress and supply images.
-        let isUnmarked = self.options.skippedPhases.contains(.markControlPlane)
+        let isUnmarked = self.options.skips(.markControlPlane)
         let label = isUnmarked ? NodeTrust.label : NodeTrust.controlPlaneLabel
         node.metadata.labels[label] = node.metadata.labels[label] ?? ""
         return node
@@ -141,7 +141,7 @@ struct NodeRegistration: Sendable {
     private func mark(_ node: CoreV1.Node) async throws {
         var annotations = self.annotations()
         annotations[PolicyObjects.upgradedAnnotation] = "true"
-        if self.options.networkBackend == .wireguard {
+        if self.options.networking.backend == .wireguard {
             let key = try WireGuardKey(path: ClusterLayout(self.options).wireGuardKey)
             annotations[PodRouter.publicKeyAnnotation] = key.publicKey
         }
@@ -153,7 +153,7 @@ struct NodeRegistration: Sendable {
 
 extension ClusterOptions {
     /// False if no Martlet component uses the pod CIDR, as when a CNI provider manages addresses by itself.
-    var needsPodRange: Bool { !self.hasExternalNetwork || !self.skippedPhases.contains(.proxy) }
+    var needsPodRange: Bool { !self.hasExternalNetwork || !self.skips(.proxy) }
 }
 
 extension KubernetesClient {

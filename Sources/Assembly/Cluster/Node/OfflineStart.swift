@@ -41,6 +41,6 @@ struct OfflineStart: Sendable {
 extension ClusterOptions {
     /// The directory in which the kubelet looks for the manifests of static pods.
     var staticPodDirectory: String {
-        self.value(of: "pod-manifest-path", for: .kubelet)?.nonEmpty ?? ClusterLayout(self).manifests
+        self.kubelet.staticPodPath ?? ClusterLayout(self).manifests
     }
 }

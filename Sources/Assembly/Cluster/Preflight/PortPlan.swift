@@ -1,10 +1,11 @@
 internal import Linux
+internal import Settings
 
-/// The ports at which a cluster listens, each with the flag that chooses it.
+/// The ports at which a cluster listens, each with the setting that chooses it.
 struct PortPlan {
-    /// A port, with its listen address and the flag that sets it.
+    /// A port, with its listen address and the setting that chooses it.
     struct Port {
-        var flag: String
+        var setting: any AnySetting
         var host: String
         var port: Int
         var transports: [PortCheck.Transport] = [.tcp]
@@ -17,30 +18,31 @@ struct PortPlan {
 
     init(_ options: ClusterOptions) {
         self.gateway = options.podGateway
-        let exists = DirectoryMarker.read(in: options.dataDirectory)?.flags["--node-ip"] == options.flags["--node-ip"]
+        let exists =
+            DirectoryMarker.read(in: options.dataDirectory)?.settings[\.node.$ips] == options.document[\.node.$ips]
         self.addressRemedy = exists ? options.lostAddressRemedy : "choose one that `ip address` shows, or leave it out"
         var ports: [Port] = []
         if !options.inheritsListener {
-            ports.append(Port(flag: "--secure-port", host: options.anyAddress, port: options.securePort))
+            ports.append(Port(setting: options.apiServer.$port, host: options.anyAddress, port: options.apiServer.port))
         }
         if options.runsStore {
             let host = options.role == .single ? "127.0.0.1" : options.anyAddress
-            ports.append(Port(flag: "--store-port", host: host, port: options.storePort))
+            ports.append(Port(setting: options.store.$port, host: host, port: options.store.port))
         }
         if options.role == .controlPlane, options.externalStore == nil {
-            ports.append(Port(flag: "--store-peer-port", host: options.anyAddress, port: options.storePeerPort))
+            ports.append(Port(setting: options.store.$peerPort, host: options.anyAddress, port: options.store.peerPort))
         }
-        let dns = options.addOns.dns.port
+        let dns = options.dns.port
         ports += [
-            Port(flag: "--kubelet-port", host: options.anyAddress, port: options.kubeletPort),
-            Port(flag: "--dns-port", host: options.nodeAddress, port: dns, transports: [.tcp, .udp]),
+            Port(setting: options.kubelet.$port, host: options.anyAddress, port: options.kubelet.port),
+            Port(setting: options.dns.$port, host: options.nodeAddress, port: dns, transports: [.tcp, .udp]),
         ]
         // The proxy can do without its endpoints, so their ports are required only where the user has chosen them.
-        for (flag, host, port) in [
-            ("--proxy-healthz-port", options.anyAddress, options.proxyPorts.health),
-            ("--proxy-metrics-port", options.metrics.address ?? "127.0.0.1", options.proxyPorts.metrics),
-        ] where options.givenFlags[flag] != nil {
-            if let port { ports.append(Port(flag: flag, host: host, port: Int(port))) }
+        for (setting, host, port) in [
+            (options.proxy.$healthzPort, options.anyAddress, options.proxyPorts.health),
+            (options.proxy.$metricsPort, options.metricsAddress ?? "127.0.0.1", options.proxyPorts.metrics),
+        ] where setting.isSet {
+            if let port { ports.append(Port(setting: setting, host: host, port: Int(port))) }
         }
         self.ports = ports
     }
@@ -49,19 +51,23 @@ struct PortPlan {
     /// - Parameter problem: returns the reason why a port cannot be used, or nil if it can.
     func problems(_ problem: (PortCheck.Transport, _ host: String, _ port: Int) -> PortCheck.Problem?) -> [String] {
         var problems: [String] = []
-        var flags: [Int: String] = [:]
+        var settings: [Int: any AnySetting] = [:]
         for port in self.ports {
-            if let other = flags.updateValue(port.flag, forKey: port.port) {
-                problems.append("\(other) and \(port.flag) are both \(port.port): choose another for one of them")
+            if let other = settings.updateValue(port.setting, forKey: port.port) {
+                problems.append(port.setting.problem("is also \(other): choose another for one of them"))
                 continue
             }
             let found = port.transports.compactMap { problem($0, port.host, port.port) }.first
             switch found {
             case nil, .foreignAddress(self.gateway)?: break
-            case .taken?: problems.append("\(found?.description ?? ""): end it, or choose another with \(port.flag)")
+            case .taken?:
+                problems.append(
+                    "\(found?.description ?? ""): end it, or choose another with \(port.setting.flag)"
+                        + port.setting.note
+                )
             case .foreignAddress(let host)?:
                 problems.append("--node-ip: \(host) is not an address of this machine: \(self.addressRemedy)")
-            case let other?: problems.append("\(port.flag): \(other): choose another port")
+            case let other?: problems.append(port.setting.problem("cannot be used: \("\(other)"): choose another port"))
             }
         }
         return problems

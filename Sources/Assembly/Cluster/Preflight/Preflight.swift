@@ -5,6 +5,7 @@ internal import Linux
 internal import Proxy
 internal import Runtime
 internal import Scheduler
+internal import Settings
 internal import Transport
 
 /// Checks before anything starts that the machine has all that a cluster needs, and reports what is missing.
@@ -36,7 +37,7 @@ struct Preflight {
     /// Runs the checks before anything is written, and then claims the cluster's directories.
     func checkAndClaim() async throws {
         try await self.check()
-        for directory in OwnedDirectory.all(self.options) { try directory.claim(flags: self.options.flags) }
+        for directory in OwnedDirectory.all(self.options) { try directory.claim(for: self.options.record) }
     }
 
     /// Runs all checks, and throws a single error that lists every problem.
@@ -49,9 +50,9 @@ struct Preflight {
     }
 
     private func checkSettings() throws {
-        try self.options.checkComponents()
+        try self.options.componentProblems().check()
         guard !self.options.isWorker else { return }
-        try AdministratorFile(path: self.options.kubeconfigPath).checkIsReplaceable()
+        try AdministratorFile(path: self.options.kubeconfig).checkIsReplaceable()
         if !self.replacesCluster { try self.options.checkFitsExistingCluster() }
     }
 
@@ -89,9 +90,24 @@ struct Preflight {
         if let host = self.options.endpoint?.host, (try? await NameLookups.shared.addresses(of: host)) == nil {
             self.found[.nameResolution] = ["\(host) does not resolve: add it to DNS or to /etc/hosts"]
         }
-        if let address = self.options.virtualIP, let problem = await VirtualIPHolder.problem(of: address) {
+        if let address = self.options.controlPlane.virtualIP, let problem = await VirtualIPHolder.problem(of: address) {
             self.found[.virtualIP] = [problem]
         }
+    }
+
+    /// Runs the checks of a first start, and claims the cluster's directories.
+    /// - Returns: false after a dry run, which only prints the settings.
+    func begin(dryRun: Bool, console: Console) async throws -> Bool {
+        var preflight = self
+        try await preflight.addFirstStartChecks()
+        guard dryRun else {
+            try await preflight.checkAndClaim()
+            return true
+        }
+        try await preflight.check()
+        console.line("The checks pass. Nothing was changed; the node would run with:")
+        for argument in self.options.document.arguments { console.line("  \(argument)") }
+        return false
     }
 
     /// The problems that the checks would find on any machine.
@@ -100,6 +116,7 @@ struct Preflight {
     private var nameProblems: [String] {
         NameRules.dnsSubdomain(self.options.nodeName).map {
             "--node-name \(self.options.nodeName): \($0). Choose a name such as --node-name node-1"
+                + self.options.node.$name.note
         }
     }
 
@@ -118,7 +135,9 @@ struct Preflight {
         let layout = ClusterLayout(self.options)
         switch check {
         case .programs:
-            if let runtime = self.options.externalRuntime { return [runtime.problem].compactMap(\.self) }
+            if let runtime = self.options.externalRuntime {
+                return runtime.problem.map { [$0 + self.options.runtime.$endpoint.note] } ?? []
+            }
             return self.options.runtimeConfiguration.missingPrograms()
         case .hostname:
             return self.nameProblems
@@ -126,14 +145,14 @@ struct Preflight {
             var problems = await Self.filterProblems() + Self.kernelProblems(try LinuxSystemCalls().mountTable())
             if let problem = try self.overlayProblem() { problems.append(problem) }
             if self.options.hasIPv6, let problem = IPv6Settings.problem { problems.append(problem) }
-            if self.options.networkBackend == .wireguard, self.options.localNodes == nil,
+            if self.options.networking.backend == .wireguard, self.options.localShape == nil,
                 let problem = await PodRouter.wireGuardProblem(tunnel: self.options.tunnelName)
             {
                 problems.append("the pod network cannot be encrypted: \(problem)")
             }
             return problems
         // Local nodes have ports of their own.
-        case .ports: return self.options.localNodes == nil ? try await self.portProblems() : []
+        case .ports: return self.options.localShape == nil ? try await self.portProblems() : []
         case .diskSpace:
             guard self.options.runsStore else { return [] }
             return [try StoreRoom(path: layout.store).problem()].compactMap(\.self)

@@ -2,6 +2,7 @@ internal import APIServer
 internal import Documents
 internal import KubernetesClient
 internal import Linux
+internal import Settings
 
 /// The files that a deputy opens or changes for its process. All others stay closed to that process.
 struct FileGrants {
@@ -22,10 +23,11 @@ struct FileGrants {
 
     init(_ options: ClusterOptions, role: ProcessRole) {
         let layout = ClusterLayout(options)
-        let sections = role == .api ? ["apiServer.", "dashboard.", "store.etcd."] : ["scheduler."]
-        let settings = Setting.all.filter { $0.form == .path && sections.contains(where: $0.path.hasPrefix) }
-        let flags = options.flags
-        self.configurations = settings.filter { $0.flag != "--audit-log-path" }.compactMap { flags[$0.flag]?.nonEmpty }
+        let sections: [any SettingsSection] =
+            role == .api ? [options.apiServer, options.dashboard, options.store] : [options.scheduler]
+        self.configurations = sections.flatMap(\.settings).filter { $0.descriptor.traits.contains(.file) }.compactMap(
+            \.json.string
+        )
         self.log = layout.logFile
         self.directories = [Files.parent(layout.logFile)]
         self.records = [ComponentRecord(layout, role: role).path, FindingRecord(layout, .start).path]
@@ -45,7 +47,7 @@ struct FileGrants {
         self.records += StoreRecord(layout).outerPaths
         self.records += [FindingRecord.Topic.predecessors, .kubeconfig].map { FindingRecord(layout, $0).path }
         self.records += [layout.otherMembers.path, SpareKeys(directory: layout.pki).file.path]
-        self.auditLog = options.audit?.path
+        self.auditLog = options.auditLogPath
         if let auditLog { self.directories.append(Files.parent(auditLog)) }
     }
 

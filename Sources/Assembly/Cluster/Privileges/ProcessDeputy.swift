@@ -38,9 +38,11 @@ struct ProcessDeputy {
             grants: FileGrants(options, role: process.role),
             log: log,
             logger: process.logger.of("deputy"),
-            virtualIP: options.virtualIP.map { VirtualIPHolder(address: $0, nodeAddress: options.nodeAddress) }
+            virtualIP: options.controlPlane.virtualIP.map {
+                VirtualIPHolder(address: $0, nodeAddress: options.nodeAddress)
+            }
         )
-        if process.role == .api, options.virtualIP != nil {
+        if process.role == .api, options.controlPlane.virtualIP != nil {
             let holder = try deputy.fork(as: "martlet-vip", closing: listener)
             Self.ofVirtualIP.withLock { $0 = holder }
         }
@@ -105,15 +107,15 @@ struct ProcessDeputy {
     private mutating func run(_ task: DeputyTask, with bytes: [UInt8]) throws -> Descriptor? {
         switch task {
         case .wakeSupervisor: kill(self.supervisor, SIGUSR1)
-        case .listen: return try IPAddress(self.options.anyAddress)?.listen(at: self.options.securePort)
+        case .listen: return try IPAddress(self.options.anyAddress)?.listen(at: self.options.apiServer.port)
         case .holdVirtualIP: try self.virtualIP?.hold()
         case .releaseVirtualIP: self.virtualIP?.release()
         case .saveKubeconfig:
             let texts = bytes.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
             guard texts.count == 3 else { throw BootstrapError(.process, "a kubeconfig needs three texts") }
             let pair = KeyPair(certificatePEM: texts[1], privateKeyPEM: texts[2])
-            try AdministratorFile(path: self.options.kubeconfigPath)
-                .write(port: self.options.securePort, authorityPEM: texts[0], pair: pair)
+            try AdministratorFile(path: self.options.kubeconfig)
+                .write(port: self.options.apiServer.port, authorityPEM: texts[0], pair: pair)
         }
         return nil
     }

@@ -30,15 +30,16 @@ struct ProcessJail: Sendable {
 
     /// Gives the process's directories to its user, and confines the process, which must have a single thread.
     static func enter(as role: ProcessRole, options: ClusterOptions, logger: Logger) throws -> ProcessJail {
-        guard options.dropsRoot, let numbers = role.fallbackUserIDs else { return ProcessJail(directories: []) }
+        guard options.dropRoot, let numbers = role.fallbackUserIDs else { return ProcessJail(directories: []) }
         let user = ServiceUser(named: role.processName) ?? ServiceUser(amongUnused: numbers)
         let layout = ClusterLayout(options)
         let supervisor = getppid()
         var jail = ServerJail(user: user, directories: [])
         if role == .api {
             jail.directories = [layout.pki] + (options.runsStore ? [layout.store] : [])
-            jail.bindsLowPorts = options.runsStore && min(options.storePort, options.storePeerPort) < Self.firstFreePort
-            if options.servesDashboard { jail.program = ServedDashboard.program }
+            jail.bindsLowPorts =
+                options.runsStore && min(options.store.port, options.store.peerPort) < Self.firstFreePort
+            if options.dashboard.enabled { jail.program = ServedDashboard.program }
             try Self.prepare(options, for: user)
             for path in jail.directories { try Self.handOver(path + "/.", to: user) }
         }
@@ -74,7 +75,7 @@ struct ProcessJail: Sendable {
         }
         let above = options.hostDirectory.map { [$0, Files.parent(options.dataDirectory)] } ?? []
         // It then needs no deputy to see that the audit log is still the file that it has open.
-        let below = options.audit?.path == layout.auditLog ? [Files.parent(layout.auditLog)] : []
+        let below = options.auditLogPath == layout.auditLog ? [Files.parent(layout.auditLog)] : []
         for path in below { try? Files.makeDirectories(path, mode: 0o700) }
         for path in (above + [options.dataDirectory] + below.filter(Files.exists)).map({ $0 + "/." }) {
             let status = try FileStatus(path)

@@ -4,11 +4,10 @@ internal import Core
 struct ComponentLife {
     /// The uptime after which a component that failed counts as healthy again.
     static let steadyTime = Duration.seconds(10)
-    private static let pause = (first: Duration.milliseconds(500), last: Duration.seconds(30))
 
     private(set) var startedAt: Instant?
     private(set) var lastFailure: String?
-    private var nextPause = Self.pause.first
+    private var backoff = Backoff(first: .milliseconds(500), max: .seconds(30))
 
     init(startedAt: Instant? = nil, lastFailure: String? = nil) {
         self.startedAt = startedAt
@@ -21,11 +20,10 @@ struct ComponentLife {
 
     /// Records that the component has ended, and returns how long to wait before restarting it.
     mutating func ended(_ cause: any Error, now: Instant) -> Duration {
-        if self.isSteady(now: now) { self.nextPause = Self.pause.first }
+        if self.isSteady(now: now) { self.backoff.reset() }
         self.startedAt = nil
         self.lastFailure = "\(cause)"
-        defer { self.nextPause = min(self.nextPause * 2, Self.pause.last) }
-        return self.nextPause
+        return self.backoff.next()
     }
 
     /// The reason the component is unhealthy; nil when it is healthy.

@@ -1,4 +1,3 @@
-internal import ArgumentParser
 internal import Core
 internal import KubernetesAPI
 internal import Linux
@@ -36,31 +35,29 @@ package struct NodeStart {
 
     /// Runs the node until it is told to end, or exits once a detached node is ready. It forks, so the caller must
     /// never have started a thread.
-    /// - Throws: `ValidationError` for flags that do not fit the node, and `BootstrapError` if it cannot start.
+    /// - Throws: `BootstrapError` for flags that do not fit the node, or if it cannot start.
     package func run(_ configuration: ClusterConfiguration) throws {
         var configuration = configuration
         try configuration.assume(configuration.savedRole)
         try configuration.avoidHostNetworks()
         var options = try configuration.options()
         options.forcesNewCluster = self.forceNewCluster
-        do {
-            try self.check(options)
-        } catch {
-            throw configuration.explaining(error)
-        }
-        ProcessFlags.current = ProcessFlags(arguments: configuration.flags.map { "\($0.key)=\($0.value)" })
+        try self.check(options)
+        ProcessFlags.current = ProcessFlags(arguments: configuration.record.flags.map { "\($0.key)=\($0.value)" })
         try self.start(options, configuration)
     }
 
     private func check(_ options: ClusterOptions) throws {
         if self.sample {
-            guard self.detach || options.localNodes != nil else { throw ValidationError("--sample needs --detach") }
+            guard self.detach || options.localShape != nil else {
+                throw BootstrapError(.badOption, "--sample needs --detach")
+            }
             guard !options.isWorker, options.externalRuntime == nil else {
-                throw ValidationError("--sample needs a control plane with the built-in runtime")
+                throw BootstrapError(.badOption, "--sample needs a control plane with the built-in runtime")
             }
         }
         guard !self.forceNewCluster || options.runsStore else {
-            throw ValidationError("--force-new-cluster needs a control plane with the built-in store")
+            throw BootstrapError(.badOption, "--force-new-cluster needs a control plane with the built-in store")
         }
         try options.checkIsSameNode()
     }
@@ -96,7 +93,7 @@ package struct NodeStart {
                 console.line(running.summary)
                 if UserKubeconfig.isOffered(by: options) { console.line(UserKubeconfig.offer(options)) }
             } else {
-                try await configuration.claimMachine(Preflight(options: options))
+                try await BootstrapError.advising { try await Preflight(options: options).checkAndClaim() }
                 guard detach else { return }
                 let arguments = CommandLine.arguments.dropFirst().filter { !["--detach", "--sample"].contains($0) }
                 try await BackgroundProcess(layout: layout, console: console).start(arguments)

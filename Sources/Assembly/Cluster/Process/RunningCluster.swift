@@ -5,6 +5,7 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 internal import NIOCore
+internal import Settings
 internal import Transport
 
 /// Checks whether a cluster that another process runs has the requested settings and is ready.
@@ -36,16 +37,15 @@ struct RunningCluster {
     }
 
     /// Waits until the cluster is ready. Throws an error with advice if its flags differ or it does not become ready.
-    /// - Parameter changed: the flags that the command line or a change in the configuration file asks for.
+    /// - Parameter changed: the settings that the command line or a change in the configuration file asks for.
     /// - Returns: false when its process has ended meanwhile.
-    func becomesReady(changed: Set<String>) async throws -> Bool {
-        let running = DirectoryMarker.read(in: self.options.stateDirectory)?.flags ?? [:]
-        let differences = Self.differences(asked: self.options.flags, running: running, among: changed)
+    func becomesReady(changed: Set<SettingDescriptor>) async throws -> Bool {
+        let running = DirectoryMarker.read(in: self.options.stateDirectory)?.settings ?? NodeDocument()
+        let differences = running.isEmpty ? [] : running.differences(from: self.options.document, among: changed)
         guard differences.isEmpty else {
             // The Service CIDR can never change, so the error must not suggest a restart.
-            if differences.contains(where: { $0.hasPrefix("--service-cidr") }) {
-                try self.options.checkUnchanged(["--service-cidr"])
-            }
+            let services = self.options.networking.$serviceCIDRs
+            if changed.contains(services.descriptor) { try self.options.checkUnchanged(services) }
             throw BootstrapError(
                 .badOption,
                 "the cluster is running already (process \(self.process)), with other flags:"
@@ -67,22 +67,11 @@ struct RunningCluster {
         return true
     }
 
-    /// One line for each of the `given` flags that a running cluster has another value of.
-    static func differences(asked: [String: String], running: [String: String], among given: Set<String>) -> [String] {
-        // Some flags are there only when they differ from their defaults.
-        return Set(asked.keys).union(running.keys).sorted().compactMap { name in
-            let own = running[name] ?? ""
-            let wanted = asked[name] ?? ""
-            guard given.contains(name), !running.isEmpty, own != wanted else { return nil }
-            return "\(name) is \(own.isEmpty ? "not set" : own), not \(wanted.isEmpty ? "the default" : wanted)"
-        }
-    }
-
     /// The reason the cluster is not ready, according to its API server.
     private func problem() async -> Problem? {
         do {
             let path =
-                self.options.isWorker ? ClusterLayout(self.options).kubeletKubeconfig : self.options.kubeconfigPath
+                self.options.isWorker ? ClusterLayout(self.options).kubeletKubeconfig : self.options.kubeconfig
             let connection = try Kubeconfig(path: path).connection()
             let configuration = try ClientConfiguration(connection, userAgent: "martlet-up")
             if let problem = try await self.failedCheck(configuration) { return problem }

@@ -1,5 +1,6 @@
 internal import Linux
 internal import Logging
+internal import Settings
 internal import Systemd
 
 /// The package's `martlet.service`, which runs the node in the default directories.
@@ -14,8 +15,8 @@ struct ServiceUnit {
     /// Returns nil unless the unit is installed, and would run this program for this node.
     init?(_ options: ClusterOptions) {
         let program = Files.linkTarget(Program.ownPath)
-        guard options.stateDirectory == ClusterOptions.defaultStateDirectory,
-            options.dataDirectory == ClusterOptions.defaultDataDirectory,
+        guard options.stateDirectory == NodeSettings.defaults.stateDirectory,
+            options.dataDirectory == NodeSettings.defaults.dataDirectory,
             let prefix = ["/usr", "/usr/local"].first(where: { program == "\($0)/bin/martlet" }),
             Files.exists("\(prefix)/lib/systemd/system/\(Self.name)"), let manager = UnitManager.system
         else { return nil }

@@ -5,6 +5,7 @@ internal import Linux
 package import Logging
 internal import Proxy
 internal import Runtime
+internal import Settings
 
 /// Removes what a cluster leaves on a machine. Every step does nothing where there is nothing, so that it can be run
 /// again after a failure.
@@ -23,7 +24,7 @@ package struct ClusterTeardown {
         self.console = console
         self.logger = logger
         let marker = plan.parts.first?.marker
-        self.installed = marker.flatMap { $0.hasOnlyVolumes ? nil : try? ClusterOptions(flags: $0.flags) }
+        self.installed = marker.flatMap { $0.hasOnlyVolumes ? nil : try? ClusterOptions($0.record) }
     }
 
     /// Stops the node's processes, and its pods if asked to, and keeps all data (`martlet stop`).
@@ -60,7 +61,7 @@ package struct ClusterTeardown {
         let lock = Self.lock(layout)
         try await self.console.step("containers") {
             // A failed start saves no flags, and the external runtime's pods then belong to somebody else.
-            if SavedFlags(dataDirectory: self.options.dataDirectory).flags["--container-runtime-endpoint"] != nil {
+            if SavedSettings(dataDirectory: self.options.dataDirectory).record.settings[\.runtime.$endpoint] != nil {
                 try await self.installed?.externalRuntime?.stopPods(removes: true, logger: self.logger)
             }
             try await RuntimeReset.run(self.options.runtimeConfiguration, keepsFiles: true, logger: self.logger)
@@ -93,7 +94,7 @@ package struct ClusterTeardown {
         try await self.console.step("links") { try await self.removeLinks() }
         try await self.console.step("mounts") { try self.unmountPods() }
         try await self.console.step("control groups") {
-            for addOn in self.options.addOns.all { try await addOn.removeFromHost(self.options) }
+            for addOn in self.options.addOns { try await addOn.removeFromHost(self.options) }
             try await ControlGroups.remove(self.options.cgroupName)
             try await ControlGroups.removeSlice(self.options.cgroupName)
             do {
@@ -146,9 +147,8 @@ package struct ClusterTeardown {
 
     private func removeLinks() async throws {
         try await PodBridge(options: self.options).remove()
-        let flags = self.plan.parts.first?.marker.flags ?? [:]
-        guard flags["--control-plane-endpoint"]?.isEmpty == false,
-            let ranges = try? FamilyList.ranges(flags["--pod-cidr"] ?? "", flag: "--pod-cidr")
+        guard let settings = self.plan.parts.first?.marker.settings, settings[\.controlPlane.$endpoint] != nil,
+            let ranges = settings[\.networking.$podCIDRs]
         else { return }
         try await PodRouter.remove(podRanges: ranges, tunnel: self.options.tunnelName)
     }

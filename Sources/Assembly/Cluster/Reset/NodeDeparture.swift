@@ -6,11 +6,11 @@ internal import Transport
 
 /// The removal of this machine from a cluster that goes on without it (`martlet leave`).
 package struct NodeDeparture {
-    private let removal: RemovalFlags
+    private let removal: Removal
     private let logger: Logger
 
     /// Takes the choices of the command line. Nothing is changed before `run`.
-    package init(removal: RemovalFlags, logger: Logger) {
+    package init(removal: Removal, logger: Logger) {
         self.removal = removal
         self.logger = logger
     }
@@ -50,7 +50,7 @@ package struct NodeDeparture {
         guard options.externalStore != nil else {
             return try StoreMembership(options, logger: logger).others.compactMap { HTTPURL(origin: $0.url)?.host }
         }
-        let servers = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
+        let servers = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
             try await $0.get(DiscoveryV1.EndpointSlice.self, namespace: "default", name: "kubernetes")
         }
         return servers.endpoints.flatMap(\.addresses).filter { $0 != options.nodeAddress }
@@ -72,7 +72,7 @@ package struct NodeDeparture {
             var failure: (any Error)?
             for host in hosts {
                 var configuration = identity.clientConfiguration(.reconciler)
-                configuration.endpoint = .tcp(host: host, port: options.securePort)
+                configuration.endpoint = .tcp(host: host, port: options.apiServer.port)
                 do {
                     return try await KubernetesClient.with(configuration, logger: logger) {
                         try await $0.delete(CoreV1.Node.self, name: options.nodeName)

@@ -1,6 +1,8 @@
+internal import Documents
 internal import Kubelet
 internal import Linux
 internal import LocalVolumes
+internal import Settings
 
 /// The plan of everything `martlet reset` removes, computed before anything is touched.
 package struct ResetPlan: Sendable {
@@ -53,10 +55,10 @@ package struct ResetPlan: Sendable {
         self.log = layout.isUsualNode && Files.exists(layout.logFile) ? layout.logFile : nil
         self.podLogs = options.hostPaths.flatMap { $0.hasLogs ? $0.logs.pods : nil }
         self.process = ProcessLock.holder(path: layout.pidFile)
-        let path = self.parts.lazy.compactMap { $0.marker.flags["--kubeconfig"] }.first ?? options.kubeconfigPath
+        let path = self.parts.lazy.compactMap { $0.marker.settings[\.$kubeconfig] }.first ?? options.kubeconfig
         // If there is no control plane here, the default kubeconfig may belong to another one, or be a user's copy.
         let isControlPlane = self.parts.contains {
-            NodeRole(flags: $0.marker.flags) != .worker && !$0.marker.hasOnlyVolumes
+            $0.marker.record.role != .worker && !$0.marker.hasOnlyVolumes
         }
         let file = isControlPlane ? AdministratorFile(path: path) : nil
         let share = file?.share(ofAuthority: "\(layout.pki)/ca.crt")
@@ -78,13 +80,14 @@ package struct ResetPlan: Sendable {
         of directory: OwnedDirectory,
         _ options: ClusterOptions
     ) throws {
-        let names = ["--data-dir", "--state-dir"]
-        for name in names {
-            guard let own = marker.flags[name], own != options.flags[name] else { continue }
-            let flags = names.compactMap { name in marker.flags[name].map { "\(name) \($0)" } }
+        let places = [options.settings.$dataDirectory, options.settings.$stateDirectory].compactMap { setting in
+            marker.settings.entries[setting.descriptor]?.value.string.map { (setting: setting, path: $0) }
+        }
+        for (setting, own) in places where own != setting.wrappedValue {
+            let flags = places.map { "\($0.setting.flag) \($0.path)" }
             throw BootstrapError(
                 .badOption,
-                "\(directory.path) belongs to a cluster with \(name) \(own); nothing was removed. "
+                "\(directory.path) belongs to a cluster with \(setting.flag) \(own); nothing was removed. "
                     + "To remove that cluster: martlet reset \(flags.joined(separator: " "))"
             )
         }

@@ -33,7 +33,7 @@ package struct SampleWorkload {
     /// Makes what is missing, waits for all replicas, and asks the Service until each has answered.
     package func run() async throws {
         let layout = ClusterLayout(self.options)
-        let connection = try Kubeconfig(path: self.options.kubeconfigPath).connection()
+        let connection = try Kubeconfig(path: self.options.kubeconfig).connection()
         let client = try KubernetesClient(
             ClientConfiguration(connection, userAgent: "martlet-sample"),
             logger: self.logger
@@ -176,10 +176,8 @@ package struct SampleWorkload {
 
     /// The node port of the sample's Service, which is 30080 in the default range.
     private var nodePort: Int {
-        let range = self.options.value(of: "service-node-port-range", for: .apiServer).flatMap(
-            APIServerServiceFlags.ports
-        )
-        guard let range, !range.contains(30_080) else { return 30_080 }
+        let range = self.options.apiServer.nodePortRange.ports
+        guard !range.contains(30_080) else { return 30_080 }
         return min(range.lowerBound + 80, range.upperBound)
     }
 

@@ -1,4 +1,3 @@
-internal import ArgumentParser
 internal import CCrash
 internal import Dispatch
 internal import Glibc
@@ -20,17 +19,17 @@ enum ForkedProcess {
         ServiceNotifier.disown()
         var none = sigset_t()
         sigprocmask(SIG_SETMASK, &none, nil)
-        do { try body() } catch { ProcessExit.exit(withError: error) }
+        do { try body() } catch { ExitStatus.exit(with: error) }
         CurrentProcess.exit(EXIT_SUCCESS)
     }
 
     /// Runs asynchronous code in a new process and waits for it, so that this one stays without threads.
-    /// - Throws: `ExitCode` if it failed; it has then printed its error.
+    /// - Throws: `ExitStatus` if it failed; it has then printed its error.
     static func run(_ body: @escaping @Sendable () async throws -> Void) throws {
         // If SIGCHLD were ignored, the child's exit status could not be collected.
         signal(SIGCHLD, SIG_DFL)
         let status = try Child.wait(pid: try Self.start { AsyncMain.run(body) })
-        guard status == 0 else { throw ExitCode(status) }
+        guard status == 0 else { throw ExitStatus(status) }
     }
 }
 
@@ -44,13 +43,26 @@ package enum AsyncMain {
                 try await CompilerCheck.run()
                 try await body()
             } catch {
-                ProcessExit.exit(withError: error)
+                ExitStatus.exit(with: error)
             }
-            ProcessExit.exit()
+            exit(EXIT_SUCCESS)
         }
         dispatchMain()
     }
 }
 
-/// Gives access to the argument parser's way to exit: an `ExitCode` is the status, and any other error is printed.
-private struct ProcessExit: ParsableArguments {}
+/// An error that ends the program with a status, and prints nothing.
+package struct ExitStatus: Error {
+    /// The program's exit status.
+    package let code: Int32
+
+    init(_ code: Int32) { self.code = code }
+
+    /// Ends the program. Any other error than an `ExitStatus` is printed, as the argument parser prints it.
+    static func exit(with error: any Error) -> Never {
+        if let status = error as? ExitStatus { Glibc.exit(status.code) }
+        let line = Array("Error: \(error)\n".utf8)
+        write(STDERR_FILENO, line, line.count)
+        Glibc.exit(EXIT_FAILURE)
+    }
+}

@@ -1,4 +1,3 @@
-internal import ArgumentParser
 internal import Core
 internal import Glibc
 internal import KubernetesClient
@@ -58,7 +57,7 @@ final class ProcessSupervisor {
     ///   - main: the main function of each process, called in that process.
     ///   - didFork: called in the supervisor after each fork.
     ///   - didBecomeReady: called once, when the node is ready.
-    /// - Throws: `ExitCode` if a process failed during the start; it has then printed its error.
+    /// - Throws: `ExitStatus` if a process failed during the start; it has then printed its error.
     func run(
         main: (ProcessRole) throws -> Void,
         didFork: (ProcessRole) -> Void,
@@ -93,7 +92,7 @@ final class ProcessSupervisor {
             // Errors such as a full disk are ignored, because the next iteration tries again.
             try? self.log.rotateIfLarge()
         }
-        if let status = self.schedule.stop?.status, status != 0 { throw ExitCode(status) }
+        if let status = self.schedule.stop?.status, status != 0 { throw ExitStatus(status) }
     }
 
     private var isReady: Bool { self.roles.allSatisfy { !$0.isNeededForReadiness || self.board[$0].hasStarted } }

@@ -9,12 +9,6 @@ internal import Runtime
 /// The replacement of a node's running process by another program. Containers and rules stay as they are, and the API
 /// server's socket listens throughout, so that new connections wait instead of being refused.
 package struct NodeUpgrade {
-    /// The flags that are meant for one start only, and whether each has a value.
-    private static let transientFlags = [
-        "--ready-descriptor": true, "--listener-descriptor": true, "--lock-descriptor": true,
-        "--force-new-cluster": false,
-    ]
-
     let options: ClusterOptions
     /// The path of the program to go to.
     package let program: String
@@ -43,14 +37,14 @@ package struct NodeUpgrade {
         var rows = [["running", old.text, Files.linkTarget(self.running) ?? ""], ["new", new.text, self.program]]
         if self.options.isWorker {
             // A worker reaches the API server through its own balancer.
-            let balancer = ControlPlaneEndpoint(host: "127.0.0.1", port: self.options.securePort)
+            let balancer = ControlPlaneEndpoint(host: "127.0.0.1", port: self.options.apiServer.port)
             guard let server = try await ServerGreeting(from: balancer, logger: self.logger).minorVersion else {
                 return (rows, [])
             }
             rows.append(["API server", "v1.\(server)"])
             return (rows, [VersionSkew.objection(kubelet: new.minor, server: server)].compactMap(\.self))
         }
-        let nodes = try await KubernetesClient.with(kubeconfig: self.options.kubeconfigPath, logger: self.logger) {
+        let nodes = try await KubernetesClient.with(kubeconfig: self.options.kubeconfig, logger: self.logger) {
             try await $0.list(CoreV1.Node.self).items
         }
         var controlPlanes: [String: Int] = [:]
@@ -104,12 +98,9 @@ package struct NodeUpgrade {
                 let store = try StoreMembership(self.options, logger: self.logger)
                 return try await BackupWriter(options: self.options, store: store).write(to: self.backupPath)
             }
-            // An older program cannot take over the socket, and would find its port in use.
-            if try await Self.output(of: self.program, ["up", "--help-hidden"]).contains("--listener-descriptor") {
-                next.listener = try ([self.process] + ProcessTree.forks(of: self.process).map(\.pid)).compactMap {
-                    try ProcessHandle.listener(ofPID: $0, port: self.options.securePort)
-                }.first
-            }
+            next.listener = try ([self.process] + ProcessTree.forks(of: self.process).map(\.pid)).compactMap {
+                try ProcessHandle.listener(ofPID: $0, port: self.options.apiServer.port)
+            }.first
         }
         // A terminal that closes now must not leave the node without a process.
         Signal.ignore([Signal.hangUp, Signal.interrupt, Signal.pipe])
@@ -126,9 +117,9 @@ package struct NodeUpgrade {
 
     /// The arguments that start the node again. Throws if the new program would not start with the node's settings.
     private func checkedArguments() async throws -> [String] {
-        let last = Self.lasting(try Files.read("/proc/\(self.process)/cmdline"))
-        // Earlier versions have their settings only on the command line.
-        guard SavedFlags(dataDirectory: self.options.dataDirectory).flags["--role"] != nil else { return last }
+        let last = try Files.read("/proc/\(self.process)/cmdline").split(separator: 0).map {
+            String(decoding: $0, as: UTF8.self)
+        }
         do {
             _ = try await Self.output(
                 of: self.program,
@@ -155,21 +146,6 @@ package struct NodeUpgrade {
         let shim = RuntimeConfiguration.shimName
         try Files.replaceLink("\(self.layout.beforeUpgrade)/\(shim)", with: "\(Files.parent(path))/\(shim)")
         return copy
-    }
-
-    /// The arguments in a /proc/PID/cmdline, without the program's name and what was meant for that start only.
-    static func lasting(_ commandLine: [UInt8]) -> [String] {
-        var rest = commandLine.split(separator: 0, omittingEmptySubsequences: false).dropFirst().dropLast()
-            .map { String(decoding: $0, as: UTF8.self) }[...]
-        var arguments: [String] = []
-        while let word = rest.popFirst() {
-            if let hasValue = Self.transientFlags[word] {
-                rest = rest.dropFirst(hasValue ? 1 : 0)
-            } else {
-                arguments.append(word)
-            }
-        }
-        return arguments
     }
 
     private static func output(of program: String, _ arguments: [String]) async throws -> String {

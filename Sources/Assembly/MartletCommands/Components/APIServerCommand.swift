@@ -2,7 +2,9 @@ internal import APIServer
 internal import ArgumentParser
 internal import Cluster
 internal import Core
+internal import Identity
 internal import Logging
+internal import Settings
 internal import Store
 internal import Transport
 
@@ -15,30 +17,28 @@ struct APIServerCommand: AsyncParsableCommand {
 
     @Option(help: "Data directory of the embedded store, used without --etcd-servers.") var dataDir: String?
     @Option(help: "Size of the embedded store in bytes, above which writes are refused.") var quotaBackendBytes: Int?
-    @OptionGroup var etcd: ExternalStore.Flags
     @Option(help: "Listen address; by default all of the IP families of services.") var bindAddress: String?
-    @Option(help: "HTTPS listen port.") var securePort = 6443
     @Option(help: "Serving certificate (PEM).") var tlsCertFile: String?
     @Option(help: "Private key for --tls-cert-file.") var tlsPrivateKeyFile: String?
     @Option(help: "CA bundle for verifying client certificates (PEM).") var clientCaFile: String?
     @Option(help: "Address at which the API server is advertised to the cluster.") var advertiseAddress: String?
-    @OptionGroup var tokens: APIServerTokenFlags
-    @OptionGroup var services: APIServerServiceFlags
     @OptionGroup var kubelets: APIServerKubeletFlags
-    @OptionGroup var access: AccessFlags
-    @OptionGroup var admission: AdmissionFlags
     @OptionGroup var aggregation: AggregationFlags
-    @OptionGroup var requests: RequestFlags
-    @OptionGroup var history: HistoryFlags
     @OptionGroup var features: FeatureGateFlags
-    @OptionGroup var versions: APIVersionFlags
-    @Option(help: "EncryptionConfiguration file: the resources encrypted at rest and their providers.")
-    var encryptionProviderConfig: String?
+    @Option(help: "CIDR ranges for Service cluster IPs: one per IP family, separated by a comma.")
+    var serviceClusterIpRange = "10.96.0.0/12"
+    @Option(help: "Private key for signing service account tokens.") var serviceAccountSigningKeyFile: String?
+    @Option(help: "Keys or certificates to verify service account tokens; default: the signing key. Repeatable.")
+    var serviceAccountKeyFile: [String] = []
+    @Flag(help: "Accept bootstrap tokens from Secrets of type bootstrap.kubernetes.io/token.")
+    var enableBootstrapTokenAuth = false
+    @OptionGroup var settings: SettingFlags<StandaloneAPIServer>
     @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
         let logger = self.logging.logger(component: "apiserver")
         let files = CertificateFiles(logger)
+        let settings = try self.settings.document.checked()
         var configuration = APIServer.Configuration(
             tls: TLSServerConfiguration(
                 certificate: try files.certificate(
@@ -50,44 +50,57 @@ struct APIServerCommand: AsyncParsableCommand {
             )
         )
         configuration.files.clientAuthority = self.clientCaFile
-        let any = self.services.serviceClusterIpRange.contains(":") ? "::" : "0.0.0.0"
-        configuration.addresses = [.tcp(host: self.bindAddress ?? any, port: self.securePort)]
+        let any = self.serviceClusterIpRange.contains(":") ? "::" : "0.0.0.0"
+        configuration.addresses = [.tcp(host: self.bindAddress ?? any, port: settings.apiServer.port)]
         configuration.advertiseAddress = self.advertiseAddress
-        configuration.encryptionProviderConfig = self.encryptionProviderConfig
-        try await self.tokens.apply(to: &configuration)
-        try self.services.apply(to: &configuration)
-        try self.kubelets.apply(to: &configuration, files)
-        try self.access.apply(to: &configuration)
-        try self.admission.options().apply(to: &configuration)
-        try self.aggregation.apply(to: &configuration, files)
-        try self.requests.apply(to: &configuration)
-        try self.history.apply(to: &configuration, quotaBytes: self.quotaBackendBytes.map { Int64($0) })
+        configuration.serviceCIDRs = self.serviceClusterIpRange.split(separator: ",").map(String.init)
+        configuration.serviceAccountKey = try await self.serviceAccountKey()
+        configuration.takesBootstrapTokens = self.enableBootstrapTokenAuth
         configuration.features = try self.features.gates(logger: logger)
-        try self.versions.apply(to: &configuration.features)
-        let settings = configuration
-        try await ComponentRun.supervised("apiserver", logger: logger, following: files) {
-            try await self.withStore(files, logger: logger) { store in
-                try await APIServer(configuration: settings, store: store, logger: logger).run()
+        try self.kubelets.apply(to: &configuration, files)
+        try self.aggregation.apply(to: &configuration, files)
+        try settings.apiServer.apply(to: &configuration)
+        settings.history.apply(to: &configuration, quotaBytes: self.quotaBackendBytes.map { Int64($0) })
+        try await ComponentRun.supervised("apiserver", logger: logger, following: files) { [configuration] in
+            try await self.withStore(settings.etcd, files: files, logger: logger) { store in
+                try await APIServer(configuration: configuration, store: store, logger: logger).run()
             }
         }
     }
 
     func validate() throws {
-        if (self.dataDir == nil) == ((self.etcd.etcdServers ?? "").allSatisfy { $0 == "," }) {
+        if (self.dataDir == nil) == (self.settings.document[\.etcd.$servers] == nil) {
             throw ValidationError("one of --data-dir and --etcd-servers is needed")
         }
         if let quotaBackendBytes, self.dataDir == nil || quotaBackendBytes < 16 << 20 {
             throw ValidationError("--quota-backend-bytes needs --data-dir, and is at least \(16 << 20)")
         }
+        if let quotaBackendBytes, let bytes = self.settings.document[\.history.$maxBytes], bytes > quotaBackendBytes / 2
+        {
+            throw ValidationError("--history-max-bytes \(bytes) is above half of --quota-backend-bytes")
+        }
+        if !self.serviceAccountKeyFile.isEmpty, self.serviceAccountSigningKeyFile == nil {
+            throw ValidationError("--service-account-key-file needs --service-account-signing-key-file")
+        }
+    }
+
+    private func serviceAccountKey() async throws -> ServiceAccountKey? {
+        guard let path = self.serviceAccountSigningKeyFile else { return nil }
+        let pem = try RequiredFile.read(path, flag: "--service-account-signing-key-file")
+        let others = try self.serviceAccountKeyFile.map {
+            try RequiredFile.read($0, flag: "--service-account-key-file")
+        }
+        return try await ServiceAccountKey(privateKeyPEM: pem, verification: others)
     }
 
     /// Opens the store, and closes it however `body` ends.
     private func withStore(
-        _ files: CertificateFiles,
+        _ etcd: ExternalStore,
+        files: CertificateFiles,
         logger: Logger,
         _ body: @escaping @Sendable (any KeyValueStore) async throws -> Void
     ) async throws {
-        if let etcd = try self.etcd.store() {
+        if !etcd.servers.isEmpty {
             return try await etcd.run(files, logger: logger) { client in
                 // After a power cut, etcd may come up later than the API server.
                 _ = try await StoreError.retrying(clock: SystemWallClock(), logger: logger, client.currentRevision)

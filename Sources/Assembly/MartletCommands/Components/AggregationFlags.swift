@@ -14,13 +14,10 @@ struct AggregationFlags: ParsableArguments {
     var requestheaderExtraHeadersPrefix = "X-Remote-Extra-"
     @Option(help: "Client certificate for aggregated API servers (PEM).") var proxyClientCertFile: String?
     @Option(help: "Private key for --proxy-client-cert-file.") var proxyClientKeyFile: String?
-    @Flag(help: "Reach aggregated API servers at their endpoints rather than their cluster IPs.")
-    var enableAggregatorRouting = false
 
     func apply(to configuration: inout APIServer.Configuration, _ files: CertificateFiles) throws {
         configuration.proxyAuthentication = try self.proxy()
         configuration.files.proxyAuthority = self.requestheaderClientCaFile
-        configuration.routesToEndpoints = self.enableAggregatorRouting
         guard self.proxyClientCertFile != nil || self.proxyClientKeyFile != nil else { return }
         configuration.proxyIdentity = APIServer.ProxyIdentity(
             try files.certificate(

@@ -66,7 +66,12 @@ struct CloudControllerManagerCommand: AsyncParsableCommand {
 
     /// Returns the options that the flags describe. Throws `BootstrapError` for a value that is not allowed.
     func options() throws -> CloudControllerManager.Options {
-        let duration = ControllerFlags.duration
+        func duration(_ text: String, _ flag: String) throws -> Duration {
+            guard let nanoseconds = DurationText.decode(text), nanoseconds > 0 else {
+                throw BootstrapError(.badOption, "\(flag): \"\(text)\" must be a duration above zero, like 1m30s")
+            }
+            return .nanoseconds(nanoseconds)
+        }
         var options = CloudControllerManager.Options(
             socket: String(self.cloudProviderEndpoint.trimmingPrefix("unix://"))
         )

@@ -4,6 +4,7 @@ internal import Controllers
 internal import Core
 internal import Identity
 internal import KubernetesClient
+internal import Settings
 
 /// `martlet controller-manager`.
 struct ControllerManagerCommand: AsyncParsableCommand {
@@ -18,9 +19,7 @@ struct ControllerManagerCommand: AsyncParsableCommand {
     var clusterCidr = "10.244.0.0/16"
     @Option(help: "CA certificate for signing CertificateSigningRequests.") var clusterSigningCertFile: String?
     @Option(help: "Private key for --cluster-signing-cert-file.") var clusterSigningKeyFile: String?
-    @OptionGroup var controllerFlags: ControllerFlags
-    @Option(help: "Number of terminated pods to keep before the oldest are deleted; 0 for no limit.")
-    var terminatedPodGcThreshold = 12_500
+    @OptionGroup var settings: SettingFlags<StandaloneControllers>
     @Option(help: "Run each controller under its own service account: true or false.")
     var useServiceAccountCredentials = false
     @OptionGroup var serving: SecureServingFlags
@@ -41,9 +40,16 @@ struct ControllerManagerCommand: AsyncParsableCommand {
             configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
         }
         configuration.features = try self.features.gates(logger: logger)
-        configuration.clusterCIDRs = try FamilyList.ranges(self.clusterCidr, flag: "--cluster-cidr")
-        try self.controllerFlags.apply(to: &configuration)
-        configuration.terminatedPodThreshold = self.terminatedPodGcThreshold
+        guard let ranges = try? [CIDR](flagText: self.clusterCidr), Set(ranges.map(\.family)).count == ranges.count,
+            ranges.allSatisfy({ $0 == $0.masked })
+        else {
+            throw BootstrapError(
+                .badOption,
+                "--cluster-cidr \(self.clusterCidr) is not a CIDR, or one of IPv4 and one of IPv6"
+            )
+        }
+        configuration.clusterCIDRs = ranges
+        try self.settings.document.checked().controllers.apply(to: &configuration)
         if let path = self.clusterSigningCertFile {
             configuration.signingAuthority = try CertificateAuthority(
                 certificatePEM: try RequiredFile.read(path, flag: "--cluster-signing-cert-file"),

@@ -1,7 +1,9 @@
 internal import ArgumentParser
 internal import Cluster
 internal import Kubelet
+internal import Linux
 internal import Logging
+internal import Settings
 
 /// `martlet kubelet`.
 struct KubeletCommand: AsyncParsableCommand {
@@ -14,43 +16,55 @@ struct KubeletCommand: AsyncParsableCommand {
     var kubeconfig: String?
     @Option(help: "KubeletConfiguration file; flags override its fields.")
     var config: String?
-    @OptionGroup var flags: KubeletFlags
+    @OptionGroup var flags: SettingFlags<StandaloneKubelet>
     @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
         try HostRequirements.check()
         let logger = self.logging.logger(component: "kubelet")
-        guard let path = self.config else { return try await self.serve(logger) }
-        let file = try KubeletConfigurationFile(path: path)
-        if !file.fieldsWithoutEffect.isEmpty {
-            let names = file.fieldsWithoutEffect.joined(separator: ", ")
-            logger.warning("ignoring unsupported KubeletConfiguration fields", metadata: ["fields": "\(names)"])
-        }
-        let flags = CommandLine.arguments.drop { $0 != Self.configuration.commandName }.dropFirst()
-        try await Self.make(file.arguments + flags).serve(logger)
-    }
-
-    /// Parses the flags. If one is given twice, the last value counts.
-    static func make(_ flags: [String]) throws -> KubeletCommand { try Self.parse(flags) }
-
-    private func serve(_ logger: Logger) async throws {
+        let section = try self.section(logger)
+        section.featureGates.warnOfThoseWithoutEffect(on: logger)
         let files = CertificateFiles(logger)
-        var settings = try self.flags.settings(logger: logger)
-        settings.serverCertificate = try self.flags.certificates.servingCertificate(files)
-        settings.clientCAPath = self.flags.certificates.clientCaFile
-        let ready = settings
+        var configuration = try section.configuration()
+        if section.tlsCertFile != nil || section.tlsPrivateKeyFile != nil {
+            configuration.serverCertificate = try files.certificate(
+                (section.tlsCertFile, section.$tlsCertFile.flag),
+                key: (section.tlsPrivateKeyFile, section.$tlsPrivateKeyFile.flag)
+            )
+        }
         guard let kubeconfig = self.kubeconfig else {
-            guard self.flags.certificates.bootstrapKubeconfig == nil else {
+            guard section.bootstrapKubeconfig == nil else {
                 throw ValidationError("--bootstrap-kubeconfig needs --kubeconfig, where the credentials are written")
             }
-            return try await ComponentRun.supervised("kubelet", logger: logger, following: files) {
-                try await Kubelet(configuration: ready, client: nil, logger: logger).run()
+            return try await ComponentRun.supervised("kubelet", logger: logger, following: files) { [configuration] in
+                try await Kubelet(configuration: configuration, client: nil, logger: logger).run()
             }
         }
-        let credentials = self.flags.certificates.credentials(kubeconfig: kubeconfig, ready)
-        try await ComponentRun.supervised("kubelet", logger: logger, following: files) {
-            let own = try await KubeletCredentials(credentials, nodeName: ready.nodeName, logger: logger)
-            try await Kubelet(configuration: ready, credentials: own, logger: logger).run()
+        var options = KubeletCredentials.Options(
+            kubeconfigPath: kubeconfig,
+            certificateDirectory: configuration.certificateDirectory ?? ""
+        )
+        options.bootstrapKubeconfigPath = section.bootstrapKubeconfig
+        options.rotates = section.rotateCertificates
+        try await ComponentRun.supervised("kubelet", logger: logger, following: files) { [configuration, options] in
+            let own = try await KubeletCredentials(options, nodeName: configuration.nodeName, logger: logger)
+            try await Kubelet(configuration: configuration, credentials: own, logger: logger).run()
         }
+    }
+
+    /// Returns the settings of the flags and of the file.
+    private func section(_ logger: Logger) throws -> KubeletSection {
+        guard let path = self.config else { return try self.flags.document.checked().kubelet }
+        let file: (document: SettingsDocument<StandaloneKubelet>, ignored: [String])
+        do {
+            file = try StandaloneKubelet.read(Files.read(path), from: path, flags: self.flags.document)
+        } catch {
+            throw BootstrapError(.file, "--config \(path): \(error)")
+        }
+        if !file.ignored.isEmpty {
+            let names = file.ignored.joined(separator: ", ")
+            logger.warning("ignoring unsupported KubeletConfiguration fields", metadata: ["fields": "\(names)"])
+        }
+        return try file.document.checked().kubelet
     }
 }

@@ -21,7 +21,7 @@ struct SchedulerCommand: AsyncParsableCommand {
     func run() async throws {
         let logger = self.logging.logger(component: "scheduler")
         let files = CertificateFiles(logger)
-        let settings = try SchedulerSettings(path: self.config, flag: "--config")
+        let settings = try self.settings()
         guard let kubeconfig = settings.kubeconfig.nonEmpty ?? self.kubeconfig.nonEmpty else {
             throw ValidationError("--kubeconfig is missing")
         }
@@ -47,6 +47,15 @@ struct SchedulerCommand: AsyncParsableCommand {
         )
         try await ComponentRun.supervised("scheduler", logger: logger, following: files) { [configuration] in
             try await server.serve(at: place) { try await Scheduler(configuration).run() }
+        }
+    }
+
+    private func settings() throws -> SchedulerSettings {
+        guard !self.config.isEmpty else { return SchedulerSettings() }
+        do {
+            return try SchedulerSettings(yaml: Array(RequiredFile.read(self.config).utf8)) { try RequiredFile.read($0) }
+        } catch {
+            throw BootstrapError(.badOption, "--config \(self.config): \(error)")
         }
     }
 }

@@ -77,7 +77,18 @@ struct StoreClusterFlags: ParsableArguments {
                 "--initial-cluster-state is \(self.initialClusterState): must be new or existing"
             )
         }
-        try StoreTiming(heartbeat: self.heartbeatInterval, election: self.electionTimeout).apply(to: &cluster)
+        guard self.heartbeatInterval > 0, self.electionTimeout / 5 >= self.heartbeatInterval else {
+            let heartbeat = "--heartbeat-interval[\(self.heartbeatInterval)ms]"
+            throw BootstrapError(
+                .badOption,
+                "--election-timeout[\(self.electionTimeout)ms] should be at least as 5 times as \(heartbeat)"
+            )
+        }
+        guard self.electionTimeout <= 50_000 else {
+            throw BootstrapError(.badOption, "--election-timeout \(self.electionTimeout) is above 50000")
+        }
+        cluster.heartbeatInterval = .milliseconds(self.heartbeatInterval)
+        cluster.electionTimeout = .milliseconds(self.electionTimeout)
         cluster.token = self.initialClusterToken
         cluster.tls = try self.clientTLS(isNeeded: peerURLs.contains { $0.hasPrefix("https://") }, files)
         return cluster

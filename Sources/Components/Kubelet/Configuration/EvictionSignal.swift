@@ -1,5 +1,5 @@
 /// An eviction signal: a node resource that may run out, as named in eviction thresholds.
-enum EvictionSignal: String, Hashable, Sendable, CaseIterable {
+package enum EvictionSignal: String, Hashable, Sendable, CaseIterable {
     case memoryAvailable = "memory.available"
     case nodeFSAvailable = "nodefs.available"
     case nodeFSInodesFree = "nodefs.inodesFree"

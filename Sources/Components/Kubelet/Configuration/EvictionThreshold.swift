@@ -21,7 +21,8 @@ package struct EvictionThreshold: Hashable, Sendable {
         }
     }
 
-    let signal: EvictionSignal
+    /// The resource that may run out.
+    package let signal: EvictionSignal
     let value: Value
     /// The grace period for which the threshold must stay met; zero for a hard threshold.
     let grace: Duration
@@ -30,21 +31,29 @@ package struct EvictionThreshold: Hashable, Sendable {
 
     var isHard: Bool { self.grace == .zero }
 
+    /// Creates a threshold, which is a hard one unless it has a grace period.
+    package init(signal: EvictionSignal, value: Value, grace: Duration = .zero, minReclaim: Value? = nil) {
+        self.signal = signal
+        self.value = value
+        self.grace = grace
+        self.minReclaim = minReclaim
+    }
+
+    /// Returns the thresholds with the default ones of all signals for which they have no hard one.
+    package static func addingDefaults(to given: [EvictionThreshold]) -> [EvictionThreshold] {
+        given + Self.defaults.filter { usual in !given.contains { $0.isHard && $0.signal == usual.signal } }
+    }
+
     /// The disk size beyond which the default thresholds of eviction and image garbage collection grow no further. So
     /// pods are evicted with at most 10 GiB free.
     package static let defaultCapacityMax: Int64 = 200 << 30
 
     /// The default thresholds. For disk space they are lower than Kubernetes' 10 % and 15 %.
     package static let defaults: [EvictionThreshold] = [
-        EvictionThreshold(signal: .imageFSAvailable, value: .limitedShare(0.05), grace: .zero, minReclaim: nil),
-        EvictionThreshold(signal: .imageFSInodesFree, value: .share(0.05), grace: .zero, minReclaim: nil),
-        EvictionThreshold(
-            signal: .memoryAvailable,
-            value: .amount(Quantity(100 << 20, format: .binarySI)),
-            grace: .zero,
-            minReclaim: nil
-        ),
-        EvictionThreshold(signal: .nodeFSAvailable, value: .limitedShare(0.05), grace: .zero, minReclaim: nil),
-        EvictionThreshold(signal: .nodeFSInodesFree, value: .share(0.05), grace: .zero, minReclaim: nil),
+        EvictionThreshold(signal: .imageFSAvailable, value: .limitedShare(0.05)),
+        EvictionThreshold(signal: .imageFSInodesFree, value: .share(0.05)),
+        EvictionThreshold(signal: .memoryAvailable, value: .amount(Quantity(100 << 20, format: .binarySI))),
+        EvictionThreshold(signal: .nodeFSAvailable, value: .limitedShare(0.05)),
+        EvictionThreshold(signal: .nodeFSInodesFree, value: .share(0.05)),
     ]
 }

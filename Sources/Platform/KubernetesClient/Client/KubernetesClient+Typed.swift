@@ -263,8 +263,3 @@ extension TypedMessage {
         set { self.underlying[1] = newValue }
     }
 }
-
-extension String {
-    /// The string; nil when it is empty, as absent names are in metadata.
-    package var nonEmpty: String? { self.isEmpty ? nil : self }
-}

@@ -1,4 +1,7 @@
 extension String {
+    /// The string; nil when it is empty, as absent names are in metadata.
+    package var nonEmpty: String? { self.isEmpty ? nil : self }
+
     /// The text before the first separator, and that behind it; nil if there is no separator.
     package func cut(at separator: String) -> (head: String, tail: String?) {
         guard let range = self.firstRange(of: separator) else { return (self, nil) }

@@ -34,6 +34,23 @@ package enum YAMLReader {
         return (try Self.single(builder.documents(bytes)), builder.duplicates)
     }
 
+    /// Returns the line of each key of the first document that is a map, from 1, by its path: the keys that lead to it,
+    /// joined by dots. Keys in lists and behind aliases are left out.
+    package static func keyLines(_ bytes: [UInt8]) throws(YAMLError) -> TextMap<Int> {
+        var lines = TextMap<Int>()
+        func note(_ node: YAMLNode, prefix: String) {
+            guard case .mapping(let pairs) = node.content else { return }
+            for (key, value) in pairs {
+                guard case .scalar(let name, _, _) = key.content else { continue }
+                lines[prefix + name] = key.line
+                note(value, prefix: "\(prefix)\(name).")
+            }
+        }
+        let parser = try YAMLParser(bytes)
+        while lines.isEmpty, let root = try parser.nextDocument() { note(root, prefix: "") }
+        return lines
+    }
+
     /// Wraps duplicate-key messages as Kubernetes' YAML parser does.
     package static func unmarshalErrors(_ lines: [String]) -> String {
         "yaml: unmarshal errors:" + lines.map { "\n  " + $0 }.joined()

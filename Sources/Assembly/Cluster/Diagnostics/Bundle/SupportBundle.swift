@@ -81,7 +81,7 @@ package struct SupportBundle: Sendable {
     private static func files(of options: ClusterOptions, on local: LocalNode?) async -> [Entry] {
         let layout = ClusterLayout(options)
         // A shell command can hold a credential in any form.
-        let flags = (DirectoryMarker.read(in: options.dataDirectory)?.flags ?? [:]).map {
+        let flags = (DirectoryMarker.read(in: options.dataDirectory)?.record.flags ?? [:]).map {
             "\($0.key) \($0.key.hasSuffix("-command") ? Redaction.placeholder : $0.value)"
         }
         var entries: [Entry] = [("configuration.txt", flags.sorted().joined(separator: "\n"))]

@@ -1,4 +1,3 @@
-internal import ArgumentParser
 internal import Blocking
 internal import Core
 internal import Linux
@@ -12,7 +11,7 @@ package struct ClusterCheck: Sendable {
     /// Refers to the node that runs in the configuration's directories, or else to the one that it would start.
     package init(_ configuration: ClusterConfiguration, logger: Logger) throws {
         try HostRequirements.check()
-        let installed = try? InstalledNode.options(in: configuration.flags["--data-dir"] ?? SettingsFile.dataDirectory)
+        let installed = try? InstalledNode.options(in: configuration.dataDirectory)
         if let installed, Self.isRunning(installed) {
             self.node = NodeQuestions(options: installed, logger: logger)
             return
@@ -28,7 +27,7 @@ package struct ClusterCheck: Sendable {
             ?? (ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil)
     }
 
-    /// Prints the results. Throws an `ExitCode` if a trial has failed, or after a signal, once its pods are deleted.
+    /// Prints the results. Throws an `ExitStatus` if a trial has failed, or after a signal, once its pods are deleted.
     package func run(output: DiagnosticOutput) async throws {
         let options = self.node.options
         let console = Console()
@@ -41,7 +40,7 @@ package struct ClusterCheck: Sendable {
         let trials = try await withThrowingTaskGroup(of: [Trial].self) { group in
             group.addTask { isRunning ? await self.afterStart() : await self.beforeStart() }
             group.addTask {
-                for await number in signals { throw ExitCode(128 + number) }
+                for await number in signals { throw ExitStatus(128 + number) }
                 return []
             }
             defer { group.cancelAll() }

@@ -59,8 +59,8 @@ struct NetworkCauses: Sendable {
                 remedy: "\(there); if that passes, the cluster needs --network-backend vxlan"
             )
         }
-        let name = self.options.networkBackend == .wireguard ? "WireGuard" : "VXLAN"
-        let port = self.options.networkBackend.tunnelPort ?? 0
+        let name = self.options.networking.backend == .wireguard ? "WireGuard" : "VXLAN"
+        let port = self.options.networking.backend.tunnelPort ?? 0
         let command = self.tunnelCommand ?? "ufw allow \(port)/udp"
         return self.finding(
             what,
@@ -88,7 +88,7 @@ struct NetworkCauses: Sendable {
         guard serverAnswers else { return self.filtered(what, chain: "INPUT", rule: rule) }
         return self.finding(
             what,
-            cause: "a firewall drops UDP to port \(self.options.addOns.dns.port), or the Service kube-dns is broken",
+            cause: "a firewall drops UDP to port \(self.options.dns.port), or the Service kube-dns is broken",
             remedy: "see `martlet logs dns`, `kubectl -n kube-system describe service kube-dns` and `nft list ruleset`"
         )
     }
@@ -126,7 +126,7 @@ extension NetworkCauses {
     /// Takes the facts of this machine, and reads its firewall.
     init(_ options: ClusterOptions, host: HostFacts) {
         let firewall = try? HostFirewall.examine(options)
-        let command = options.networkBackend.tunnelPort.flatMap { firewall?.command(opening: $0, .udp) }
+        let command = options.networking.backend.tunnelPort.flatMap { firewall?.command(opening: $0, .udp) }
         self.init(options: options, host: host, tunnelCommand: command)
     }
 }

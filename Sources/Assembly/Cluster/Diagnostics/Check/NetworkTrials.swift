@@ -67,7 +67,7 @@ struct NetworkTrials: Sendable {
         let probe = remote.nodeAddress.map { NetworkProbe(.echo(), $0) }
         var nodeAnswers = await probe?.failure(from: nil, timeout: .zero) == nil
         if !nodeAnswers, let node = remote.nodeAddress {
-            let kubelet = NetworkProbe(.knock(port: self.options.kubeletPort), node)
+            let kubelet = NetworkProbe(.knock(port: self.options.kubelet.port), node)
             nodeAnswers = await kubelet.failure(from: nil, timeout: .zero) == nil
         }
         let routes = (try? KernelRoutes.destinations(address.family, link: self.options.tunnelName)) ?? []
@@ -82,12 +82,12 @@ struct NetworkTrials: Sendable {
     }
 
     func dns() async -> Trial {
-        guard self.options.addOns.dns.isEnabled, let service = IPAddress(self.options.dnsServiceAddress),
+        guard !self.options.skips(.dns), let service = IPAddress(self.options.dnsServiceAddress),
             let server = IPAddress(self.options.nodeAddress)
         else { return Trial("DNS", skipped: "Martlet's DNS server is off") }
-        let name = "kubernetes.default.svc.\(self.options.domain)"
+        let name = "kubernetes.default.svc.\(self.options.networking.dnsDomain)"
         guard let failure = await self.failure(.lookup(name), service) else { return Trial("DNS", name, finding: nil) }
-        let direct = await self.failure(.knock(port: self.options.addOns.dns.port), server, timeout: .zero)
+        let direct = await self.failure(.knock(port: self.options.dns.port), server, timeout: .zero)
         return Trial("DNS", finding: self.causes.dns(name, failure: failure, serverAnswers: direct == nil))
     }
 

@@ -16,7 +16,7 @@ struct Surroundings: Sendable {
     init() {}
 
     init(_ causes: NetworkCauses) async {
-        var path = causes.options.value(of: "resolv-conf", for: .kubelet)?.nonEmpty ?? "/etc/resolv.conf"
+        var path = causes.options.kubelet.resolvConf
         var servers = Self.servers(inResolvConf: Files.line(path) ?? "")
         // The stub of systemd-resolved answers even if none of the servers behind it does.
         if servers.map(\.description) == ["127.0.0.53"] {

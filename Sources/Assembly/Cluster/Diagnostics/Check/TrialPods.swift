@@ -191,7 +191,7 @@ struct TrialPods: Sendable {
         do {
             let classes = try await client.list(StorageV1.StorageClass.self).items
             let local = classes.first { $0.provisioner == LocalCSIDriver.name && $0.reclaimPolicy == .delete }
-            guard self.options.addOns.volumes.isEnabled, let className = local?.metadata.name else {
+            guard self.options.volumes.local, let className = local?.metadata.name else {
                 return Trial("volume", skipped: "no StorageClass has local volumes that are deleted with their claims")
             }
             let objects = TrialObjects.volume(in: self.name, on: self.options.nodeName, className: className)

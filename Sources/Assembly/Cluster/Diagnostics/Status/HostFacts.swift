@@ -172,11 +172,13 @@ extension HostFacts {
             let forwarding = family == .ipv4 ? "net.ipv4.ip_forward" : "net.ipv6.conf.all.forwarding"
             let filter = "net.bridge.bridge-nf-call-\(family == .ipv4 ? "iptables" : "ip6tables")"
             // Martlet switches the filter on only where it has made the bridge.
-            let hasBridge = links[options.bridgeName] != nil && !options.skippedPhases.contains(.proxy)
+            let hasBridge = links[options.bridgeName] != nil && !options.skips(.proxy)
             return (hasBridge ? [forwarding, filter] : [forwarding]).filter { Self.sysctl($0) == 0 }
         }
         self.podMTU = links.values.filter { $0.bridge == options.bridgeName }.map(\.mtu).max()
-        if options.isMultiNode { self.podMTUMax = try? options.networkBackend.podMTU(nodeAddress: options.nodeAddress) }
+        if options.isMultiNode {
+            self.podMTUMax = try? options.networking.backend.podMTU(nodeAddress: options.nodeAddress)
+        }
     }
 
     /// Gathers the facts, and gives a running node a moment to put its rule back into a firewall that was just loaded.

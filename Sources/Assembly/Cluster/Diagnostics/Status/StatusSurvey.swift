@@ -28,11 +28,11 @@ package struct StatusSurvey: Sendable {
     package init(dataDirectory: String, logger: Logger) throws {
         let isAway = DataDiskRecord(dataDirectory: dataDirectory).finding != nil
         let options =
-            try isAway ? ClusterOptions(flags: ["--data-dir": dataDirectory]) : InstalledNode.options(in: dataDirectory)
+            try isAway ? ClusterOptions(dataDirectory: dataDirectory) : InstalledNode.options(in: dataDirectory)
         self.init(options, logger: logger)
     }
 
-    /// Prints the status. Throws an `ExitCode` if something needs attention.
+    /// Prints the status. Throws an `ExitStatus` if something needs attention.
     package func run(output: DiagnosticOutput) async throws {
         let status = await self.status()
         Console().line(output == .json ? try DiagnosticOutput.json(status) : status.lines.joined(separator: "\n"))
@@ -158,8 +158,8 @@ package struct StatusSurvey: Sendable {
         if !self.options.isWorker {
             status.storeQuotaBytes = self.options.builtInStoreQuotaBytes
             status.history = await history
-            if self.options.servesDashboard {
-                let endpoint = HTTPEndpoint.tcp(host: self.options.nodeAddress, port: self.options.securePort)
+            if self.options.dashboard.enabled {
+                let endpoint = HTTPEndpoint.tcp(host: self.options.nodeAddress, port: self.options.apiServer.port)
                 status.dashboard = "https://\(endpoint)\(APIServer.dashboardPath)"
             }
         }
@@ -218,7 +218,7 @@ package struct StatusSurvey: Sendable {
     private func clockSkew() async -> Int64? {
         let others = self.node.layout.peers
         let hosts = self.options.isWorker ? ["127.0.0.1"] : others.compactMap { HTTPURL(origin: $0.url)?.host }
-        let skews = await hosts.mapAtOnce { [port = self.options.securePort, logger = self.node.logger] host in
+        let skews = await hosts.mapAtOnce { [port = self.options.apiServer.port, logger = self.node.logger] host in
             let server = ControlPlaneEndpoint(host: host, port: port)
             return try? await withTimeLimit { try await ServerGreeting(from: server, logger: logger).skewSeconds }
         }
@@ -265,7 +265,7 @@ package struct StatusSurvey: Sendable {
             return []
         }
         let others: [(name: String, urls: [String])] = store.others.map { ($0.name, [$0.url]) }
-        let external = self.options.externalStore?.urls.map { (name: $0, urls: [$0]) }
+        let external = self.options.externalStore?.servers.map { (name: $0, urls: [$0]) }
         let all = external ?? [(self.options.nodeName, [])] + others
         return await all.mapAtOnce { name, urls in await store.survey(name, at: urls) }
     }

@@ -1,0 +1,136 @@
+internal import ArgumentParser
+internal import Cluster
+internal import Linux
+internal import Settings
+
+/// The flags of all settings of a root, for an `@OptionGroup`.
+///
+/// The argument parser finds a command's flags by reflection, and fills them in through `Decodable`. So this type
+/// shows it one property for each setting, which gives them the help, the completion and the errors of any other flag.
+struct SettingFlags<Root: SettingsRoot>: ParsableArguments, CustomReflectable {
+    private struct Key: CodingKey {
+        let stringValue: String
+        var intValue: Int? { nil }
+
+        init(stringValue: String) { self.stringValue = stringValue }
+        init?(intValue: Int) { nil }
+    }
+
+    /// The settings that the command line sets.
+    private(set) var document = SettingsDocument<Root>()
+
+    private static var settings: [SettingDescriptor] {
+        Root.schema.settings.filter { $0.passedBy == nil && !$0.traits.contains(.fileOnly) }
+    }
+
+    init() {}
+
+    init(from decoder: any Decoder) throws {
+        let container = try decoder.container(keyedBy: Key.self)
+        // A component that runs alone is not started again from another directory.
+        let directory = Root.isStandalone ? nil : CurrentProcess.directory ?? "/"
+        for setting in Self.settings {
+            let key = Key(stringValue: setting.key)
+            let texts =
+                setting.traits.contains(.repeatable)
+                ? try container.decode(Option<[String]>.self, forKey: key).wrappedValue
+                : try container.decode(Option<String?>.self, forKey: key).wrappedValue.map { [$0] } ?? []
+            for text in texts { try self.document.add(flag: setting.flag, text: text, directory: directory) }
+        }
+    }
+
+    var customMirror: Mirror {
+        Mirror(self, children: Self.settings.map { (label: $0.key, value: Self.option(for: $0)) })
+    }
+
+    private static func option(for setting: SettingDescriptor) -> Any {
+        let names = ([setting.flag] + setting.aliases).map {
+            NameSpecification.Element.customLong(String($0.dropFirst(2)))
+        }
+        let name = NameSpecification(names)
+        let help = ArgumentHelp(
+            setting.help + (setting.defaultText.map { " (default: \($0))" } ?? ""),
+            valueName: setting.traits.contains(.path) ? "path" : setting.form.placeholder,
+            visibility: setting.traits.contains(.hidden) ? .hidden : .default
+        )
+        if setting.traits.contains(.repeatable) { return Option<[String]>(wrappedValue: [], name: name, help: help) }
+        // As in Kubernetes' programs, such a flag alone means true.
+        if Root.isStandalone, case .boolean = setting.form {
+            return Option<String?>(name: name, defaultAsFlag: "true", parsing: .next, help: help)
+        }
+        return Option<String?>(name: name, help: help)
+    }
+}
+
+extension SettingForm {
+    /// The word that stands for a value in the help.
+    fileprivate var placeholder: String {
+        switch self {
+        case .boolean: "true|false"
+        case .integer, .number: "number"
+        case .text, .record: "value"
+        case .choice(let words): words.joined(separator: "|")
+        case .list(let item): "\(item.placeholder),…"
+        case .map(let item, let separator): "key\(separator)\(item.placeholder),…"
+        }
+    }
+}
+
+/// The flags that `up`, `init`, `join`, `restore`, `migrate` and `check` have in common.
+struct NodeFlags: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "Configuration file; by default \(SettingsFile.defaultPath). See `martlet config explain`.",
+            valueName: "file"
+        )
+    )
+    var config: String?
+    @OptionGroup(title: "Settings") var settings: SettingFlags<NodeSettings>
+    @Flag(help: "Encrypt the pod network between nodes: --network-backend wireguard.") var networkEncryption = false
+    @Option(help: ArgumentHelp("A flag of kube-apiserver, such as oidc-client-id=ID.", valueName: "name=value"))
+    var kubeApiserverArg: [String] = []
+    @Option(
+        help: ArgumentHelp(
+            "A flag of kube-controller-manager, such as node-monitor-grace-period=20s.",
+            valueName: "name=value"
+        )
+    )
+    var kubeControllerManagerArg: [String] = []
+    @Option(help: ArgumentHelp("A flag of the kubelet, such as max-pods=200.", valueName: "name=value"))
+    var kubeletArg: [String] = []
+
+    /// The settings that the command line sets.
+    var document: NodeDocument {
+        var document = self.settings.document
+        let passed: [(NodeSettings.Component, [String])] = [
+            (.apiServer, self.kubeApiserverArg), (.controllerManager, self.kubeControllerManagerArg),
+            (.kubelet, self.kubeletArg),
+        ]
+        for (component, arguments) in passed {
+            for argument in arguments {
+                document.add(argument, of: component, directory: CurrentProcess.directory ?? "/")
+            }
+        }
+        if self.networkEncryption { document.encryptNetwork() }
+        return document
+    }
+
+    func validate() throws {
+        guard self.config == "" else { return }
+        throw BootstrapError(.badOption, "--config is empty; `martlet config unset config` goes back to the default")
+    }
+
+    /// Returns kubeadm's configuration file, if `--config` names one.
+    func kubeadmFile(for command: KubeadmConfiguration.Command) throws -> KubeadmConfiguration? {
+        try self.config.flatMap { try KubeadmConfiguration.read(Files.absolute($0), for: command) }
+    }
+
+    /// Returns the settings from all sources. The flags override those of kubeadm's file.
+    func configuration(kubeadm: KubeadmConfiguration? = nil) throws -> ClusterConfiguration {
+        guard var settings = kubeadm?.settings else {
+            return try ClusterConfiguration(commandLine: self.document, filePath: self.config.map(Files.absolute))
+        }
+        settings.merge(self.document)
+        return try ClusterConfiguration(commandLine: settings)
+    }
+}

@@ -1,0 +1,116 @@
+/// A map in a configuration file: a struct whose properties are `Setting`s and further sections.
+package protocol SettingsSection: Sendable {
+    /// The scope of its settings; nil for that of the enclosing section.
+    static var scope: SettingScope? { get }
+    /// The flag that passes the flags of this section on to their component, such as `--kubelet-arg`.
+    static var passedBy: String? { get }
+
+    /// Adds the problems of values that do not fit each other. Each has been checked by itself before.
+    func validate(_ problems: inout SettingProblems)
+}
+
+extension SettingsSection {
+    package static var scope: SettingScope? { nil }
+    package static var passedBy: String? { nil }
+
+    package func validate(_ problems: inout SettingProblems) {}
+
+    /// The sections that lie directly in this one.
+    package var sections: [any SettingsSection] {
+        Mirror(reflecting: self).children.compactMap { $0.value as? any SettingsSection }
+    }
+
+    /// The settings of this section and of those in it, in the order of their declarations.
+    package var settings: [any AnySetting] { self.settings(at: SettingPlace(isStandalone: false)).map(\.setting) }
+
+    func settings(at outer: SettingPlace) -> [(place: SettingPlace, setting: any ReflectedSetting)] {
+        Mirror(reflecting: self).children.flatMap { label, member in
+            var place = outer
+            place.scope = Self.scope ?? outer.scope
+            place.passedBy = Self.passedBy ?? outer.passedBy
+            // A wrapped property is stored under its name with an underscore.
+            place.keys.append(String((label ?? "").trimmingPrefix("_")))
+            if let setting = member as? any ReflectedSetting { return [(place: place, setting: setting)] }
+            return (member as? any SettingsSection)?.settings(at: place) ?? []
+        }
+    }
+
+    func validateAll(_ problems: inout SettingProblems) {
+        self.validate(&problems)
+        for section in self.sections { section.validateAll(&problems) }
+    }
+}
+
+/// The outermost section, which stands for a whole file or command line.
+package protocol SettingsRoot: SettingsSection {
+    /// Declare it as `static let schema = SettingsSchema<NAME>()`, so that it is made once.
+    static var schema: SettingsSchema<Self> { get }
+    /// True for a component that runs alone, and so takes its flags directly.
+    static var isStandalone: Bool { get }
+
+    /// Creates the settings for the schema and for decoding. Others use `defaults`.
+    init()
+
+    /// Finds the setting that stands for a flag of a component which is not one itself.
+    /// - Parameter flag: the spelling with which it is passed on, such as `--kubelet-arg=node-ip`.
+    /// - Returns: nil if the component has this value in any case.
+    static func substitute(for flag: String, text: String) throws(InvalidSetting) -> SettingDescriptor?
+}
+
+extension SettingsRoot {
+    package static var isStandalone: Bool { true }
+
+    package static func substitute(for flag: String, text: String) throws(InvalidSetting) -> SettingDescriptor? {
+        throw InvalidSetting("is not supported")
+    }
+
+    /// The settings with their defaults.
+    package static var defaults: Self { Self.schema.defaults }
+}
+
+/// The list of all settings of a root.
+package struct SettingsSchema<Root: SettingsRoot>: Sendable {
+    /// The settings that users can set, in the order of their declarations.
+    package let settings: [SettingDescriptor]
+    let defaults: Root
+    /// Those, and the settings that only the other kind of root has.
+    let all: [SettingDescriptor]
+    let byKey: [String: SettingDescriptor]
+    /// The keys of the sections.
+    let sections: Set<String>
+    private let byFlag: [String: SettingDescriptor]
+
+    /// Collects the declarations. Two settings with one key or one flag are a programming error.
+    package init() {
+        self.defaults = Root()
+        self.all = self.defaults.settings(at: SettingPlace(isStandalone: Root.isStandalone)).map { place, setting in
+            let descriptor = setting.makeDescriptor(at: place)
+            setting.load(nil, as: descriptor)
+            return descriptor
+        }
+        self.settings = self.all.filter { !$0.traits.contains(Root.isStandalone ? .nodeOnly : .standaloneOnly) }
+        self.byKey = Dictionary(uniqueKeysWithValues: self.all.map { ($0.key, $0) })
+        let spellings = self.settings.flatMap { setting in
+            Set([setting.flag, setting.componentFlag ?? setting.flag] + setting.aliases).map { ($0, setting) }
+        }
+        self.byFlag = Dictionary(uniqueKeysWithValues: spellings)
+        let keys = self.all.map { $0.key.split(separator: ".") }
+        self.sections = Set(keys.flatMap { key in (1..<key.count).map { key.prefix($0).joined(separator: ".") } })
+    }
+
+    /// Returns the setting that has this flag, in any of its spellings.
+    package func setting(flag: String) -> SettingDescriptor? { self.byFlag[flag] }
+
+    /// Returns the end of an error message, which suggests the candidate that is most like `word`.
+    package static func hint(_ word: String, among candidates: [String]) -> String {
+        let wanted = Array(word.lowercased().utf8.prefix(200))
+        let distances = candidates.sorted().map { candidate in
+            (name: candidate, distance: Array(candidate.lowercased().utf8).difference(from: wanted).count)
+        }
+        // A guess that shares little with the last part of the word would mislead.
+        let last = wanted.reversed().prefix { $0 != UInt8(ascii: ".") }.count
+        guard let nearest = distances.min(by: { $0.distance < $1.distance }), nearest.distance <= max(4, last / 2)
+        else { return "; `martlet config explain` lists all" }
+        return "; the nearest known one is \(nearest.name)"
+    }
+}

@@ -1,0 +1,20 @@
+import ArgumentParser
+import Settings
+
+@testable import Cluster
+@testable import MartletCommands
+
+extension ClusterOptions {
+    /// The options of a node whose saved settings are these.
+    init(flags: [String: String]) throws { try self.init(NodeRecord(flags: flags)) }
+
+    /// The options of a new node with this command line.
+    init(arguments line: String) throws { try self.init(NodeRecord(settings: NodeDocument(arguments: line))) }
+
+    var flags: [String: String] { self.record.flags }
+}
+
+extension NodeDocument {
+    /// The settings of a command line, whose words are separated by spaces.
+    init(arguments line: String) throws { self = try NodeFlags.parse(line.parts(" ")).document }
+}
