@@ -64,12 +64,6 @@ struct ClusterDecisionTests {
         #expect(VersionSkew.minor(in: ProgramVersion.text) == 36)
     }
 
-    @Test(arguments: [(32, 36, true), (36, 32, true), (31, 36, false), (33, 36, false), (32, 37, false)])
-    func onlyOneStepSkipsVersions(old: Int, new: Int, isAllowed: Bool) {
-        let objections = VersionSkew.objections(from: old, to: new, controlPlanes: ["a": old], workers: ["b": 32])
-        #expect(objections.isEmpty == isAllowed)
-    }
-
     @Test func aMemberDepartsOnlyAfterAnUnbrokenSilence() {
         var departures = MemberDepartures()
         #expect(departures.departed(of: [1, 2], now: Self.now) == [])

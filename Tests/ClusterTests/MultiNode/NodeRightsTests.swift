@@ -33,25 +33,4 @@ struct NodeRightsTests {
         }
         #expect(advice == flag)
     }
-
-    @Test func onlyNodesThatAreNotUpgradedKeepReadingAllPods() {
-        let old = [KeyRotation.bundleAnnotation: "hash"]
-        let new = old.merging([PolicyObjects.upgradedAnnotation: "true"]) { $1 }
-        func remaining(_ nodes: KeyValuePairs<String, [String: String]>, _ bound: [RBACV1.Subject]) -> [RBACV1.Subject]
-        {
-            let nodes = nodes.map { name, annotations in
-                CoreV1.Node {
-                    $0.metadata.name = name
-                    $0.metadata.annotations = annotations
-                }
-            }
-            return PolicyObjects.notUpgraded(among: nodes, boundAs: bound)
-        }
-        let all = [RBACV1.Subject(kind: "Group", name: "system:nodes")]
-        let bound = remaining(["a": new, "b": old, "foreign": [:]], all)
-        #expect(bound.map(\.name) == ["system:node:b"])
-        // Neither a node that drops its annotation nor one that joins later gets the right.
-        #expect(remaining(["a": old, "b": old, "c": old], bound) == bound)
-        #expect(remaining(["a": old, "b": new], bound).isEmpty)
-    }
 }

@@ -8,7 +8,7 @@ internal import Transport
 
 /// The ranges that ServiceCIDRs add to those of `--service-cidr`, for what a node does by range and not by Service.
 ///
-/// State: `Mutex`. Nothing waits for the first list, because an API server of 1.32 has no ServiceCIDRs.
+/// State: `Mutex`. Nothing waits for the first list, since the configured ranges are known without it.
 final class AddedServiceRanges: Sendable {
     private let known = Mutex<Set<CIDR>>([])
 

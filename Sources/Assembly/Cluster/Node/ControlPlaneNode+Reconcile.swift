@@ -43,8 +43,6 @@ extension ControlPlaneNode {
         let caches = try informers.map(PolicyObjects.Caches.init)
         let policies: AddOn.Keeper = {
             try await PolicyObjects(options: self.options).keep(self.ownClient, caches: caches)
-            guard self.isLeader, let caches else { return }
-            try await PolicyObjects.retireFormerRole(self.ownClient, caches: caches)
         }
         let bindings: AddOn.Keeper = { try await DefaultObjects.keepBindings(self.ownClient, cache: caches?.bindings) }
         let addOns = try self.options.addOns.compactMap { try $0.keeper(on: self, informers: informers) }

@@ -12,7 +12,7 @@ enum DefaultObjects {
     /// The role that gives the roles `edit` and `admin` the right to read their namespace's past.
     static var historyRole: RBACV1.ClusterRole {
         RBACV1.ClusterRole {
-            $0.metadata.name = "martlet:history"
+            $0.metadata.name = RBACV1.ClusterRole.historyName
             $0.metadata.labels = ["rbac.authorization.k8s.io/aggregate-to-edit": "true"]
             $0.metadata.annotations = [Self.autoupdate: "true"]
             $0.rules = [HistoryRight.rule]
@@ -46,8 +46,6 @@ enum DefaultObjects {
             guard found.metadata.annotations[Self.autoupdate] != "false" else { return found }
             guard found.roleRef == binding.roleRef else { return nil }
             var right = found
-            // Earlier versions bound every bootstrap token, whatever it was made for.
-            right.subjects.removeAll { $0.name == BootstrapToken.group }
             right.subjects += binding.subjects.filter { !found.subjects.contains($0) }
             return right
         }

@@ -140,7 +140,6 @@ struct NodeRegistration: Sendable {
 
     private func mark(_ node: CoreV1.Node) async throws {
         var annotations = self.annotations()
-        annotations[PolicyObjects.upgradedAnnotation] = "true"
         if self.options.networking.backend == .wireguard {
             let key = try WireGuardKey(path: ClusterLayout(self.options).wireGuardKey)
             annotations[PodRouter.publicKeyAnnotation] = key.publicKey

@@ -19,8 +19,6 @@ struct ProcessLock {
         let number = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard number >= 0 else { throw SyscallError(call: "open", object: path, errno: errno) }
         let descriptor = Descriptor(takingOwnership: number)
-        // Earlier versions made the file readable by everyone.
-        fchmod(number, 0o600)
         while flock(number, LOCK_EX | LOCK_NB) != 0 {
             // If a shared lock succeeds, the conflict was only with `holder(path:)`, which unlocks at once.
             guard flock(number, LOCK_SH | LOCK_NB) == 0 else {

@@ -84,10 +84,7 @@ package struct ClusterTeardown {
 
     private func restoreHost(_ layout: ClusterLayout) async throws {
         try await self.console.step("rules") {
-            // Earlier versions had their table in the family `ip`.
-            for family in [NftTable.Family.inet, .ip] {
-                try await NftClient().remove(table: self.options.tableName, family: family)
-            }
+            try await NftClient().remove(table: self.options.tableName, family: .inet)
             try await NftClient().remove(table: self.options.policyTableName, family: .inet)
             try await HostPortRules.remove()
         }

@@ -2,13 +2,9 @@
 enum VersionSkew {
     /// The number of minor versions that a kubelet may be behind the API server.
     private static let kubeletLagMax = 3
-    /// The two ends of the one longer step: Martlet went from 1.32 straight to 1.36, and the two work together.
-    private static let longStep: Set<Int> = [32, 36]
 
     /// True if components of these versions can run side by side, and a node can go from either to the other.
-    private static func areAdjacent(_ one: Int, _ other: Int) -> Bool {
-        abs(one - other) <= 1 || [one, other] == Self.longStep
-    }
+    private static func areAdjacent(_ one: Int, _ other: Int) -> Bool { abs(one - other) <= 1 }
 
     /// Returns the minor version of the first Kubernetes version in a text, such as 32 for `v1.32.3`.
     static func minor(in text: String) -> Int? {
@@ -19,7 +15,7 @@ enum VersionSkew {
     static func objection(kubelet: Int, server: Int) -> String? {
         let pair = "a kubelet of v1.\(kubelet) and an API server of v1.\(server)"
         if kubelet > server { return "\(pair): the kubelet may not be newer; upgrade the control planes first" }
-        guard server - kubelet > Self.kubeletLagMax, !Self.areAdjacent(kubelet, server) else { return nil }
+        guard server - kubelet > Self.kubeletLagMax else { return nil }
         return "\(pair): the kubelet may be \(Self.kubeletLagMax) minor versions behind at most; upgrade it first"
     }
 
