@@ -7,15 +7,14 @@ import Wire
 /// The storage class of local volumes. `Transcripts/Volumes` tests the volumes themselves.
 struct LocalVolumeTests {
     @Test func theClassYieldsToTheUsers() {
-        func missing(beside name: String, isDefault: Bool) -> StorageV1.StorageClass? {
+        func isDefault(besideADefault: Bool) -> Bool {
             let other = StorageV1.StorageClass {
-                $0.metadata.name = name
-                $0.metadata.annotations[VolumeAnnotation.defaultClass[0]] = "\(isDefault)"
+                $0.metadata.name = "fast"
+                $0.metadata.annotations[VolumeAnnotation.defaultClass[0]] = "\(besideADefault)"
             }
-            return StorageObjects.missingClass(among: [other])
+            return StorageObjects.storageClass(beside: [other]).isDefault
         }
-        #expect(missing(beside: "standard", isDefault: false) == nil)
-        #expect(missing(beside: "fast", isDefault: true)?.isDefault == false)
-        #expect(missing(beside: "fast", isDefault: false)?.isDefault == true)
+        #expect(!isDefault(besideADefault: true))
+        #expect(isDefault(besideADefault: false))
     }
 }

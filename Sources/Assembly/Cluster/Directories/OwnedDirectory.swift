@@ -1,4 +1,5 @@
 internal import Linux
+internal import Settings
 
 /// A directory that belongs to one cluster. Files are removed from it only if it has the cluster's marker, and only if
 /// they have names that Martlet uses.
@@ -20,11 +21,15 @@ struct OwnedDirectory: Sendable {
     /// A human-readable summary of its contents.
     let summary: String
     /// The names of the top-level entries that Martlet creates.
-    let names: Set<String>
+    let ownNames: Set<String>
     /// The paths that only Martlet creates. They identify a directory whose marker is lost.
     let signs: [String]
     /// The entries that users may create before the first start.
     let prepared: Set<String>
+
+    /// The names of all entries that are Martlet's, with those of the components.
+    private var names: Set<String> { self.ownNames.union(Self.componentNames) }
+    private static let componentNames = NodeSettings.defaults.components.flatMap { $0.fileNames }
 
     /// The real path, with symlinks resolved.
     var place: String { (try? Descriptor(path: self.path, [.readOnly, .directory]))?.path ?? self.path }
@@ -112,10 +117,10 @@ extension OwnedDirectory {
             path: options.dataDirectory,
             mode: 0o700,
             summary: "the cluster's objects, keys, images and logs",
-            names: [
+            ownNames: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
                 "api-servers", "pod-cidrs", "store-members", "before-upgrade", "nodes", "volumes", "crashes",
-                "user-kubeconfigs", "journal-unit", "proxy", "last-backup", "host-paths", "host-names", "ingress",
+                "user-kubeconfigs", "journal-unit", "proxy", "last-backup", "host-paths", "host-names",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],
@@ -132,9 +137,8 @@ extension OwnedDirectory {
             path: options.stateDirectory,
             mode: 0o711,
             summary: "the runtime state of its pods and its process",
-            names: [
-                "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image", "ingress",
-                "ingress.omissions",
+            ownNames: [
+                "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image",
                 "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci", "nodes", "log-level",
                 "health", "published-ports", "stuck-pods",
             ],

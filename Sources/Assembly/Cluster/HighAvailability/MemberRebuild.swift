@@ -78,7 +78,7 @@ struct MemberRebuild: Sendable {
     /// - Throws: `StoreFault` as soon as such a member can be rebuilt.
     func watch(_ member: StoreMember) async throws {
         while true {
-            try await self.clock.tick(every: NodeComponents.followInterval)
+            try await self.clock.tick(every: NodeContext.followInterval)
             if member.damagedKeys.isEmpty { continue }
             let others = await self.surveyOthers()
             let sound = others.filter(\.isSound).map(\.name)

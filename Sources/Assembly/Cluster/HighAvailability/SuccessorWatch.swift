@@ -54,7 +54,7 @@ struct SuccessorWatch {
                 }
                 record.write(rivals.map { self.finding(ofPredecessor: $0.name) })
                 didLook()
-                try await clock.tick(every: NodeComponents.followInterval)
+                try await clock.tick(every: NodeContext.followInterval)
             }
         } catch {
             for client in self.clients.values { await client.shutdown() }

@@ -202,7 +202,7 @@ package struct KeyRotation: Sendable {
         wanted.binaryData = try keys.sealed(with: key)
         try await self.withClient { [wanted, generation = keys.generation] client in
             try await UploadedCertificates.delete(client)
-            let kept = try await DefaultObjects.keep(wanted, client, cache: nil) { found in
+            let kept = try await ObjectKeeper(client: client).keep(wanted) { found in
                 guard SharedKeys(found, sealedWith: key)?.generation ?? 0 < generation else { return found }
                 var next = found
                 next.binaryData = wanted.binaryData

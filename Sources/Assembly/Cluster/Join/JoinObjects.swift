@@ -13,16 +13,16 @@ struct JoinObjects: Sendable {
     let endpoint: ControlPlaneEndpoint
     let authorityPEM: String
 
-    /// Returns one reconciliation pass for each kind, which creates missing objects and corrects changed ones.
-    func keepers(_ informers: SharedInformers) throws -> [@Sendable () async throws -> Void] {
-        // cluster-info comes last, so that all other objects exist by the time a node can verify it.
-        try [
-            Self.keeper(of: Self.clusterRoles, informers) { $0.rules = $1.rules },
-            Self.keeper(of: Self.clusterRoleBindings, informers) { $0.subjects = $1.subjects },
-            Self.keeper(of: Self.readers.map(\.role), informers) { $0.rules = $1.rules },
-            Self.keeper(of: Self.readers.map(\.binding), informers) { $0.subjects = $1.subjects },
-            Self.keeper(of: self.configMaps(), informers) { Self.correct(&$0, to: $1) },
-        ]
+    /// Returns the objects. cluster-info comes last, so that all others exist by the time a node can verify it.
+    func all() throws -> [DesiredObject] {
+        let maps = try self.configMaps().map { wanted in
+            DesiredObject(wanted) { found in
+                var right = found
+                if !DesiredObject.isTakenOver(found) { Self.correct(&right, to: wanted) }
+                return right
+            }
+        }
+        return Self.rights + maps
     }
 
     /// Gives a ConfigMap the wanted entries. If it is from kubeadm, what they replace is kept as `KEY.original`.
@@ -32,29 +32,10 @@ struct JoinObjects: Sendable {
             if isForeign, let former = found.data[key], former != text { found.data["\(key).original"] = former }
             found.data[key] = text
         }
+        found.metadata.labels[Self.label.key] = Self.label.value
     }
 
-    private static func keeper<T: BuiltInObject>(
-        of objects: [T],
-        _ informers: SharedInformers,
-        correct: @escaping @Sendable (_ found: inout T, _ wanted: T) -> Void
-    ) throws -> @Sendable () async throws -> Void {
-        let cache = try informers.informer(T.self, labelSelector: "\(Self.label.key)=\(Self.label.value)")
-        return {
-            for wanted in objects {
-                try await DefaultObjects.keep(wanted, informers.client, cache: cache) { found in
-                    guard found.objectMeta.annotations[DefaultObjects.autoupdate] != "false" else { return found }
-                    var right = found
-                    correct(&right, wanted)
-                    // Without the label, the object is not in the cache, and each pass would request it.
-                    right.objectMeta.labels[Self.label.key] = Self.label.value
-                    return right
-                }
-            }
-        }
-    }
-
-    private static func metadata(_ name: String, in namespace: String = "") -> MetaV1.ObjectMeta {
+    private static func metadata(_ name: String, in namespace: String) -> MetaV1.ObjectMeta {
         MetaV1.ObjectMeta {
             $0.name = name
             $0.namespace = namespace
@@ -116,81 +97,46 @@ struct JoinObjects: Sendable {
 
     // MARK: RBAC
 
-    private static let approver = "martlet:\(KubeletServingApprover.name)"
-    private static let nodes = RBACV1.Subject(kind: "Group", name: "system:nodes")
-    private static let bootstrappers = RBACV1.Subject(kind: "Group", name: BootstrapToken.nodeGroup)
-
-    private static var clusterRoles: [RBACV1.ClusterRole] {
+    /// The rights to read each of the ConfigMaps and the uploaded certificates, and those that joining takes.
+    private static var rights: [DesiredObject] {
+        func grant(
+            _ name: String,
+            in namespace: String = "kube-system",
+            rule: RBACV1.PolicyRule,
+            to subjects: RBACV1.Subject...
+        ) -> [DesiredObject] {
+            DesiredObject.grant(name, in: namespace, rules: [rule], to: subjects, additions: .removed)
+        }
+        func reading(_ name: String, verbs: [String] = ["get"]) -> RBACV1.PolicyRule {
+            .init(verbs, on: ["configmaps"], names: [name])
+        }
         let group = "certificates.k8s.io"
         let approval = [
-            Self.rule(["update"], on: "certificatesigningrequests/approval", group: group),
-            Self.rule(["approve"], on: "signers", group: group, names: ["kubernetes.io/kubelet-serving"]),
+            RBACV1.PolicyRule(["update"], on: ["certificatesigningrequests/approval"], group: group),
+            RBACV1.PolicyRule(["approve"], on: ["signers"], group: group, names: ["kubernetes.io/kubelet-serving"]),
         ]
-        return [("martlet:get-nodes", [Self.rule(["get", "list"], on: "nodes")]), (Self.approver, approval)]
-            .map { name, rules in
-                RBACV1.ClusterRole {
-                    $0.metadata = Self.metadata(name)
-                    $0.rules = rules
-                }
-            }
-    }
-
-    private static var clusterRoleBindings: [RBACV1.ClusterRoleBinding] {
-        let account = "system:serviceaccount:kube-system:\(KubeletServingApprover.name)"
-        let bindings = [
-            ("martlet:get-nodes", "martlet:get-nodes", Self.bootstrappers),
-            (Self.approver, Self.approver, RBACV1.Subject(kind: "User", name: account)),
-        ]
-        return bindings.map { name, role, subject in
-            RBACV1.ClusterRoleBinding {
-                $0.metadata = Self.metadata(name)
-                $0.roleRef = RBACV1.RoleRef(kind: "ClusterRole", name: role)
-                $0.subjects = [subject]
-            }
-        }
-    }
-
-    /// A role to read each of the ConfigMaps and the uploaded certificates, and its binding.
-    private static var readers: [(role: RBACV1.Role, binding: RBACV1.RoleBinding)] {
+        let approver = RBACV1.Subject(
+            kind: "User",
+            name: "system:serviceaccount:kube-system:\(KubeletServingApprover.name)"
+        )
+        let anonymous = RBACV1.Subject(kind: "User", name: "system:anonymous")
+        let shared = reading(SharedConfiguration.key.name, verbs: ["get", "list", "watch"])
+        let uploaded = RBACV1.PolicyRule(["get"], on: ["secrets"], names: [UploadedCertificates.secretName])
         let info = BootstrapSigner.clusterInfo
-        let joining = [Self.bootstrappers, Self.nodes]
-        let anonymous = [RBACV1.Subject(kind: "User", name: "system:anonymous")]
-        func reading(_ name: String) -> RBACV1.PolicyRule { Self.rule(["get"], on: "configmaps", names: [name]) }
-        let following = Self.rule(["get", "list", "watch"], on: "configmaps", names: [SharedConfiguration.key.name])
-        let corefile = Self.rule(["list", "watch"], on: "configmaps", names: ["coredns"])
-        let uploaded = Self.rule(["get"], on: "secrets", names: [UploadedCertificates.secretName])
         return [
-            (Self.metadata("martlet:nodes-martlet-config", in: "kube-system"), following, joining),
-            (Self.metadata("martlet:nodes-coredns", in: "kube-system"), corefile, [Self.nodes]),
-            (Self.metadata("kubeadm:nodes-kubeadm-config", in: "kube-system"), reading("kubeadm-config"), joining),
-            (Self.metadata("kubeadm:kubelet-config", in: "kube-system"), reading("kubelet-config"), joining),
-            (Self.metadata("kubeadm:kubeadm-certs", in: "kube-system"), uploaded, [Self.bootstrappers]),
-            (Self.metadata("kubeadm:bootstrap-signer-clusterinfo", in: info.namespace), reading(info.name), anonymous),
-        ].map { metadata, rule, subjects in
-            let role = RBACV1.Role {
-                $0.metadata = metadata
-                $0.rules = [rule]
-            }
-            let binding = RBACV1.RoleBinding {
-                $0.metadata = metadata
-                $0.roleRef = RBACV1.RoleRef(kind: "Role", name: metadata.name)
-                $0.subjects = subjects
-            }
-            return (role, binding)
-        }
-    }
-
-    private static func rule(
-        _ verbs: [String],
-        on resource: String,
-        group: String = "",
-        names: [String] = []
-    ) -> RBACV1.PolicyRule {
-        RBACV1.PolicyRule {
-            $0.verbs = verbs
-            $0.apiGroups = [group]
-            $0.resources = [resource]
-            $0.resourceNames = names
-        }
+            DesiredObject.grant(
+                "martlet:\(KubeletServingApprover.name)",
+                rules: approval,
+                to: [approver],
+                additions: .removed
+            ),
+            grant("martlet:get-nodes", in: "", rule: .init(["get", "list"], on: ["nodes"]), to: .bootstrappers),
+            grant("martlet:nodes-martlet-config", rule: shared, to: .bootstrappers, .nodes),
+            grant("martlet:nodes-coredns", rule: reading("coredns", verbs: ["list", "watch"]), to: .nodes),
+            grant("kubeadm:nodes-kubeadm-config", rule: reading("kubeadm-config"), to: .bootstrappers, .nodes),
+            grant("kubeadm:kubelet-config", rule: reading("kubelet-config"), to: .bootstrappers, .nodes),
+            grant("kubeadm:kubeadm-certs", rule: uploaded, to: .bootstrappers),
+            grant("kubeadm:bootstrap-signer-clusterinfo", in: info.namespace, rule: reading(info.name), to: anonymous),
+        ].flatMap(\.self)
     }
 }

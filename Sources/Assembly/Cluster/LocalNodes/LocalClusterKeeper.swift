@@ -1,5 +1,4 @@
 internal import Core
-internal import Ingress
 internal import KubernetesAPI
 internal import Linux
 internal import Logging
@@ -24,8 +23,6 @@ package struct LocalClusterKeeper {
     private var publisher: PortPublisher
     private var firewall: FirewallKeeper
     private var nat: KernelTable
-    /// The ports of each running node's HAProxy, and the version of the configuration that they were read from.
-    private var ingress: [String: (version: FileVersion?, ports: Set<Int>)] = [:]
     private var record: PublicationRecord?
 
     private var layout: ClusterLayout { ClusterLayout(self.cluster.options) }
@@ -74,7 +71,7 @@ package struct LocalClusterKeeper {
                     await keeper.pass(&relays)
                     ReadyReport.send(to: report)
                     while true {
-                        try await SystemWallClock().sleep(for: NodeComponents.followInterval)
+                        try await SystemWallClock().sleep(for: NodeContext.followInterval)
                         await keeper.pass(&relays)
                         await ControlPlaneNode.attempt(logger) { try rotation.rotateIfLarge() }
                     }
@@ -106,19 +103,16 @@ package struct LocalClusterKeeper {
     }
 
     /// Returns the ports to publish, each with the running nodes that may serve it.
-    private mutating func routes() -> [PortPublisher.Route] {
+    private func routes() -> [PortPublisher.Route] {
         let options = self.cluster.options
         let links = try? HostLinks()
         let running = self.cluster.nodes.filter { $0.state(links) == .running }
-        let known = self.ingress
-        self.ingress = [:]
-        for node in running {
-            let haproxy = IngressAddOn.haproxy(node.options)
-            let version = haproxy.configurationVersion
-            let former = known[node.name].flatMap { $0.version == version ? $0.ports : nil }
-            self.ingress[node.name] = (version, former ?? haproxy.ports)
-        }
-        let served = Set(self.ingress.values.flatMap(\.ports) + [options.apiServer.port])
+        let components = options.settings.components
+        let served = Set(
+            running.flatMap { node in components.flatMap { $0.publishedPorts(node.options) } } + [
+                options.apiServer.port
+            ]
+        )
         return self.cluster.shape.publication.ports(served: served).map { port in
             let nodes = port.nodePort == options.apiServer.port ? running.filter(\.isControlPlane) : running
             return (port, nodes.map(\.options.nodeAddress))

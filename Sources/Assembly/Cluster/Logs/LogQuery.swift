@@ -1,17 +1,19 @@
 internal import Core
+internal import Settings
 
 /// A choice among the lines of a node's log.
 package struct LogQuery: Sendable {
     /// The largest number of lines that can be asked for.
     package static let linesMax = 100_000
     /// The names of a node's components in its log.
-    package static let components = [
-        "apiserver", "backup", "balancer", "certificate-renewal", NodeLog.consoleComponent, "control-plane",
-        "controller-manager", "dashboard", "default-objects", "deputy", "dns", "firewall", "images",
-        "ingress-controller", "ingress-proxy",
-        "kubelet", "leader-election", "load-balancers", "local-volumes", "manifests", "membership", "network",
-        "network-policy", "node", "pod-router", "proxy", "published-ports", "runtime", "scheduler", "shared-keys",
-        "store", "supervisor", "virtual-ip",
+    package static let components = (Self.otherNames + NodeSettings.defaults.components.flatMap { $0.logNames })
+        .sorted()
+    /// The names of the work that belongs to no `NodeComponent`.
+    private static let otherNames = [
+        "backup", "balancer", "certificate-renewal", NodeLog.consoleComponent, "control-plane", "default-objects",
+        "deputy",
+        "leader-election", "manifests", "membership", "node", "published-ports", "shared-keys", "supervisor",
+        "virtual-ip",
     ]
 
     let lines: Int

@@ -90,8 +90,6 @@ package struct ClusterLayout: Hashable, Sendable {
     package var podLogs: String { "\(self.dataDirectory)/logs" }
     /// The crash reports.
     var crashes: String { "\(self.dataDirectory)/crashes" }
-    /// The access log of Ingresses and Gateways.
-    var accessLog: String { "\(self.dataDirectory)/ingress/access.log" }
     /// The API server's audit log.
     package var auditLog: String { "\(self.dataDirectory)/audit/audit.log" }
 

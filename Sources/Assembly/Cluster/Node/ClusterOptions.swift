@@ -70,9 +70,6 @@ package struct ClusterOptions: Sendable {
         set { self.settings[keyPath: path] = newValue }
     }
 
-    /// The built-in add-ons, whether they are enabled or not.
-    var addOns: [any AddOn] { self.settings.sections.compactMap { $0 as? any AddOn } }
-
     /// True if a cloud controller manager initializes the node.
     var hasCloudProvider: Bool { self.node.cloudProvider != nil }
 

@@ -9,15 +9,13 @@ internal import Scheduler
 internal import Transport
 
 extension ControlPlaneClients {
-    /// The components of the controllers' process, by name.
-    var controllers: [NodeComponents.Component] {
-        [("controller-manager", self.runControllerManager), ("scheduler", self.runScheduler)]
-            + [("manifests", self.keepManifests)]
-            + self.options.addOns.flatMap { $0.components(on: self) }
+    /// The tasks of the controllers' process.
+    var controllers: [ComponentTask] {
+        self.options.settings.components.flatMap { $0.tasks(on: self) } + [("manifests", self.keepManifests)]
     }
 
-    /// Returns the components of the node's process.
-    func node() throws -> NodeComponents {
+    /// Returns the context of the node's process.
+    func node() throws -> NodeContext {
         var registration = NodeRegistration(options: self.options, client: self.ownClient, logger: self.logger) {
             [
                 KeyRotation.bundleAnnotation: HashName.sha256(self.authorityPEM),
@@ -25,7 +23,7 @@ extension ControlPlaneClients {
             ]
         }
         registration.appliesMarks = false
-        return NodeComponents(
+        return NodeContext(
             options: self.options,
             registration: registration,
             supervisor: self.supervisor,
@@ -55,40 +53,8 @@ extension ControlPlaneClients {
         return { isBuiltIn && others.lines.isEmpty }
     }
 
-    private func runControllerManager() async throws {
-        let logger = self.logger.of("controller-manager")
-        let server = try self.clientConfiguration(.controllerManager)
-        var configuration = ControllerManager.Configuration(
-            client: try KubernetesClient(server, logger: logger),
-            rootCAPEM: self.authorityPEM,
-            clock: self.clock,
-            seed: .random(in: 0...UInt64.max),
-            logger: logger
-        )
-        configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
-        configuration.signingAuthority = try self.signingAuthority()
-        self.options.apply(to: &configuration)
-        if self.options.isMultiNode {
-            let approver = KubeletServingApprover(reserved: self.options.reservedNames)
-            configuration.additionalControllers = [BootstrapSigner(), TokenCleaner(), approver]
-        }
-        configuration.additionalControllers.append(SleepController())
-        configuration.additionalControllers += self.options.addOns.flatMap { $0.controllers(self.options) }
-        configuration.leaderElectionIdentity = self.candidate
-        configuration.isOnlyCandidate = self.isOnlyControlPlane
-        try await ComponentServer(
-            name: "kube-controller-manager",
-            client: configuration.client,
-            clock: self.clock,
-            logger: logger
-        )
-        .serve(at: try self.securePlace(port: ComponentServer.controllerManagerPort)) {
-            try await ControlPlaneNode.campaign(logger, ControllerManager(configuration).run)
-        }
-    }
-
     /// Returns the address of a `ComponentServer`, with the certificate for the node's name and addresses.
-    private func securePlace(port: Int) throws -> (address: HTTPEndpoint, tls: TLSServerConfiguration)? {
+    func securePlace(port: Int) throws -> (address: HTTPEndpoint, tls: TLSServerConfiguration)? {
         let tls = TLSServerConfiguration(
             certificate: try self.certificate(.kubeletServer),
             clientCAPEM: self.authorityPEM,
@@ -106,28 +72,5 @@ extension ControlPlaneClients {
             logger: self.logger.of("manifests")
         )
         try await keeper.run(clock: self.clock)
-    }
-
-    private func runScheduler() async throws {
-        var configuration = Scheduler.Configuration(
-            client: try self.client(.scheduler),
-            clock: self.clock,
-            seed: .random(in: 0...UInt64.max),
-            logger: self.logger.of("scheduler")
-        )
-        configuration.hostName = self.options.nodeName
-        configuration.settings = try self.options.scheduler.read()
-        configuration.settings.features = self.options.featureGates
-        configuration.leaderElectionIdentity = self.candidate
-        configuration.isOnlyCandidate = self.isOnlyControlPlane
-        try await ComponentServer(
-            name: "kube-scheduler",
-            client: configuration.client,
-            clock: self.clock,
-            logger: configuration.logger
-        )
-        .serve(at: try self.securePlace(port: ComponentServer.schedulerPort)) {
-            try await ControlPlaneNode.campaign(configuration.logger) { try await Scheduler(configuration).run() }
-        }
     }
 }

@@ -97,7 +97,7 @@ final class ControlPlaneClients: Sendable {
 
     /// Takes over renewed certificates, until the CAs change.
     private func followCredentials() async throws {
-        let usual = self.options.role == .single ? NodeComponents.reconcileInterval : NodeComponents.followInterval
+        let usual = self.options.role == .single ? NodeContext.reconcileInterval : NodeContext.followInterval
         while let latest = self.latest {
             for (name, pair) in zip(self.process.role.certificates, latest.pairs) {
                 let shown = try self.certificate(name)

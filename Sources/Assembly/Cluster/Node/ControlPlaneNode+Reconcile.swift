@@ -1,7 +1,6 @@
 internal import Controllers
 internal import Core
 internal import Identity
-internal import Ingress
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
@@ -14,57 +13,48 @@ extension ControlPlaneNode {
     /// and keys and the kubeconfig by `CertificateRenewal`.
     func reconcileDefaultObjects() async throws {
         let informers = SharedInformers(self.ownClient, logger: self.logger.of("default-objects"))
-        var keepers = try self.keepers(informers)
+        let keeper = ObjectKeeper(client: self.ownClient, informers: informers)
+        var objects = self.desiredObjects
         if let endpoint = self.options.endpoint {
             let authorityPEM = self.identity.authority.certificatePEM
-            let objects = JoinObjects(options: self.options, endpoint: endpoint, authorityPEM: authorityPEM)
-            keepers += try objects.keepers(informers).map(self.asLeader)
+            objects += try JoinObjects(options: self.options, endpoint: endpoint, authorityPEM: authorityPEM).all()
         }
-        let interval = self.options.endpoint == nil ? NodeComponents.reconcileInterval : NodeComponents.followInterval
-        try await informers.run(passingEvery: interval) {
-            for (place, keep) in keepers.enumerated() {
-                await Self.attempt(self.logger, task: "objects-\(place)", keep)
-            }
-        }
+        for object in objects { try object.watch(keeper) }
+        let interval = self.options.endpoint == nil ? NodeContext.reconcileInterval : NodeContext.followInterval
+        try await informers.run(passingEvery: interval) { await self.keep(objects, with: keeper) }
     }
 
     /// Makes the objects that are missing at the start, before the node needs them.
-    func installDefaultObjects() async throws {
-        for (place, keep) in try self.keepers(nil).enumerated() {
-            await Self.attempt(self.logger, task: "objects-\(place)", keep)
-        }
-        for addOn in self.options.addOns {
-            await Self.attempt(self.logger, task: "\(type(of: addOn))") { try await addOn.install(on: self) }
+    func installDefaultObjects() async {
+        await self.keep(self.desiredObjects, with: ObjectKeeper(client: self.ownClient))
+        for component in self.options.settings.components {
+            await Self.attempt(self.logger, task: "\(type(of: component))") { try await component.install(on: self) }
         }
     }
 
-    /// The passes over the cluster's own objects. They are separate so that one that fails does not hold up the others.
-    private func keepers(_ informers: SharedInformers?) throws -> [AddOn.Keeper] {
-        let caches = try informers.map(PolicyObjects.Caches.init)
-        let policies: AddOn.Keeper = {
-            try await PolicyObjects(options: self.options).keep(self.ownClient, caches: caches)
+    /// The labels and taints of the node's own Node, and the objects of all components.
+    private var desiredObjects: [DesiredObject] {
+        let node = CoreV1.Node { $0.metadata.name = self.options.nodeName }
+        let marks = DesiredObject(name: node.metadata.name) {
+            _ = try $0.cache(of: node)
+        } keep: {
+            try await self.registration.applyMarks(isFirst: false, cache: $0.cache(of: node))
         }
-        let bindings: AddOn.Keeper = { try await DefaultObjects.keepBindings(self.ownClient, cache: caches?.bindings) }
-        let addOns = try self.options.addOns.compactMap { try $0.keeper(on: self, informers: informers) }
-        let role = try ControllerRole(account: SleepController.name, rules: SleepController.rules, informers: informers)
-        let sleep: AddOn.Keeper = { try await role.keep(self.ownClient) }
-        let past = DefaultObjects.historyRole
-        let pastCache = try informers?.informer(RBACV1.ClusterRole.self, named: ObjectKey(past.metadata))
-        let history: AddOn.Keeper = { try await DefaultObjects.keep(role: past, self.ownClient, cache: pastCache) }
-        let nodes = try informers?.informer(CoreV1.Node.self, named: ObjectKey(name: self.options.nodeName))
-        let marks: AddOn.Keeper = { try await self.registration.applyMarks(isFirst: false, cache: nodes) }
-        return [marks, policies, sleep, history] + ([bindings] + addOns).map(self.asLeader)
+        return [marks.keptByAll] + self.options.settings.components.flatMap { $0.desiredObjects(self.options) }
     }
 
-    private func asLeader(_ keep: @escaping AddOn.Keeper) -> AddOn.Keeper {
-        { if self.isLeader { try await keep() } }
+    /// Makes one pass, in which an object that fails does not hold up the others.
+    private func keep(_ objects: [DesiredObject], with keeper: ObjectKeeper) async {
+        for (place, object) in objects.enumerated() where self.isLeader || !object.needsLeader {
+            await Self.attempt(self.logger, task: "\(object.name)-\(place)") { try await object.keep(keeper) }
+        }
     }
 
     /// Deletes the leader election Leases of other control planes if this is the store's only member. After a restore
     /// or a recovery their holder may be gone, and the components need not wait for them to expire.
     func releaseLeasesOfFormerMembers() async {
         guard self.options.isMultiNode, self.store.member?.members.count == 1 else { return }
-        for name in ["kube-controller-manager", "kube-scheduler", IngressNames.lease] {
+        for name in self.options.settings.components.flatMap({ $0.leases }) {
             let lease = try? await self.ownClient.get(CoordinationV1.Lease.self, namespace: "kube-system", name: name)
             // The identity of a standalone component contains an underscore, which no node name does.
             guard let holder = lease?.spec.holderIdentity, holder != self.options.nodeName, !holder.contains("_") else {
@@ -80,7 +70,7 @@ extension ControlPlaneNode {
         let informers = SharedInformers(self.ownClient, logger: logger)
         let nodes = try informers.informer(CoreV1.Node.self)
         var departures = MemberDepartures()
-        try await informers.run(passingEvery: NodeComponents.followInterval) {
+        try await informers.run(passingEvery: NodeContext.followInterval) {
             await Self.attempt(logger) {
                 for node in nodes.list() where self.isLeader && node.isLeaving {
                     try await self.ownClient.delete(CoreV1.Node.self, name: node.metadata.name)
@@ -112,7 +102,7 @@ extension ControlPlaneNode {
         let informers = SharedInformers(self.ownClient, logger: self.logger.of("shared-keys"))
         let published = try informers.informer(CoreV1.ConfigMap.self, named: KeyRotation.configMap)
         let key = CertificateKey(derivedFrom: self.identity.storeAuthority.privateKeyPEM)
-        try await informers.run(passingEvery: NodeComponents.followInterval) {
+        try await informers.run(passingEvery: NodeContext.followInterval) {
             guard let keys = published.get(KeyRotation.configMap).flatMap({ SharedKeys($0, sealedWith: key) }) else {
                 return
             }

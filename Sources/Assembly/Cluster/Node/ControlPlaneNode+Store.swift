@@ -105,7 +105,7 @@ extension ControlPlaneNode {
             group.addPart("quota watch") { try await member.reclaimSpace(clock: self.clock) }
             group.addPart("directory watch") {
                 // Open files outlive their directory, and would take writes that no start can find again.
-                while !record.isEmpty { try await self.clock.tick(every: NodeComponents.reconcileInterval) }
+                while !record.isEmpty { try await self.clock.tick(every: NodeContext.reconcileInterval) }
                 throw StoreFault.missing
             }
             if self.options.isMultiNode {

@@ -78,8 +78,7 @@ final class ControlPlaneNode: Sendable {
             try await group.next()
             await Self.attempt(self.logger) { try SpareKeys(directory: self.layout.pki).save() }
             await Self.attempt(self.logger) { try await self.registration.create() }
-            try await self.installDefaultObjects()
-            await self.installAdminPolicyDefinitions()
+            await self.installDefaultObjects()
             await self.releaseLeasesOfFormerMembers()
             for (name, run) in self.maintenanceComponents { group.addTask { try await self.supervise(name, run) } }
             if self.options.isMultiNode { group.addTask { try await self.followSharedKeys() } }
@@ -89,9 +88,9 @@ final class ControlPlaneNode: Sendable {
     }
 
     /// The components beside the store and the API server, by name.
-    private var maintenanceComponents: [NodeComponents.Component] {
+    private var maintenanceComponents: [ComponentTask] {
         let renewal = CertificateRenewal(self.identity)
-        var components: [NodeComponents.Component] = [
+        var components: [ComponentTask] = [
             ("certificate-renewal", { await renewal.run(clock: self.clock, didLook: self.publishCredentials) }),
             ("default-objects", self.reconcileDefaultObjects),
         ]

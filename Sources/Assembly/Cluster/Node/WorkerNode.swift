@@ -74,10 +74,10 @@ struct WorkerNode: Sendable {
         }
     }
 
-    private func components(_ credentials: KubeletCredentials, authorityPEM: String) -> NodeComponents {
+    private func components(_ credentials: KubeletCredentials, authorityPEM: String) -> NodeContext {
         let isCurrent = self.identity.outdatedCertificates(notSignedBy: authorityPEM).isEmpty
         let annotations = isCurrent ? [KeyRotation.bundleAnnotation: HashName.sha256(authorityPEM)] : [:]
-        return NodeComponents(
+        return NodeContext(
             options: self.options,
             registration: .init(options: self.options, client: credentials.client, logger: self.logger) { annotations },
             supervisor: self.supervisor,
@@ -107,7 +107,7 @@ struct WorkerNode: Sendable {
         let servers = ObjectKey(namespace: "default", name: "kubernetes")
         let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, named: servers)
         let configMaps = try informers.informer(CoreV1.ConfigMap.self, named: SharedConfiguration.key)
-        try await informers.run(passingEvery: NodeComponents.followInterval) {
+        try await informers.run(passingEvery: NodeContext.followInterval) {
             await ControlPlaneNode.attempt(self.logger) { try self.identity.repair() }
             await ControlPlaneNode.attempt(self.logger) { try slices.get(servers).map(balancer.learn) }
             let published = configMaps.get(SharedConfiguration.key).map { SharedConfiguration(data: $0.data) }

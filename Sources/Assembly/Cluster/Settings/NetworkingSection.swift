@@ -2,7 +2,7 @@ internal import Proxy
 internal import Settings
 
 /// The cluster's address ranges, and its pod network.
-struct NetworkingSection: NodeBoundSection {
+struct NetworkingSection: SettingsSection {
     static let scope: SettingScope? = .cluster
 
     @Setting(
@@ -62,7 +62,7 @@ struct NetworkingSection: NodeBoundSection {
 }
 
 /// The settings of the service proxy.
-struct ProxySection: NodeBoundSection {
+struct ProxySection: SettingsSection {
     @Setting(
         "CIDRs of the addresses at which node ports are open, or primary for the node IPs; by default all.",
         flag: "nodeport-addresses",
@@ -90,9 +90,6 @@ struct ProxySection: NodeBoundSection {
             if options.skips(.proxy) { problems.add(setting, "is of no use without the service proxy") }
             if options.proxyPorts.health == options.proxyPorts.metrics {
                 problems.add(setting, "is the port of the proxy's other endpoint")
-            }
-            if options.ingress.enabled, [options.ingress.httpPort, options.ingress.httpsPort].contains(Int(port)) {
-                problems.add(setting, "is a port of the ingress")
             }
         }
     }

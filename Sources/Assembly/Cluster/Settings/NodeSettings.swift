@@ -5,7 +5,7 @@ package import Settings
 /// All settings of a node: the configuration file, and the flags of `martlet up`, `init`, `join` and `restore`.
 ///
 /// To add a setting, declare it in its section, use it, and write the output of `martlet config explain --markdown`
-/// to the guide's reference page. To add a component, add its section here and conform that to `AddOn`.
+/// to the guide's reference page. To add a component, add its section here and conform that to `NodeComponent`.
 package struct NodeSettings: SettingsRoot {
     package static let schema = SettingsSchema<NodeSettings>()
     package static let isStandalone = false
@@ -49,18 +49,18 @@ package struct NodeSettings: SettingsRoot {
     var proxy = ProxySection()
     var metrics = MetricsSection()
     var controlPlane = ControlPlaneSection()
-    var dns = DNSAddOn()
-    var volumes = VolumesAddOn()
-    var ingress = IngressAddOn()
-    var loadBalancers = BalancerAddOn()
-    var firewall = FirewallAddOn()
+    var dns = DNSComponent()
+    var volumes = VolumesComponent()
+    var ingress = IngressComponent()
+    var loadBalancers = BalancerComponent()
+    var firewall = FirewallComponent()
     package var store = StoreSection()
     var backups = BackupsSection()
     package var apiServer = APIServerSection()
     var history = HistorySection()
     var dashboard = DashboardSection()
-    var scheduler = SchedulerSection()
     var controllers = ControllersSection()
+    var scheduler = SchedulerSection()
     var kubelet = KubeletSection()
 
     package init() {}

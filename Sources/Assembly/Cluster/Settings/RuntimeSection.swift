@@ -3,7 +3,7 @@ internal import Runtime
 internal import Settings
 
 /// The settings of the container runtime.
-struct RuntimeSection: NodeBoundSection {
+struct RuntimeSection: SettingsSection {
     @Setting(
         "CRI socket of a runtime to use instead of the built-in one: unix:///run/containerd/containerd.sock.",
         flag: "container-runtime-endpoint",

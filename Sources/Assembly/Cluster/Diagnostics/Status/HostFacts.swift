@@ -185,7 +185,7 @@ extension HostFacts {
     static func settled(_ options: ClusterOptions, isRunning: Bool) async -> HostFacts {
         var facts = HostFacts(options, isRunning: isRunning)
         for _ in 0..<12 where facts.managesFirewalls && !facts.firewallGaps.isEmpty {
-            try? await SystemWallClock().sleep(for: NodeComponents.followInterval / 8)
+            try? await SystemWallClock().sleep(for: NodeContext.followInterval / 8)
             facts = HostFacts(options, isRunning: isRunning)
         }
         return facts

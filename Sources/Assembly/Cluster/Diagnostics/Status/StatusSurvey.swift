@@ -74,7 +74,7 @@ package struct StatusSurvey: Sendable {
         // The remedy of an obstacle ends with a start, which by itself would only fail again.
         let hasRemedy = await !obstacles.isEmpty
         status.attention = refusals + status.findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
-        if isRunning { status.attention += IngressAddOn.findings(self.options) }
+        if isRunning { status.attention += self.options.settings.components.flatMap { $0.findings(self.options) } }
         return status
     }
 

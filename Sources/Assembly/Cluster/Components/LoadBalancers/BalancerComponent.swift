@@ -8,7 +8,7 @@ internal import KubernetesClient
 internal import Settings
 
 /// Addresses for Services of type LoadBalancer: a controller hands them out, and an agent on each node announces them.
-struct BalancerAddOn: AddOn {
+struct BalancerComponent: NodeComponent {
     static let scope: SettingScope? = .allControlPlanes
 
     @Setting("Give Services of type LoadBalancer addresses, unless there is a cloud provider.", flag: "load-balancers")
@@ -29,6 +29,8 @@ struct BalancerAddOn: AddOn {
 
     /// The pool's addresses for Ingresses: empty for any, and nil to use the nodes' own addresses.
     private var chosenAddresses: [IPAddress]? { self.ingressAddresses?.compactMap { IPAddress($0) } }
+
+    var logNames: [String] { ["load-balancers"] }
 
     func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
         guard let pool = self.pool else {
@@ -55,19 +57,8 @@ struct BalancerAddOn: AddOn {
         }
     }
 
-    func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? {
-        guard let informers else { return nil }
-        let key = IngressAddressService.key
-        let cache = try informers.informer(
-            CoreV1.Service.self,
-            namespace: key.namespace,
-            fieldSelector: "metadata.name=\(key.name)"
-        )
-        let service = IngressAddressService(
-            addresses: self.chosenAddresses,
-            settings: controlPlane.options.ingress.routing
-        )
-        return { try await service.keep(controlPlane.ownClient, cache: cache) }
+    func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] {
+        [IngressAddressService(addresses: self.chosenAddresses, settings: options.ingress.routing).desired]
     }
 
     /// Returns the controller even if the add-on is disabled, so that it takes back the addresses that it assigned.
@@ -82,8 +73,8 @@ struct BalancerAddOn: AddOn {
         return [controller]
     }
 
-    func components(on node: NodeComponents) -> [NodeComponents.Component] {
-        guard self.supply(node.options) != .off else { return [] }
+    func tasks(on node: NodeContext) -> [ComponentTask] {
+        guard node.hasOwnControlPlane, self.supply(node.options) != .off else { return [] }
         var agent = BalancerAgent(
             nodeName: node.options.nodeName,
             nodeAddress: node.options.nodeAddress,
@@ -91,8 +82,8 @@ struct BalancerAddOn: AddOn {
             clock: node.clock,
             logger: node.logger.of("load-balancers")
         )
-        agent.ownPorts = node.options.ownPorts
-        let haproxy = IngressAddOn.haproxy(node.options)
+        agent.ownPorts = node.options.ports.filter(\.isVital).map(\.port)
+        let haproxy = IngressComponent.haproxy(node.options)
         agent.ingress = (IngressAddressService.key, { haproxy.configurationVersion != nil && haproxy.isRunning })
         return [("load-balancers", { [agent] in try await agent.run(seed: .random(in: 0...UInt64.max)) })]
     }

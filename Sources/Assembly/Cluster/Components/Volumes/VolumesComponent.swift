@@ -5,7 +5,7 @@ internal import LocalVolumes
 internal import Settings
 
 /// Dynamic provisioning: a CSI driver in each node's process backs PVCs with directories on that node.
-struct VolumesAddOn: AddOn {
+struct VolumesComponent: NodeComponent {
     static let scope: SettingScope? = .cluster
 
     @Setting("Provision claims as directories on their nodes, by a default StorageClass.", flag: "local-volumes")
@@ -13,31 +13,27 @@ struct VolumesAddOn: AddOn {
     @Setting("Install the VolumeSnapshot CRDs and a class for local volumes.", flag: "volume-snapshots")
     var snapshots = false
 
+    var logNames: [String] { ["local-volumes"] }
+
     func install(on controlPlane: ControlPlaneNode) async throws {
         guard self.snapshots else { return }
         try await SnapshotDefinitions.install(controlPlane.ownClient, clock: controlPlane.clock)
     }
 
-    func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? {
-        guard self.local else { return nil }
-        let caches = try informers.map(StorageObjects.Caches.init)
-        let account = LocalVolumeControllers.account
-        let rules = LocalVolumeControllers.rules
-        let role = try ControllerRole(account: account, rules: rules, informers: informers)
-        return {
-            try await role.keep(controlPlane.ownClient)
-            try await StorageObjects.keep(controlPlane.ownClient, caches: caches)
-        }
+    func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] {
+        guard self.local else { return [] }
+        return DesiredObject.controller(account: LocalVolumeControllers.account, rules: LocalVolumeControllers.rules)
+            + StorageObjects.all
     }
 
     func controllers(_ options: ClusterOptions) -> [any Controller] { self.local ? LocalVolumeControllers.all : [] }
 
-    func components(on node: NodeComponents) -> [NodeComponents.Component] {
-        guard self.local else { return [] }
+    func tasks(on node: NodeContext) -> [ComponentTask] {
+        guard self.local, node.hasOwnControlPlane else { return [] }
         return [("local-volumes", { try await Self.runDriver(on: node) })]
     }
 
-    private static func runDriver(on node: NodeComponents) async throws {
+    private static func runDriver(on node: NodeContext) async throws {
         let configuration = LocalVolumeDriver.Configuration(
             nodeName: node.options.nodeName,
             directory: node.layout.volumes,

@@ -4,24 +4,22 @@ internal import KubernetesClient
 
 /// The Service `kube-dns` and its EndpointSlice, which lead to the DNS server in the node's process.
 struct DNSObjects: Sendable {
-    /// The informers for these objects. An object that is correct in the cache needs no request to the API server.
-    struct Caches: Sendable {
-        let service: Informer<CoreV1.Service>
-        let slice: Informer<DiscoveryV1.EndpointSlice>
+    let options: ClusterOptions
 
-        init(_ informers: SharedInformers) throws {
-            self.service = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
-            self.slice = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
+    /// Keeps both objects.
+    var desired: DesiredObject {
+        DesiredObject(name: "kube-dns") { keeper in
+            _ = try keeper.cache(of: self.service)
+            _ = try keeper.cache(of: self.slice)
+        } keep: {
+            try await self.keep(with: $0)
         }
     }
 
-    let options: ClusterOptions
-
-    /// Creates the Service and the EndpointSlice if they are missing, and corrects them if they were changed.
-    func keep(_ client: KubernetesClient, caches: Caches?) async throws {
+    private func keep(with keeper: ObjectKeeper) async throws {
         let service = self.service
         let slice = self.slice
-        let kept = try await DefaultObjects.keep(service, client, cache: caches?.service) { found in
+        let kept = try await keeper.keep(service) { found in
             // A selector means that somebody has pointed the Service at other endpoints.
             guard found.spec.selector.isEmpty else { return found }
             guard found.spec.clusterIP == service.spec.clusterIP else { return nil }
@@ -31,7 +29,7 @@ struct DNSObjects: Sendable {
             return right
         }
         guard kept.spec.selector.isEmpty else { return }
-        try await DefaultObjects.keep(slice, client, cache: caches?.slice) { found in
+        try await keeper.keep(slice) { found in
             var right = found
             right.metadata.labels.merge(slice.metadata.labels) { $1 }
             right.endpoints = slice.endpoints

@@ -4,7 +4,7 @@ internal import Logging
 internal import Proxy
 internal import Runtime
 
-extension NodeComponents {
+extension NodeContext {
     /// Takes the usual paths, before any component starts. The node does without one that it cannot have.
     func takeHostPaths() async {
         guard let paths = self.options.hostPaths else { return }

@@ -1,5 +1,4 @@
 internal import Core
-internal import Ingress
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
@@ -9,7 +8,7 @@ internal import Proxy
 internal import Settings
 
 /// Lets the cluster's own traffic through the firewalls that other programs keep on the machine.
-struct FirewallAddOn: AddOn {
+struct FirewallComponent: NodeComponent {
     @Setting(
         "Let the cluster's own traffic through the machine's firewalls, such as ufw.",
         key: "networking.manageFirewall",
@@ -17,7 +16,10 @@ struct FirewallAddOn: AddOn {
     )
     var enabled = true
 
-    func components(on node: NodeComponents) async -> [NodeComponents.Component] {
+    var logNames: [String] { ["firewall"] }
+
+    func tasks(on node: NodeContext) async -> [ComponentTask] {
+        guard node.hasOwnControlPlane else { return [] }
         guard !self.enabled else { return [("firewall", { try await Self.run(on: node) })] }
         let logger = node.logger.of("firewall")
         await ControlPlaneNode.attempt(logger) {
@@ -36,16 +38,16 @@ struct FirewallAddOn: AddOn {
         try await FirewalldPolicy(options: options).remove(from: keeper.survey())
     }
 
-    private static func run(on node: NodeComponents) async throws {
+    private static func run(on node: NodeContext) async throws {
         var passes = try FirewallPasses(node)
         // The other nodes are watched only on a machine that has a firewall.
         while !node.options.isMultiNode || !passes.findsFirewall() {
             await passes.run(nodes: [])
-            try await node.clock.tick(every: NodeComponents.followInterval)
+            try await node.clock.tick(every: NodeContext.followInterval)
         }
         let informers = SharedInformers(try node.client(.proxy), logger: passes.logger)
         let nodes = try informers.informer(CoreV1.Node.self)
-        try await informers.run(passingEvery: NodeComponents.followInterval) { await passes.run(nodes: nodes.list()) }
+        try await informers.run(passingEvery: NodeContext.followInterval) { await passes.run(nodes: nodes.list()) }
     }
 }
 
@@ -55,12 +57,11 @@ private struct FirewallPasses {
     private let options: ClusterOptions
     private let added: AddedServiceRanges
     private var keeper: FirewallKeeper
-    private var ingress: (version: FileVersion?, ports: Set<Int>) = (nil, [])
     /// The firewalls as they were when the work that depends on nothing else was last done.
     private var handled: FirewallSurvey?
     private var advice: String?
 
-    init(_ node: NodeComponents) throws {
+    init(_ node: NodeContext) throws {
         self.options = node.options
         self.logger = node.logger.of("firewall")
         self.added = node.addedServiceRanges
@@ -114,20 +115,18 @@ private struct FirewallPasses {
         try record.forgetForwarding()
     }
 
-    private mutating func traffic(nodes: [CoreV1.Node]) -> FirewallTraffic {
+    private func traffic(nodes: [CoreV1.Node]) -> FirewallTraffic {
         let options = self.options
-        let haproxy = IngressAddOn.haproxy(options)
-        let version = haproxy.configurationVersion
-        if version != self.ingress.version { self.ingress = (version, haproxy.ports) }
         var traffic = FirewallTraffic(bridge: options.bridgeName, podRanges: options.podRanges)
         traffic.serviceRanges = options.serviceRanges + self.added.ranges
         if !options.hasExternalNetwork { traffic.nodePodRanges = options.nodePodRanges }
-        traffic.publishedPorts = self.ingress.ports
-        traffic.podPorts = Set([options.kubelet.port] + (options.isWorker ? [] : [options.apiServer.port]))
+        traffic.publishedPorts = Set(options.settings.components.flatMap { $0.publishedPorts(options) })
+        let ports = options.ports
+        traffic.podPorts = Set(ports.filter { $0.clients != .none }.map(\.port))
         guard options.isMultiNode else { return traffic }
         traffic.tunnel = options.tunnelName
         traffic.backend = options.networking.backend
-        traffic.nodePorts = [options.kubelet.port]
+        traffic.nodePorts = Set(ports.filter { $0.clients == .podsAndNodes }.map(\.port))
         traffic.admit(nodes)
         return traffic
     }

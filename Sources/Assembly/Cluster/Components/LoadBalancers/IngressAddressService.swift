@@ -16,10 +16,20 @@ struct IngressAddressService {
     let settings: IngressSettings
 
     /// Creates, corrects or deletes the Service. Annotations that somebody has added, such as a sharing key, stay.
-    func keep(_ client: KubernetesClient, cache: Informer<CoreV1.Service>) async throws {
+    var desired: DesiredObject {
+        DesiredObject(name: Self.key.name) {
+            _ = try $0.informers?.informer(CoreV1.Service.self, named: Self.key)
+        } keep: {
+            try await self.keep(with: $0)
+        }
+    }
+
+    private func keep(with keeper: ObjectKeeper) async throws {
+        // The start does not wait for this Service.
+        guard let cache = try keeper.informers?.informer(CoreV1.Service.self, named: Self.key) else { return }
         guard let addresses = self.addresses else {
             guard cache.get(Self.key)?.metadata.labels[Self.proxyLabel] == Self.key.name else { return }
-            try await client.delete(CoreV1.Service.self, namespace: Self.key.namespace, name: Self.key.name)
+            try await keeper.client.delete(CoreV1.Service.self, namespace: Self.key.namespace, name: Self.key.name)
             return
         }
         func corrected(_ found: CoreV1.Service) -> CoreV1.Service {
@@ -44,6 +54,6 @@ struct IngressAddressService {
             }
             return service
         }
-        try await DefaultObjects.keep(corrected(CoreV1.Service()), client, cache: cache, correct: corrected)
+        try await keeper.keep(corrected(CoreV1.Service()), correct: corrected)
     }
 }

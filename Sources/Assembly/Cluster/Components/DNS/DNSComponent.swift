@@ -2,25 +2,43 @@ internal import Core
 internal import DNS
 internal import DNSMessages
 internal import KubernetesClient
+internal import Linux
+internal import Proxy
 internal import Settings
 
 /// The cluster's DNS: each node answers its own pods, behind the Service `kube-dns`.
-struct DNSAddOn: AddOn {
+struct DNSComponent: NodeComponent {
     /// Pods reach the server through its Service.
     @Setting("The DNS server's port.", key: "networking.dnsPort", rule: .port) var port = 10053
 
-    func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? {
-        guard !controlPlane.options.skips(.dns) else { return nil }
-        let caches = try informers.map(DNSObjects.Caches.init)
-        return { try await DNSObjects(options: controlPlane.options).keep(controlPlane.ownClient, caches: caches) }
+    var logNames: [String] { ["dns"] }
+
+    func ports(_ options: ClusterOptions) -> [PortClaim] {
+        [PortClaim(self.$port, at: options.nodeAddress, transports: [.tcp, .udp])]
     }
 
-    func components(on node: NodeComponents) -> [NodeComponents.Component] {
-        guard !node.options.skips(.dns) else { return [] }
+    func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] {
+        options.skips(.dns) ? [] : [DNSObjects(options: options).desired]
+    }
+
+    func tasks(on node: NodeContext) -> [ComponentTask] {
+        guard node.hasOwnControlPlane, !node.options.skips(.dns) else { return [] }
         return [("dns", { try await self.runServer(on: node) })]
     }
 
-    private func runServer(on node: NodeComponents) async throws {
+    func configure(_ proxy: inout ProxyConfiguration, on node: NodeContext) {
+        guard node.options.isMultiNode, !node.options.skips(.dns) else { return }
+        proxy.localSlices = [DNSObjects(options: node.options).slice]
+    }
+
+    func configure(_ policies: inout PolicyCompiler, on node: NodeContext) {
+        guard !node.options.skips(.dns), let service = IPAddress(node.options.dnsServiceAddress),
+            let address = IPAddress(node.options.nodeAddress)
+        else { return }
+        policies.dns = .init(service: service, address: address, port: self.port)
+    }
+
+    private func runServer(on node: NodeContext) async throws {
         guard let domain = DNSName(node.options.networking.dnsDomain) else {
             throw BootstrapError(.badOption, "\(node.options.networking.dnsDomain) is not a domain name")
         }

@@ -1,12 +1,15 @@
 internal import Core
 internal import Ingress
+internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 internal import Proxy
 internal import Settings
+internal import Synchronization
 
 /// Ingresses and Gateways: a controller publishes a routing table, and HAProxy serves it on the nodes.
-struct IngressAddOn: AddOn {
+struct IngressComponent: NodeComponent {
     static let scope: SettingScope? = .allControlPlanes
 
     /// The nodes that get the TLS keys by default. The holder of a join token can register any other node.
@@ -15,6 +18,8 @@ struct IngressAddOn: AddOn {
         "\(NodeTrust.label) in (\(NodeTrust.values.keys.sorted().joined(separator: ",")))",
     ].compactMap { try? LabelSelector($0) }
     private static let allNodes = "all"
+    /// The ports in the configuration of each node's HAProxy, by state directory. That file may be large.
+    private static let knownPorts = Mutex<[String: (version: FileVersion?, ports: Set<Int>)]>([:])
 
     @Setting(
         "Serve Ingresses and Gateways by HAProxy on the nodes, once there are any.",
@@ -89,22 +94,54 @@ struct IngressAddOn: AddOn {
         }
     }
 
-    func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? {
-        guard self.enabled else { return nil }
-        let caches = try informers.map { try IngressObjects.Caches($0, nodes: self.routing.nodes) }
-        return { try await IngressObjects.keep(controlPlane.ownClient, for: self.routing, caches: caches) }
+    func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
+        for claim in options.ports where self.enabled && !claim.isVital && claim.setting.isSet {
+            if [self.httpPort, self.httpsPort].contains(claim.port) {
+                problems.add(claim.setting, "is a port of the ingress")
+            }
+        }
     }
 
-    func components(on controlPlane: ControlPlaneClients) -> [NodeComponents.Component] {
+    var logNames: [String] { ["ingress-controller", "ingress-proxy"] }
+    var fileNames: [String] { ["ingress"] }
+    var leases: [String] { [IngressNames.lease] }
+
+    func publishedPorts(_ options: ClusterOptions) -> Set<Int> {
+        let haproxy = Self.haproxy(options)
+        let version = haproxy.configurationVersion
+        if let known = Self.knownPorts.withLock({ $0[options.stateDirectory] }), known.version == version {
+            return known.ports
+        }
+        let ports = haproxy.ports
+        Self.knownPorts.withLock { $0[options.stateDirectory] = (version, ports) }
+        return ports
+    }
+
+    func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] {
+        self.enabled ? IngressObjects.all(for: self.routing) : []
+    }
+
+    func tasks(on controlPlane: ControlPlaneClients) -> [ComponentTask] {
         guard self.enabled else { return [] }
         return [("ingress-controller", { try await self.runController(on: controlPlane) })]
     }
 
-    func components(on node: NodeComponents) async throws -> [NodeComponents.Component] {
+    func tasks(on node: NodeContext) async throws -> [ComponentTask] {
+        guard node.hasOwnControlPlane else { return [] }
         guard !self.enabled else { return [("ingress-proxy", { try await Self.runProxy(on: node) })] }
         // HAProxy outlives the node's processes, and may be left from a start with other settings.
         try await Self.haproxy(node.options).stop()
         return []
+    }
+
+    func configure(_ kubelet: inout Kubelet.Configuration, on node: NodeContext) {
+        kubelet.ingressLogPath = Self.accessLogPath(node.options)
+        kubelet.ingressMetrics = { try await Self.haproxy(node.options).metrics(of: $0) }
+    }
+
+    func configure(_ policies: inout PolicyCompiler, on node: NodeContext) {
+        guard self.enabled else { return }
+        policies.ingress = IngressPeer(userName: HAProxyProcess.userName, podRanges: node.options.podRanges)
     }
 
     func removeFromHost(_ options: ClusterOptions) async throws {
@@ -125,7 +162,7 @@ struct IngressAddOn: AddOn {
         try await ControlPlaneNode.campaign(logger) { try await controller.run(seed: .random(in: 0...UInt64.max)) }
     }
 
-    private static func runProxy(on node: NodeComponents) async throws {
+    private static func runProxy(on node: NodeContext) async throws {
         var proxy = IngressProxy(
             nodeName: node.options.nodeName,
             process: Self.haproxy(node.options),
@@ -135,7 +172,7 @@ struct IngressAddOn: AddOn {
         )
         proxy.reachable = node.unreachableNodes.removed
         proxy.metricsAddress = node.options.metricsAddress
-        proxy.accessLogPath = node.layout.accessLog
+        proxy.accessLogPath = Self.accessLogPath(node.options)
         let virtualIP = node.options.controlPlane.virtualIP.flatMap { CIDR(address: $0, prefixLength: $0.family.bits) }
         proxy.clusterRanges = node.options.podRanges + node.options.serviceRanges + [virtualIP].compactMap(\.self)
         try await proxy.run(seed: .random(in: 0...UInt64.max))
@@ -147,12 +184,16 @@ struct IngressAddOn: AddOn {
     }
 
     /// Returns the findings about the ports and certificates that a running node's HAProxy cannot serve.
-    static func findings(_ options: ClusterOptions) -> [Finding] {
-        guard options.ingress.enabled else { return [] }
+    func findings(_ options: ClusterOptions) -> [Finding] {
+        guard self.enabled else { return [] }
         let remedy = "mctl get events -n default --field-selector reason=FailedToServeIngress"
         return SavedLines(path: Self.haproxy(options).omissionsPath).lines.prefix(3).map {
             Finding(.ingress, "the ingress does not serve all routes", cause: $0, remedy: remedy)
         }
+    }
+
+    private static func accessLogPath(_ options: ClusterOptions) -> String {
+        "\(options.dataDirectory)/ingress/access.log"
     }
 
     private static func cgroupName(_ options: ClusterOptions) -> String { options.cgroupName + "-ingress" }
@@ -164,16 +205,8 @@ struct IngressAddOn: AddOn {
         settings.domain = options.networking.dnsDomain
         if options.loadBalancers.pool != nil { settings.gatewayAddresses = .pool }
         if !options.loadBalancers.enabled || options.hasCloudProvider { settings.gatewayAddresses = .external }
-        let metrics = [options.proxyPorts.health, options.proxyPorts.metrics].compactMap { $0.map(Int.init) }
-        let own = options.ownPorts + metrics + [22, MetricsSection.storePort, 9153]
-        settings.reservedPorts = own.map { $0...$0 } + [10_248...10_259, 30_000...32_767]
+        let own = options.ports.map(\.port) + [22, MetricsSection.storePort, 9153]
+        settings.reservedPorts = own.map { $0...$0 } + [10_248...10_259, options.apiServer.nodePortRange.ports]
         return settings
-    }
-}
-
-extension ClusterOptions {
-    /// The ports without which the cluster cannot work. No tenant gets them, even while nothing listens there.
-    var ownPorts: [Int] {
-        [self.apiServer.port, self.store.port, self.store.peerPort, self.kubelet.port, self.dns.port]
     }
 }

@@ -126,11 +126,3 @@ enum AdminPolicyDefinitions {
                   properties: {\(Self.subjectAndRules(actions: "Allow, Deny"))}
         """
 }
-
-extension ControlPlaneNode {
-    /// Installs the CRDs if they are enabled. It runs only at startup, before the node, as the user may replace them.
-    func installAdminPolicyDefinitions() async {
-        guard self.options.networking.adminNetworkPolicy else { return }
-        await Self.attempt(self.logger) { try await AdminPolicyDefinitions.install(self.ownClient) }
-    }
-}

@@ -1,0 +1,107 @@
+internal import Ingress
+internal import KubernetesAPI
+internal import KubernetesClient
+
+/// The objects of the ingress controller: its IngressClass, its own roles, and those of the nodes.
+enum IngressObjects {
+    private static let className = "martlet"
+    private static let controllerRole = "martlet:ingress-controller"
+    private static let candidateRole = "martlet:ingress-candidate"
+    /// Marks the bindings of the releases in which not every node serves by default.
+    private static let choiceAnnotation = "martlet.io/chooses-nodes"
+
+    static func all(for settings: IngressSettings) -> [DesiredObject] {
+        let namespace = PublishedTable.namespace
+        let controller = RBACV1.Subject(kind: "User", name: ClusterCertificate.ingressControllerName)
+        let readers = DesiredObject(name: IngressNames.proxyRole) { keeper in
+            try Self.readers([]).watch(keeper)
+            _ = try Self.nodeCaches(for: settings, keeper)
+        } keep: { keeper in
+            try await Self.readers(Self.servingNodes(for: settings, keeper)).keep(keeper)
+        }
+        let ingressClass = DesiredObject.unlessPresent(Self.className) { (others: [NetworkingV1.IngressClass]) in
+            let hasDefault = others.contains { $0.metadata.annotations[IngressNames.defaultClassMark] == "true" }
+            return NetworkingV1.IngressClass {
+                $0.metadata.name = Self.className
+                if !hasDefault { $0.metadata.annotations[IngressNames.defaultClassMark] = "true" }
+                $0.spec.controller = IngressNames.controller
+            }
+        }
+        return [
+            [.role(IngressNames.proxyRole, in: namespace, rules: IngressRoles.proxy, additions: .removed), readers],
+            DesiredObject.grant(
+                Self.candidateRole,
+                in: namespace,
+                rules: IngressRoles.candidate,
+                to: [.controlPlaneProxies, .nodes],
+                additions: .removed
+            ),
+            DesiredObject.grant(
+                Self.controllerRole,
+                in: namespace,
+                rules: IngressRoles.publisher,
+                to: [controller],
+                additions: .removed
+            ),
+            [.role(Self.controllerRole, rules: IngressRoles.controller, additions: .removed)],
+            [.binding(Self.controllerRole, subjects: [controller]), ingressClass],
+        ].flatMap(\.self)
+    }
+
+    /// The binding that lets some nodes read the routing table. The control planes hold all Secrets anyway.
+    private static func readers(_ nodes: [RBACV1.Subject]) -> DesiredObject {
+        .binding(
+            IngressNames.proxyRole,
+            in: PublishedTable.namespace,
+            subjects: [.controlPlaneProxies] + nodes,
+            additions: .removed,
+            annotations: [Self.choiceAnnotation: "true"]
+        )
+    }
+
+    /// Returns an informer for each selector of the nodes that serve ingress; nil at a start.
+    private static func nodeCaches(for settings: IngressSettings, _ keeper: ObjectKeeper) throws -> [Informer<
+        CoreV1.Node
+    >]? {
+        try keeper.informers.map { informers in
+            try settings.nodes.filter { !$0.isEverything }.map { try informers.informer(labelSelector: $0.description) }
+        }
+    }
+
+    /// Returns the nodes that may read the routing table, and that therefore serve it.
+    private static func servingNodes(for settings: IngressSettings, _ keeper: ObjectKeeper) async throws -> [RBACV1
+        .Subject]
+    {
+        guard settings.nodes != [.everything] else { return [.nodes] }
+        var nodes = try Self.nodeCaches(for: settings, keeper)?.flatMap { $0.list() }
+        // The caches do not have the new labels yet.
+        if settings.nodes == IngressComponent.defaultNodes, try await Self.trustFormerNodes(keeper) { nodes = nil }
+        if nodes == nil { nodes = try await keeper.client.list(CoreV1.Node.self).items.filter(settings.chooses) }
+        return Set((nodes ?? []).map(\.metadata.name)).sorted().map {
+            RBACV1.Subject(kind: "User", name: "system:node:\($0)")
+        }
+    }
+
+    /// Trusts the workers with traffic if an earlier release has let them all serve, so that an upgrade takes no
+    /// address out of service. It happens once, since the binding is marked afterwards.
+    /// - Returns: true if it has done so.
+    private static func trustFormerNodes(_ keeper: ObjectKeeper) async throws -> Bool {
+        let client = keeper.client
+        let key = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.proxyRole)
+        func isFormer(_ binding: RBACV1.RoleBinding) -> Bool {
+            binding.subjects.contains(.nodes) && binding.metadata.annotations[Self.choiceAnnotation] == nil
+                && !DesiredObject.isTakenOver(binding)
+        }
+        let cache = try keeper.informers?.informer(RBACV1.RoleBinding.self, namespace: key.namespace)
+        guard cache?.get(key).map(isFormer) != false else { return false }
+        do {
+            guard isFormer(try await client.get(namespace: key.namespace, name: key.name)) else { return false }
+        } catch let error as StatusError where error.isNotFound {
+            return false
+        }
+        for node in try await client.list(CoreV1.Node.self).items where NodeTrust(of: node) == .untrusted {
+            try await client.mark(node: node.metadata.name, labels: [NodeTrust.label: NodeTrust.trafficValue])
+        }
+        return true
+    }
+}
