@@ -54,17 +54,16 @@ let embedded = ["Dashboard": ["Web"], "Ingress": ["Lua"]]
 
 func library(_ layer: Layer, _ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     let size = SwiftSetting.unsafeFlags(["-Osize"], .when(configuration: .release))
-    let settings = strict + (optimizedForSize.contains(name) ? [size] : [])
+    let settings = strict + (layer == .assembly || optimizedForSize.contains(name) ? [size] : [])
     let path = "Sources/\(layer.rawValue)/\(name)"
     let excluded = readme(name) + embedded[name, default: []]
     return .target(name: name, dependencies: dependencies, path: path, exclude: excluded, swiftSettings: settings)
 }
 
-/// These spend their time waiting for the API server, the kernel or other programs. Less inlining makes them smaller
-/// and quicker to build.
+/// Like the assembly, these spend their time waiting for the API server, the kernel or other programs. Less inlining
+/// makes them smaller and quicker to build.
 let optimizedForSize: Set<String> = [
-    "Balancer", "Benchmarks", "CloudProvider", "Cluster", "CommandLineTool", "Dashboard", "Identity", "Ingress",
-    "Kubelet", "LocalVolumes", "MartletCommands", "Runtime", "Shim",
+    "Balancer", "CloudProvider", "Dashboard", "Identity", "Ingress", "Kubelet", "LocalVolumes", "Runtime", "Shim",
 ]
 
 /// Several times quicker than the default linker, gold.
@@ -112,9 +111,10 @@ func readme(_ target: String) -> [String] {
 let documented: Set<String> = [
     "Core", "Documents", "Settings", "APIRules", "DNS",
     "Balancer", "LocalVolumes", "Ingress",
-    "APIServer", "CEL", "CloudProvider", "Cluster", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
+    "APIServer", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "ControllerRuntime", "Scheduler", "Store", "Transport",
     "Proxy", "Dashboard",
+    "Supervision", "Node", "ClusterPKI", "HighAvailability", "Backup", "Lifecycle", "Diagnostics",
 ]
 
 let package = Package(
@@ -336,30 +336,98 @@ let package = Package(
         // Layer 6: assembly
         library(
             .assembly,
-            "Cluster",
+            "Supervision",
             [
-                "Core", "Documents", "RPCMessages", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity",
-                "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, "Settings", "Logs",
-                logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard", "DelegatedAccess", "Blocking",
-                "Jail",
+                "CCrash", "Core", "Documents", "Settings", "RPCMessages", "KubernetesAPI", "Linux", "Blocking",
+                "Signals", "Logs", "Systemd", "Identity", "Transport", "KubernetesClient", "DelegatedAccess", logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "DesiredObjects",
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Logs", "Identity", "KubernetesClient",
+                "Kubelet", "Runtime", "Supervision", logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "Node",
+            [
+                "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Logs", "Systemd",
+                "Identity", "Transport", "RPC", "Store", "KubernetesClient", "ControllerRuntime", "APIServer",
+                "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Balancer", "Ingress", "LocalVolumes",
+                "Dashboard", "DesiredObjects", logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "ClusterPKI",
+            [
+                "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Identity", "Transport", "Store",
+                "KubernetesClient", "APIServer", "Controllers", "Kubelet", "Node", logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "HighAvailability",
+            [
+                "Core", "KubernetesAPI", "Linux", "Blocking", "Logs", "Identity", "Transport", "Store",
+                "KubernetesClient", "APIServer", "Runtime", "ClusterPKI", logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "Backup",
+            [
+                "Core", "Settings", "Linux", "Blocking", "Logs", "Identity", "Archives", "Store", "APIServer",
+                "LocalVolumes", "HighAvailability", crypto, cryptoExtras, logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "NodeProcesses",
+            [
+                "CCrash", "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Logs", "Systemd", "Jail",
+                "Identity", "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
+                "Kubelet", "Dashboard", "Backup", logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "Lifecycle",
+            [
+                "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Blocking", "Logs", "Systemd", "Identity",
+                "Transport", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
+                "Kubelet", "Runtime", "Proxy", "LocalVolumes", "NodeProcesses", nio, logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "Diagnostics",
+            [
+                "Core", "Documents", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Signals", "Identity",
+                "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers", "Runtime",
+                "Proxy", "LocalVolumes", "Lifecycle", nio, logging,
             ]
         ),
         library(
             .assembly,
             "MartletCommands",
             [
-                "Core", "Documents", "KubernetesAPI", "DNSMessages", "Linux", "Identity", "Transport", "Store",
-                "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS",
-                "CloudProvider", "Cluster", "Settings", arguments, "Logs", logging,
+                "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Logs", "Systemd", "Identity",
+                "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
+                "Proxy", "DNS", "CloudProvider", "Supervision", "Node", "ClusterPKI", "Backup", "Lifecycle",
+                "Diagnostics", arguments, logging,
             ]
         ),
         library(
             .assembly,
             "Benchmarks",
             [
-                "Core", "Documents", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
-                "KubernetesClient", "Runtime", "Cluster", "Systemd", nio, arguments, logging,
+                "Core", "Documents", "RPCMessages", "KubernetesAPI", "Linux", "Systemd", "Identity", "Transport", "RPC",
+                "KubernetesClient", "Runtime", "Supervision", "Node", "ClusterPKI", "Lifecycle", "Diagnostics", nio,
+                arguments, logging,
             ]
         ),
         library(
@@ -372,7 +440,7 @@ let package = Package(
             ]
         ),
         // Layer 7: programs
-        program("martlet", ["CCommit", "Jail", "Runtime", "Cluster", "MartletCommands", "CommandLineTool"]),
+        program("martlet", ["CCommit", "Jail", "Runtime", "Supervision", "MartletCommands", "CommandLineTool"]),
         program("martlet-bench", ["Benchmarks", arguments]),
         example("LeaderElection", ["KubernetesClient", logging, lifecycle], exclude: ["reporter.yaml"]),
         example("WatchPods", ["KubernetesClient"]),
@@ -551,10 +619,11 @@ let package = Package(
         tests(
             "ClusterTests",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient",
-                "Store", "APIServer", "Kubelet", "LocalVolumes", "Cluster", "MartletCommands", "Benchmarks",
-                "Archives", "CommandLineTool", "Settings", "Controllers", "Runtime", "TestSupport", arguments, logging,
-                nio,
+                "Core", "Documents", "Settings", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "Archives",
+                "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "Runtime", "LocalVolumes",
+                "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses",
+                "Lifecycle", "Diagnostics", "MartletCommands", "Benchmarks", "CommandLineTool", "TestSupport", nio,
+                arguments, logging,
             ],
             exclude: [
                 "Browser", "Configuration/released-flags.txt", "Functions", "README.md", "Transcripts",

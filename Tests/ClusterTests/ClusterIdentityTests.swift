@@ -7,7 +7,9 @@ import TestSupport
 import Testing
 import Transport
 
-@testable import Cluster
+@testable import ClusterPKI
+@testable import Node
+@testable import Supervision
 
 /// A cluster's certificates through years, wrong clocks and lost files.
 struct ClusterIdentityTests {

@@ -6,8 +6,9 @@ import Linux
 import Settings
 import Testing
 
-@testable import Cluster
 @testable import MartletCommands
+@testable import Node
+@testable import Supervision
 
 /// What the kubelet's flags and its configuration file come to.
 struct KubeletFlagsTests {

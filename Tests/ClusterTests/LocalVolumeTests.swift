@@ -2,7 +2,7 @@ import KubernetesAPI
 import Testing
 import Wire
 
-@testable import Cluster
+@testable import Node
 
 /// The storage class of local volumes. `Transcripts/Volumes` tests the volumes themselves.
 struct LocalVolumeTests {

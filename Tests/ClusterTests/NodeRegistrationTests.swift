@@ -7,7 +7,7 @@ import Synchronization
 import Testing
 import Wire
 
-@testable import Cluster
+@testable import Node
 
 struct NodeRegistrationTests {
     /// An API server whose Node other writers change before each of the first eight updates.

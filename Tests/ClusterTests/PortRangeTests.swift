@@ -1,7 +1,7 @@
 import Settings
 import Testing
 
-@testable import Cluster
+@testable import Node
 
 struct PortRangeTests {
     @Test(arguments: [

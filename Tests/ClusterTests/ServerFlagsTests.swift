@@ -6,8 +6,9 @@ import Settings
 import Testing
 import Transport
 
-@testable import Cluster
 @testable import MartletCommands
+@testable import Node
+@testable import Supervision
 
 /// What kube-apiserver's flags come to where `martlet up` has defaults of its own.
 struct ServerFlagsTests {

@@ -4,7 +4,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Cluster
+@testable import Supervision
 
 /// Components that end, by an error or without one.
 struct SupervisorTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Cluster
+@testable import Node
 
 struct UserAgentTests {
     @Test(arguments: [

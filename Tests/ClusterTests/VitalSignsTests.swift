@@ -1,7 +1,7 @@
 import Testing
 
 @testable import Benchmarks
-@testable import Cluster
+@testable import Supervision
 
 /// When `make soak` says that a cluster has not held.
 struct VitalSignsTests {

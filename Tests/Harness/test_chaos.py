@@ -132,6 +132,6 @@ class FindingTests(unittest.TestCase):
         self.assertEqual(findings.explaining([self.STOPPED, self.SILENT], {"fill-disk", "damage"}), [])
 
     def test_the_kinds_are_those_of_the_program(self):
-        source = (TESTS.parent / "Sources/Assembly/Cluster/Diagnostics/Finding+Kind.swift").read_text()
+        source = (TESTS.parent / "Sources/Assembly/Supervision/Findings/Finding+Kind.swift").read_text()
         kinds = set(re.findall(r"\w+", " ".join(re.findall(r"^ +case (.*)", source, re.MULTILINE))))
         self.assertEqual(set().union(*findings.FITTING_KINDS.values()) - kinds, set())

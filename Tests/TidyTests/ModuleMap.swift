@@ -27,7 +27,10 @@ enum ModuleMap {
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
             "Ingress", "CloudProvider", "Balancer", "Dashboard",
         ],
-        ["Cluster", "MartletCommands", "Benchmarks", "CommandLineTool"],
+        [
+            "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses",
+            "Lifecycle", "Diagnostics", "MartletCommands", "Benchmarks", "CommandLineTool",
+        ],
         ["martlet", "mctl", "containerd-shim-martlet-v1", "martlet-bench", "informer-bench", "protoc-gen-martlet"],
     ]
 
@@ -40,7 +43,7 @@ enum ModuleMap {
         "Proxy": ["APIRules"],
         "DNS": ["APIRules"],
         "Benchmarks": ["MartletCommands"],
-        "CommandLineTool": ["Cluster"],
+        "CommandLineTool": ["Supervision"],
         "martlet": ["Benchmarks"],
     ]
 

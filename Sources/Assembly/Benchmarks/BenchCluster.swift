@@ -1,10 +1,12 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Lifecycle
 internal import Linux
 internal import Logging
+internal import Node
+internal import Supervision
 internal import Synchronization
 internal import Transport
 

@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Supervision
 
 /// `martlet-bench cluster`: a cluster of this build, measured on this machine.
 struct ClusterBenchCommand: AsyncParsableCommand {

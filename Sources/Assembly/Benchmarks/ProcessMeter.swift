@@ -1,6 +1,6 @@
-internal import Cluster
 internal import Glibc
 internal import Linux
+internal import Supervision
 
 /// The resource usage of a process, or of all processes of a node, read from /proc (proc(5)).
 struct ProcessMeter {

@@ -1,6 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Backup
 internal import Core
+internal import Lifecycle
+internal import Supervision
 
 /// `martlet backup`: the store, the keys, the flags and the volumes in one archive.
 struct BackupCommand: AsyncParsableCommand {

@@ -1,6 +1,9 @@
 internal import ArgumentParser
-internal import Cluster
+internal import ClusterPKI
 internal import Core
+internal import Lifecycle
+internal import Node
+internal import Supervision
 
 /// `martlet certs`: a node's certificates and the cluster's CA.
 struct CertsCommand: AsyncParsableCommand {

@@ -1,5 +1,6 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Diagnostics
+internal import Supervision
 
 /// `martlet check`: the machine before a start, and the cluster after it.
 struct CheckCommand: AsyncParsableCommand {

@@ -1,7 +1,9 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Documents
+internal import Lifecycle
+internal import Node
 internal import Settings
+internal import Supervision
 
 /// `martlet config`: the node's settings.
 struct ConfigCommand: AsyncParsableCommand {

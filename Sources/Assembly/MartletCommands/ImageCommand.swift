@@ -1,6 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Lifecycle
+internal import Node
 internal import Runtime
+internal import Supervision
 
 /// `martlet image`: the images of a node.
 struct ImageCommand: AsyncParsableCommand {

@@ -1,7 +1,9 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
 internal import Identity
+internal import Lifecycle
+internal import Node
+internal import Supervision
 
 /// `martlet init`: the first node of a cluster that other machines join.
 struct InitCommand: AsyncParsableCommand {

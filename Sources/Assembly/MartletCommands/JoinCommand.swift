@@ -1,7 +1,9 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
 internal import Identity
+internal import Lifecycle
+internal import Node
+internal import Supervision
 
 /// `martlet join`: makes this machine a worker or a further control plane. Nothing is written before the cluster is
 /// verified, and a join that was interrupted later can be repeated.

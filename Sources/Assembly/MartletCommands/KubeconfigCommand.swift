@@ -1,5 +1,6 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Lifecycle
+internal import Node
 
 /// `martlet kubeconfig`: access to the cluster for another machine, another person, or the invoking user.
 struct KubeconfigCommand: AsyncParsableCommand {

@@ -1,6 +1,6 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
+internal import Lifecycle
 
 /// `martlet leave`: removes this machine from its cluster, which keeps running.
 struct LeaveCommand: AsyncParsableCommand {

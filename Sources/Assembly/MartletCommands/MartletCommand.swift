@@ -1,7 +1,7 @@
 package import ArgumentParser
-internal import Cluster
 internal import Logging
 internal import Logs
+internal import Supervision
 
 /// `martlet`: Kubernetes in one binary.
 package struct MartletCommand: AsyncParsableCommand {

@@ -1,6 +1,7 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
+internal import Lifecycle
+internal import Supervision
 
 /// `martlet migrate`: starts a control plane with the objects and keys of a kubeadm or k3s cluster.
 struct MigrateCommand: AsyncParsableCommand {

@@ -1,7 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Glibc
+internal import Lifecycle
 internal import Linux
+internal import Supervision
 
 /// `martlet node`: lists and adds the nodes of `martlet up --nodes`, and injects failures into them.
 struct NodeCommand: AsyncParsableCommand {

@@ -1,6 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Lifecycle
 internal import Logging
+internal import Node
+internal import Supervision
 
 /// `martlet logs`: shows the node's log, or changes its level.
 struct NodeLogsCommand: AsyncParsableCommand {

@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Lifecycle
 
 /// `martlet recover`: continues with this control plane alone after the store has lost its quorum.
 struct RecoverCommand: AsyncParsableCommand {

@@ -1,5 +1,7 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Lifecycle
+internal import Node
+internal import Supervision
 
 /// `martlet reset`: returns the machine to its state before `martlet up`.
 struct ResetCommand: AsyncParsableCommand {

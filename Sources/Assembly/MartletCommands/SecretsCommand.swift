@@ -1,5 +1,7 @@
 internal import ArgumentParser
-internal import Cluster
+internal import ClusterPKI
+internal import Node
+internal import Supervision
 
 /// `martlet secrets`: manages the keys that encrypt a cluster's Secrets in its store.
 struct SecretsCommand: AsyncParsableCommand {

@@ -1,7 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Linux
+internal import Node
 internal import Settings
+internal import Supervision
 
 /// The flags of all settings of a root, for an `@OptionGroup`.
 ///

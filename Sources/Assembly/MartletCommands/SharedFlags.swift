@@ -1,6 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Lifecycle
+internal import Node
 internal import Settings
+internal import Supervision
 
 extension ControlPlaneEndpoint: ExpressibleByArgument {}
 

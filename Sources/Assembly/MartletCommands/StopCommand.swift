@@ -1,5 +1,7 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Lifecycle
+internal import Node
+internal import Supervision
 
 /// `martlet stop`: ends a cluster's process and keeps its data.
 struct StopCommand: AsyncParsableCommand {

@@ -1,5 +1,6 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Diagnostics
+internal import Node
 
 /// `martlet support-bundle`: an archive for a bug report.
 struct SupportBundleCommand: AsyncParsableCommand {

@@ -1,6 +1,6 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
+internal import Supervision
 
 /// `martlet up`: a whole cluster on this machine. It is synchronous, since its process forks: see `ForkedProcess`.
 struct UpCommand: ParsableCommand {

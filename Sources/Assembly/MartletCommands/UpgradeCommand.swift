@@ -1,6 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
+internal import Lifecycle
+internal import Node
+internal import Supervision
 
 /// `martlet upgrade`: moves a running node to another version of the program.
 struct UpgradeCommand: AsyncParsableCommand {

@@ -86,7 +86,7 @@ package struct ControllerManager: Sendable {
         manager.monitoringPort = nil
         manager.clientOfController = { self.client(of: $0) }
         manager.queueOfController = { QueueName.of(controller: $0) }
-        // Some watches depend on settings. Reading a kind that a setting leaves out must not stop a cluster's controller.
+        // Some watches depend on settings. Reading a kind that one leaves out must not stop a controller.
         manager.checksReads = false
         try await manager.run()
     }

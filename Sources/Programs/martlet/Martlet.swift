@@ -1,9 +1,9 @@
 internal import CCommit
-internal import Cluster
 internal import CommandLineTool
 internal import Jail
 internal import MartletCommands
 internal import Runtime
+internal import Supervision
 
 /// The program `martlet`: all it does is in `MartletCommands`. Linked as `mctl` or `kubectl`, or with one of these as
 /// its first argument, it is the client.

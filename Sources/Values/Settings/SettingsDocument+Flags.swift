@@ -19,8 +19,14 @@ extension SettingsDocument {
         Dictionary(uniqueKeysWithValues: self.entries.map { ($0.flag, $0.form.text(of: $1.value)) })
     }
 
-    /// The command line that sets these values.
+    /// The command line that sets these values. An empty value is a word of its own, since the parser takes `--flag=`
+    /// for a flag without one.
     package var arguments: [String] {
+        self.assignments.flatMap { $0.firstIndex(of: "=") == $0.indices.last ? [String($0.dropLast()), ""] : [$0] }
+    }
+
+    /// These values, each as `--flag=value`.
+    package var assignments: [String] {
         self.entries.sorted { $0.key < $1.key }.map { setting, entry in
             let hasSeveral = setting.traits.contains(.oneItemPerFlag) && entry.value.array?.count != 1
             return "\(setting.flag)=\(hasSeveral ? entry.value.text : setting.form.text(of: entry.value))"

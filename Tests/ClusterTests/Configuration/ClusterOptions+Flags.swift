@@ -1,8 +1,8 @@
 import ArgumentParser
 import Settings
 
-@testable import Cluster
 @testable import MartletCommands
+@testable import Node
 
 extension ClusterOptions {
     /// The options of a node whose saved settings are these.
@@ -16,5 +16,11 @@ extension ClusterOptions {
 
 extension NodeDocument {
     /// The settings of a command line, whose words are separated by spaces.
-    init(arguments line: String) throws { self = try NodeFlags.parse(line.parts(" ")).document }
+    /// `--flag=` stands for an empty value.
+    init(arguments line: String) throws {
+        let words = line.parts(" ").flatMap { word in
+            word.firstIndex(of: "=") == word.indices.last ? [String(word.dropLast()), ""] : [word]
+        }
+        self = try NodeFlags.parse(words).document
+    }
 }

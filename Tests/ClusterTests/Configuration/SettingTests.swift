@@ -8,8 +8,8 @@ import TestPaths
 import Testing
 import Wire
 
-@testable import Cluster
 @testable import MartletCommands
+@testable import Node
 
 /// The configuration file, the command line, and the rule by which they are merged.
 struct SettingTests {

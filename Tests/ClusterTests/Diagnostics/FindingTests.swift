@@ -1,7 +1,10 @@
 import Core
 import Testing
 
-@testable import Cluster
+@testable import ClusterPKI
+@testable import Diagnostics
+@testable import Node
+@testable import Supervision
 
 /// The judgements of `martlet status`, `check` and `support-bundle`, for faults that no namespace can have.
 struct FindingTests {
@@ -53,7 +56,7 @@ struct FindingTests {
     }
 
     @Test func aStoreThatHasALeaderHasAQuorum() {
-        let learner = NodeStatus.Member(name: "learner", failure: "no answer")
+        let learner = SurveyedMember(name: "learner", failure: "no answer")
         #expect(
             self.findings { $0.store = [.init(name: "voter", knowsLeader: true), learner] }
                 == ["the store's member learner does not answer"]
@@ -95,7 +98,9 @@ struct FindingTests {
                 == ["this machine's clock is 2h ahead of the other control planes'"]
         )
         #expect(
-            self.findings { $0.certificates = [.init(name: "ca", notBefore: Self.now + Self.day, notAfter: .max)] }
+            self.findings {
+                $0.certificates = [CertificateValidity(name: "ca", notBefore: Self.now + Self.day, notAfter: .max)]
+            }
                 == ["this machine's clock is 1d behind the certificate ca"]
         )
         #expect(self.findings { $0.nodes = [.init(name: "two", isReady: true, renewedAt: .min)] }.count == 1)
@@ -118,7 +123,7 @@ struct FindingTests {
         func certificate(daysLeft: Int64) -> [String] {
             let end = Self.now + daysLeft * Self.day
             return self.findings {
-                $0.certificates = [.init(name: "a", notBefore: end - 365 * Self.day, notAfter: end)]
+                $0.certificates = [CertificateValidity(name: "a", notBefore: end - 365 * Self.day, notAfter: end)]
             }
         }
         #expect(certificate(daysLeft: 40) == [])

@@ -3,18 +3,20 @@ import Logging
 import TestPaths
 import Testing
 
-@testable import Cluster
+@testable import HighAvailability
+@testable import Node
+@testable import Supervision
 
 /// The steps that mend a control plane's store, for each state of the other members.
 struct RemedyTests {
-    private static let off = NodeStatus.Member(name: "off", failure: "no answer")
-    private static let alone = NodeStatus.Member(name: "alone", clusterID: 1, revision: 7)
+    private static let off = SurveyedMember(name: "off", failure: "no answer")
+    private static let alone = SurveyedMember(name: "alone", clusterID: 1, revision: 7)
 
-    private static func led(_ name: String, cluster: UInt64 = 1) -> NodeStatus.Member {
-        NodeStatus.Member(name: name, knowsLeader: true, clusterID: cluster, revision: 9)
+    private static func led(_ name: String, cluster: UInt64 = 1) -> SurveyedMember {
+        SurveyedMember(name: name, knowsLeader: true, clusterID: cluster, revision: 9)
     }
 
-    private func remedy(_ fault: StoreFault, others: [NodeStatus.Member]) -> String? {
+    private func remedy(_ fault: StoreFault, others: [SurveyedMember]) -> String? {
         let remedies = Remedies(backup: "/backups/new one.tar.age", backupKeyFile: "/key")
         return fault.finding(at: "/store", others: others, remedies).remedy
     }
@@ -64,7 +66,7 @@ struct RemedyTests {
     }
 
     @Test func aMemberIsRebuiltOnlyFromASoundMajorityOfItsOwnCluster() {
-        func sponsor(_ others: NodeStatus.Member...) -> String? {
+        func sponsor(_ others: SurveyedMember...) -> String? {
             MemberRebuild.sponsor(among: others, clusterID: 1)?.name
         }
         var damaged = Self.led("damaged")

@@ -2,7 +2,8 @@ import Foundation
 import Identity
 import Testing
 
-@testable import Cluster
+@testable import ClusterPKI
+@testable import Supervision
 
 /// A kubeconfig that the user has is neither written over nor removed.
 struct AdministratorFileTests {

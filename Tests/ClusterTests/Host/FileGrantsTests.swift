@@ -1,7 +1,9 @@
 import Linux
 import Testing
 
-@testable import Cluster
+@testable import Node
+@testable import NodeProcesses
+@testable import Supervision
 
 struct FileGrantsTests {
     @Test func aDeputyOpensOnlyWhatItsProcessNeeds() throws {

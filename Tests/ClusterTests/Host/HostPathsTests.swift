@@ -2,7 +2,8 @@ import Core
 import Linux
 import Testing
 
-@testable import Cluster
+@testable import Diagnostics
+@testable import Node
 
 /// The paths at which DaemonSets and tools expect a node's files, below a root of the test's own.
 final class HostPathsTests {

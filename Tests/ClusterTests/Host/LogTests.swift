@@ -3,7 +3,9 @@ import Linux
 import TestPaths
 import Testing
 
-@testable import Cluster
+@testable import Lifecycle
+@testable import Node
+@testable import Supervision
 
 /// The log of a node.
 struct LogTests {
@@ -49,7 +51,7 @@ struct LogTests {
     }
 
     @Test func everyComponentCanBeNamed() throws {
-        let root = Repository.path("Sources/Assembly/Cluster")
+        let root = Repository.path("Sources/Assembly")
         var names: Set<String> = []
         for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {
             let text = try String(contentsOfFile: "\(root)/\(path)", encoding: .utf8)

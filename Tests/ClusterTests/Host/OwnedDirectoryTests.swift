@@ -3,7 +3,9 @@ import Foundation
 import Identity
 import Testing
 
-@testable import Cluster
+@testable import Lifecycle
+@testable import Node
+@testable import Supervision
 
 /// Which directories are a cluster's, and what goes with it.
 struct OwnedDirectoryTests {

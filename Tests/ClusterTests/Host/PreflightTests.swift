@@ -5,7 +5,8 @@ import Linux
 import Settings
 import Testing
 
-@testable import Cluster
+@testable import Node
+@testable import Supervision
 
 /// What is said of a machine on which a cluster cannot start.
 struct PreflightTests {
@@ -29,9 +30,9 @@ struct PreflightTests {
         }
         #expect(
             problems == [
-                "port 6443 is taken by nginx (process 123): end it, or choose another with --secure-port",
                 "--node-ip: 192.0.2.1 is not an address of this machine: choose one that `ip address` shows, or leave "
                     + "it out",
+                "port 6443 is taken by nginx (process 123): end it, or choose another with --secure-port",
             ]
         )
     }

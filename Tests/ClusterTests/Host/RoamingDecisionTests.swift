@@ -2,7 +2,8 @@ import Core
 import Settings
 import Testing
 
-@testable import Cluster
+@testable import Node
+@testable import Supervision
 
 /// The decisions about addresses, ranges and slow starts, without any network.
 struct RoamingDecisionTests {

@@ -1,6 +1,7 @@
 import Testing
 
-@testable import Cluster
+@testable import Lifecycle
+@testable import Supervision
 
 /// The program from which the sample's image is made.
 struct SampleImageTests {

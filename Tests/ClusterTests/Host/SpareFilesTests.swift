@@ -3,7 +3,8 @@ import Linux
 import Logging
 import Testing
 
-@testable import Cluster
+@testable import ClusterPKI
+@testable import Node
 
 /// The copies from which a node's keys and settings are restored.
 struct SpareFilesTests {

@@ -1,7 +1,8 @@
 import Documents
 import Testing
 
-@testable import Cluster
+@testable import ClusterPKI
+@testable import Node
 
 /// The context that `martlet up` adds to the invoking user's kubeconfig.
 struct UserKubeconfigTests {

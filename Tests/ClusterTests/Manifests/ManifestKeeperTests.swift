@@ -6,7 +6,7 @@ import Linux
 import Testing
 import Wire
 
-@testable import Cluster
+@testable import DesiredObjects
 
 /// The manifests directory of a control plane.
 struct ManifestKeeperTests {

@@ -12,7 +12,8 @@ import TestSupport
 import Testing
 import Transport
 
-@testable import Cluster
+@testable import DesiredObjects
+@testable import Supervision
 
 /// An API server in this process, and a directory for the manifests of the control planes `a` and `b`.
 struct ManifestScene: Sendable {

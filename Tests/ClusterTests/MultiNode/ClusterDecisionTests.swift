@@ -5,7 +5,11 @@ import Settings
 import Testing
 import Wire
 
-@testable import Cluster
+@testable import ClusterPKI
+@testable import HighAvailability
+@testable import Lifecycle
+@testable import Node
+@testable import Supervision
 
 /// The decisions of `init`, `join`, `upgrade`, `backup` and `certs` that need no machine.
 struct ClusterDecisionTests {

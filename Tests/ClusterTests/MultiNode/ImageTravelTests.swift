@@ -4,7 +4,7 @@ import Testing
 import Transport
 import Wire
 
-@testable import Cluster
+@testable import Node
 
 /// Images that are fetched from other nodes.
 struct ImageTravelTests {

@@ -6,7 +6,10 @@ import Linux
 import Settings
 import Testing
 
-@testable import Cluster
+@testable import DesiredObjects
+@testable import Lifecycle
+@testable import Node
+@testable import Supervision
 
 /// The host's part in a cluster of `martlet up --nodes`: its ports and its files.
 struct LocalClusterTests {

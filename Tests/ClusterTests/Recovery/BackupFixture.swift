@@ -2,7 +2,10 @@ import Foundation
 import Linux
 import Testing
 
-@testable import Cluster
+@testable import Backup
+@testable import Lifecycle
+@testable import Node
+@testable import Supervision
 
 /// A directory with the files of a worker, whose backups need no running cluster.
 final class BackupFixture: Sendable {

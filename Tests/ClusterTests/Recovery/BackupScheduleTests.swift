@@ -4,7 +4,10 @@ import Logging
 import TestSupport
 import Testing
 
-@testable import Cluster
+@testable import Backup
+@testable import Lifecycle
+@testable import Node
+@testable import Supervision
 
 /// The backups that a schedule makes, counts and deletes, and the failures that it reports.
 struct BackupScheduleTests {

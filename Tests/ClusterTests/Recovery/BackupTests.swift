@@ -9,7 +9,11 @@ import TestSupport
 import Testing
 import Wire
 
-@testable import Cluster
+@testable import Backup
+@testable import ClusterPKI
+@testable import Lifecycle
+@testable import Node
+@testable import Supervision
 
 /// The parts of backups and restores that need no cluster.
 final class BackupTests {
@@ -161,7 +165,7 @@ final class BackupTests {
         try EncryptionKeys.make(ClusterLayout(options).encryption)
         let keys = try SharedKeys(directory: ClusterLayout(options).pki)
         var unencrypted = keys
-        unencrypted.files[SharedKeys.encryptionName] = """
+        unencrypted.files[ClusterLayout.encryptionName] = """
             {apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration,
              resources: [{resources: [secrets], providers: [{identity: {}}]}]}
             """

@@ -4,7 +4,9 @@ import Settings
 import Testing
 import Wire
 
-@testable import Cluster
+@testable import ClusterPKI
+@testable import Lifecycle
+@testable import Node
 
 /// The settings that `martlet migrate` derives from another cluster's objects.
 struct MigrationTests {

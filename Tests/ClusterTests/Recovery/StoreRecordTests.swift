@@ -2,7 +2,8 @@ import Core
 import Linux
 import Testing
 
-@testable import Cluster
+@testable import HighAvailability
+@testable import Node
 
 /// The faults of a store that can be told without opening it.
 struct StoreRecordTests {

@@ -4,7 +4,8 @@ import Linux
 import TestSupport
 import Testing
 
-@testable import Cluster
+@testable import Backup
+@testable import Supervision
 
 /// Volumes on their way into a backup and out of it.
 struct VolumeBackupTests {

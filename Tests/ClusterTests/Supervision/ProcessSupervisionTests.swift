@@ -4,7 +4,7 @@ import KubernetesClient
 import Linux
 import Testing
 
-@testable import Cluster
+@testable import Supervision
 
 /// The supervisor's decisions and files, without any process.
 struct ProcessSupervisionTests {

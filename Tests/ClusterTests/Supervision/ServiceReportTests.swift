@@ -1,7 +1,7 @@
 import Core
 import Testing
 
-@testable import Cluster
+@testable import Supervision
 
 /// The supervisor's messages to systemd.
 struct ServiceReportTests {

@@ -37,18 +37,6 @@ import Testing
         }
     }
 
-    /// Nothing of what has a checksum now had one.
-    @Test func opensADirectoryOfTheVersionBefore() async throws {
-        let store = try await WrittenStore(20)
-        let identity = URL(fileURLWithPath: store.path + "/identity")
-        try Data(contentsOf: identity).prefix(16).write(to: identity)
-        try FileManager.default.removeItem(atPath: store.path + "/state/checkpoint.copy")
-        let member = try await WrittenStore.open(store.path)
-        #expect(try await store.check(member) == 0)
-        #expect(try await member.currentRevision() == store.revision)
-        await member.shutdown()
-    }
-
     @Test func noDamageIsServed() async throws {
         let written = try await WrittenStore()
         var random = SeededGenerator(seed: 7)

@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Cluster
+internal import Supervision
 
 /// `martlet-bench api`: measures an API server's speed and resource usage.
 struct APIBenchCommand: AsyncParsableCommand {

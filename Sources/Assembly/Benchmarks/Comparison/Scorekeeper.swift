@@ -1,5 +1,5 @@
-internal import Cluster
 internal import Linux
+internal import Supervision
 
 /// Runs measurements, prints the progress, and saves each reading at once, so that a failure loses no earlier one.
 final class Scorekeeper {

@@ -1,8 +1,9 @@
-internal import Cluster
+internal import Diagnostics
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import NIOCore
+internal import Supervision
 internal import Transport
 
 /// Observes a benchmark's cluster as its users do: it sends each Service a suitable request, and lists the pods.

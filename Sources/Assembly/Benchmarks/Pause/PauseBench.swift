@@ -1,7 +1,9 @@
-internal import Cluster
 internal import Core
+internal import Diagnostics
 internal import Glibc
 internal import KubernetesClient
+internal import Lifecycle
+internal import Supervision
 
 /// Stops all processes of a cluster for a time, as when the machine is suspended, and then starves them of CPU time.
 /// The Services must then answer as before, and no pod may have been restarted, evicted or replaced.

@@ -1,9 +1,9 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Glibc
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Supervision
 
 /// `martlet-bench scheduler`: how many pods a scheduler binds in a second, and what that costs it.
 struct SchedulerBenchCommand: AsyncParsableCommand {

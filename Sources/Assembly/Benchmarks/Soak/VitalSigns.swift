@@ -1,8 +1,9 @@
-internal import Cluster
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Lifecycle
 internal import NIOCore
+internal import Supervision
 internal import Synchronization
 internal import Transport
 

@@ -1,7 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
 internal import Logging
+internal import Node
+internal import Supervision
 internal import Transport
 
 /// `martlet-bench store`: how fast a server of etcd's API is and what it costs.

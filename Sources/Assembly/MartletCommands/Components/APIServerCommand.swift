@@ -1,11 +1,12 @@
 internal import APIServer
 internal import ArgumentParser
-internal import Cluster
 internal import Core
 internal import Identity
 internal import Logging
+internal import Node
 internal import Settings
 internal import Store
+internal import Supervision
 internal import Transport
 
 /// `martlet apiserver`: the API server on an etcd cluster, or on a store of its own.

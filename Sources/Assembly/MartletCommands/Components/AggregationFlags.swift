@@ -1,6 +1,6 @@
 internal import APIServer
 internal import ArgumentParser
-internal import Cluster
+internal import Supervision
 
 /// kube-apiserver's flags for front proxy authentication, and for proxying requests to aggregated API servers.
 struct AggregationFlags: ParsableArguments {

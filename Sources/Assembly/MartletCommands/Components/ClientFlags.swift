@@ -1,8 +1,9 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Identity
 internal import KubernetesClient
 internal import Logging
+internal import Node
+internal import Supervision
 internal import Transport
 
 /// The flags for a component's connection to the API server.

@@ -1,8 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Controllers
 internal import Core
 internal import KubernetesClient
+internal import Supervision
 
 /// `martlet cloud-controller-manager`.
 struct CloudControllerManagerCommand: AsyncParsableCommand {

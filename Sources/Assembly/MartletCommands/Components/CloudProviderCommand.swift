@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import CloudProvider
-internal import Cluster
+internal import Supervision
 
 /// `martlet cloud-provider`.
 struct CloudProviderCommand: AsyncParsableCommand {

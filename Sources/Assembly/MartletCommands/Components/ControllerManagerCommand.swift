@@ -1,10 +1,11 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Controllers
 internal import Core
 internal import Identity
 internal import KubernetesClient
+internal import Node
 internal import Settings
+internal import Supervision
 
 /// `martlet controller-manager`.
 struct ControllerManagerCommand: AsyncParsableCommand {

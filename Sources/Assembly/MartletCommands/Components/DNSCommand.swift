@@ -1,9 +1,9 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
 internal import DNS
 internal import DNSMessages
 internal import Identity
+internal import Supervision
 
 /// `martlet dns`.
 struct DNSCommand: AsyncParsableCommand {

@@ -1,7 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
 internal import KubernetesAPI
 internal import Logging
+internal import Node
+internal import Supervision
 
 /// The `--feature-gates` flag of a component that runs alone.
 struct FeatureGateFlags: ParsableArguments {

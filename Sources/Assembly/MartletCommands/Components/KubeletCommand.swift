@@ -1,9 +1,10 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Kubelet
 internal import Linux
 internal import Logging
+internal import Node
 internal import Settings
+internal import Supervision
 
 /// `martlet kubelet`.
 struct KubeletCommand: AsyncParsableCommand {

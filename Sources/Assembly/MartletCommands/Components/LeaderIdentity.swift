@@ -1,4 +1,4 @@
-internal import Cluster
+internal import Node
 
 /// A process's identity in leader election.
 enum LeaderIdentity {

@@ -1,6 +1,6 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Runtime
+internal import Supervision
 
 /// `martlet runtime`: a CRI endpoint.
 struct RuntimeCommand: AsyncParsableCommand {

@@ -1,8 +1,9 @@
 internal import ArgumentParser
-internal import Cluster
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Node
 internal import Scheduler
+internal import Supervision
 
 /// `martlet scheduler`.
 struct SchedulerCommand: AsyncParsableCommand {

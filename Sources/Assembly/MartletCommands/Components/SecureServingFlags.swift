@@ -1,8 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
 internal import Identity
 internal import KubernetesClient
+internal import Supervision
 internal import Transport
 
 /// The flags for the `ComponentServer` of a scheduler or a controller manager that runs alone.

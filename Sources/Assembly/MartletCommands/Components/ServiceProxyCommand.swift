@@ -1,7 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
+internal import Node
 internal import Proxy
+internal import Supervision
 
 /// `martlet proxy`.
 struct ServiceProxyCommand: AsyncParsableCommand {

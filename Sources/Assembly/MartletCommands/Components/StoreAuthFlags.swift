@@ -1,7 +1,7 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
 internal import Store
+internal import Supervision
 
 /// etcd's flags for users' passwords and tokens. They matter once authentication is enabled.
 struct StoreAuthFlags: ParsableArguments {

@@ -1,7 +1,8 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
+internal import Node
 internal import Store
+internal import Supervision
 internal import Transport
 
 /// etcd's flags for members and their peers. Without any of them, the store is a single member with no peer listener.

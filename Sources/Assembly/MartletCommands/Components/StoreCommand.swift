@@ -1,8 +1,9 @@
 internal import ArgumentParser
-internal import Cluster
 internal import Core
 internal import Identity
+internal import Node
 internal import Store
+internal import Supervision
 internal import Transport
 
 /// `martlet store`: an etcd-compatible server, alone or as a member of a cluster.

@@ -1,4 +1,0 @@
-// Makes every file of this target compare and search strings by their bytes. See Core's README.
-@_exported public import Core
-// The messages of its RPC protocols are used throughout this target.
-@_exported public import RPCMessages

@@ -1,0 +1,161 @@
+internal import Core
+internal import Documents
+internal import Glibc
+internal import Identity
+internal import KubernetesClient
+internal import Linux
+internal import Settings
+
+/// The kubeconfig of a person who runs `martlet`, to which the cluster is added as the context `martlet-local`.
+///
+/// The file is edited as a generic document, which preserves its entries for other clusters. It is written with its
+/// user's permissions, which preserves its owner. The data directory lists the edited files for `martlet reset`.
+package struct UserKubeconfig: Equatable, Sendable {
+    /// The name of the context, of its cluster and of its user.
+    package static let contextName = "martlet-local"
+    private static let lists = ["clusters", "contexts", "users"]
+
+    package var path: String
+    var user: uid_t
+    var group: gid_t
+
+    /// The file that kubectl reads for the user who runs this program, also through sudo; nil for a service, which has
+    /// no home directory.
+    package static var invoking: UserKubeconfig? {
+        let sudoer = CurrentProcess.environment("SUDO_UID").flatMap { uid_t($0) }.flatMap { getpwuid($0)?.pointee }
+        let home = sudoer.map { String(cString: $0.pw_dir) } ?? CurrentProcess.environment("HOME")?.nonEmpty
+        let named = CurrentProcess.environment("KUBECONFIG")?.split(separator: ":").first.map(String.init)
+        guard let path = named ?? home.map({ "\($0)/.kube/config" }) else { return nil }
+        return UserKubeconfig(
+            path: Files.absolute(path),
+            user: sudoer?.pw_uid ?? getuid(),
+            group: sudoer?.pw_gid ?? getgid()
+        )
+    }
+
+    /// The files that have the context of the cluster with this layout.
+    package static func all(in layout: ClusterLayout) -> [UserKubeconfig] {
+        layout.userKubeconfigs.lines.compactMap { line in
+            let fields = line.split(separator: " ", maxSplits: 2)
+            guard fields.count == 3, let user = uid_t(fields[0]), let group = gid_t(fields[1]) else { return nil }
+            return UserKubeconfig(path: String(fields[2]), user: user, group: group)
+        }
+    }
+
+    /// True if users get the context automatically. It is false on a worker, and if the administrator's kubeconfig has
+    /// a custom path, which means that the user manages it.
+    package static func isOffered(by options: ClusterOptions) -> Bool {
+        !options.isWorker && options.kubeconfig == NodeSettings.defaults.kubeconfig
+    }
+
+    /// Gives the invoking user the context, if it is offered. A failure is only a warning, since the cluster runs all
+    /// the same.
+    /// - Returns: a sentence that tells the user how to reach the cluster.
+    package static func offer(_ options: ClusterOptions) -> String {
+        let fallback = "export KUBECONFIG=\(options.kubeconfig)"
+        guard Self.isOffered(by: options), let file = Self.invoking,
+            !file.isAdministratorFile(of: options)
+        else { return fallback }
+        do {
+            return try file.add(options)
+        } catch {
+            return "\(fallback)\nWarning: the cluster could not be added to \(file.path): \(error)"
+        }
+    }
+
+    /// True if this is the file that the cluster itself writes, by whatever path.
+    package func isAdministratorFile(of options: ClusterOptions) -> Bool {
+        guard let own = Files.identity(of: self.path), let other = Files.identity(of: options.kubeconfig) else {
+            return false
+        }
+        return own == other
+    }
+
+    /// Adds the administrator's credentials as the context, or renews them.
+    /// - Returns: a sentence that tells the user how to reach the cluster.
+    package func add(_ options: ClusterOptions) throws -> String {
+        let layout = ClusterLayout(options)
+        let admin = try Kubeconfig(path: options.kubeconfig)
+        var own = Kubeconfig()
+        own.clusters[Self.contextName] = admin.clusters[AdministratorFile.clusterName]
+        own.users[Self.contextName] = admin.users[AdministratorFile.userName]
+        own.contexts[Self.contextName] = Kubeconfig.Context(cluster: Self.contextName, user: Self.contextName)
+        let entries = try YAMLReader.value(Array(own.yaml().utf8))
+        let document = try self.edit { Self.adding(entries, to: $0) }
+        // The file is recorded only after the edit, so that a reset does not report a file that never had the context.
+        if !Self.all(in: layout).contains(self) {
+            try layout.userKubeconfigs.write(layout.userKubeconfigs.lines + ["\(self.user) \(self.group) \(self.path)"])
+        }
+        return document["current-context"]?.string == Self.contextName
+            ? "kubectl and mctl use the context \(Self.contextName) in \(self.path)"
+            : "`kubectl config use-context \(Self.contextName)` switches to this cluster"
+    }
+
+    /// Takes the context out again, and deletes the file if nothing else is in it.
+    package func remove() throws { try self.edit(Self.removingContext) }
+
+    /// Returns the document with the cluster, user and context of `entries` added. A new context becomes the current
+    /// one. An existing context keeps the namespace that the user chose.
+    static func adding(_ entries: JSONValue, to document: JSONObject) -> JSONObject {
+        var result = document.isEmpty ? ["apiVersion": "v1", "kind": "Config"] : document
+        let isNew = !(document["contexts"]?.array ?? []).contains(where: Self.isOwn)
+        for list in Self.lists where isNew || list != "contexts" {
+            var items = document[list]?.array ?? []
+            let index = items.firstIndex(where: Self.isOwn)
+            items.replaceSubrange(
+                index.map { $0..<$0 + 1 } ?? items.count..<items.count,
+                with: entries[list]?.array ?? []
+            )
+            result[list] = .array(items)
+        }
+        if isNew || document["current-context"]?.string?.nonEmpty == nil {
+            result["current-context"] = .string(Self.contextName)
+        }
+        return result
+    }
+
+    /// Returns the document without the context. No other context is made current, since it might be for production.
+    static func removingContext(from document: JSONObject) -> JSONObject {
+        var result = document
+        for list in Self.lists {
+            if let items = document[list]?.array { result[list] = .array(items.filter { !Self.isOwn($0) }) }
+        }
+        if document["current-context"]?.string == Self.contextName { result["current-context"] = "" }
+        let blanks: [JSONValue] = ["", .null, .array([]), .object(JSONObject())]
+        let isBlank = result.members.allSatisfy {
+            ["apiVersion", "kind"].contains($0.key) || blanks.contains($0.value)
+        }
+        return isBlank ? JSONObject() : result
+    }
+
+    private static func isOwn(_ entry: JSONValue) -> Bool { entry["name"]?.string == Self.contextName }
+
+    /// Edits the file as its user, which briefly changes the effective user of the whole process. A missing file is
+    /// read as an empty document, and an empty result deletes the file.
+    @discardableResult
+    private func edit(_ change: (JSONObject) -> JSONObject) throws -> JSONObject {
+        let own = (user: geteuid(), group: getegid())
+        // The saved set-user-ID and set-group-ID are unchanged, so switching back cannot fail.
+        defer { _ = (seteuid(own.user), setegid(own.group)) }
+        guard setegid(self.group) == 0, seteuid(self.user) == 0 else {
+            throw BootstrapError(.notPermitted, "cannot act as the user \(self.user)")
+        }
+        // The new file is renamed into place, which would replace a device such as /dev/null.
+        var status = stat()
+        guard stat(self.path, &status) != 0 || status.st_mode & S_IFMT == S_IFREG else {
+            throw BootstrapError(.file, "it is not a regular file")
+        }
+        let value = try YAMLReader.value(Array((KeyFile.read(self.path) ?? "").utf8))
+        guard let old = value == .null ? JSONObject() : value.object,
+            Self.lists.allSatisfy({ (old[$0] ?? .null) == .null || old[$0]?.array != nil })
+        else { throw BootstrapError(.file, "it is not a kubeconfig") }
+        let new = change(old)
+        guard new != old else { return new }
+        if new.isEmpty, Files.kind(of: self.path) == .file {
+            try Files.remove(self.path)
+        } else {
+            try KeyFile.update(self.path, with: YAMLWriter.text(.object(new)))
+        }
+        return new
+    }
+}

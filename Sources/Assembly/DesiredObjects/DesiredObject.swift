@@ -1,0 +1,103 @@
+package import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// An API object that the cluster keeps as it should be: it is made when it is missing, and corrected when it differs.
+package struct DesiredObject: Sendable {
+    /// The annotation by which an administrator takes a role or a binding over, if it is "false".
+    static let autoupdate = "rbac.authorization.kubernetes.io/autoupdate"
+
+    /// The name of the object in the log.
+    package let name: String
+    /// Asks for the informers that `keep` reads, before they run.
+    package let watch: @Sendable (ObjectKeeper) throws -> Void
+    /// Makes one pass.
+    package let keep: @Sendable (ObjectKeeper) async throws -> Void
+    /// False if every control plane keeps it, and not only the store's leader.
+    package private(set) var needsLeader = true
+
+    package init(
+        name: String,
+        watch: @escaping @Sendable (ObjectKeeper) throws -> Void,
+        keep: @escaping @Sendable (ObjectKeeper) async throws -> Void
+    ) {
+        self.name = name
+        self.watch = watch
+        self.keep = keep
+    }
+
+    /// The same object, kept by every control plane. The first to be upgraded may need it while another still leads.
+    package var keptByAll: DesiredObject {
+        var object = self
+        object.needsLeader = false
+        return object
+    }
+}
+
+extension DesiredObject {
+    /// Keeps an object.
+    /// - Parameter correct: returns what an existing object should be, or nil if it must be deleted and made again.
+    package init<T: BuiltInObject>(_ wanted: T, correct: @escaping @Sendable (_ found: T) -> T?) {
+        self.init(name: wanted.objectMeta.name) {
+            _ = try $0.cache(of: wanted)
+        } keep: {
+            try await $0.keep(wanted, correct: correct)
+        }
+    }
+
+    /// Makes an object whenever none has its name, and never changes one.
+    /// - Parameter make: returns the object, given all others of its kind.
+    package static func unlessPresent<T: BuiltInObject>(_ name: String, make: @escaping @Sendable ([T]) -> T)
+        -> DesiredObject
+    {
+        DesiredObject(name: name) {
+            _ = try $0.cache(of: make([]))
+        } keep: { keeper in
+            guard try keeper.cache(of: make([]))?.get(ObjectKey(name: name)) == nil else { return }
+            let all = try await keeper.client.list(T.self).items
+            if !all.contains(where: { $0.objectMeta.name == name }) { try await keeper.client.create(make(all)) }
+        }
+    }
+}
+
+/// The client and the informers with which `DesiredObject`s are kept. An object that is correct in a cache needs no
+/// request to the API server.
+package struct ObjectKeeper: Sendable {
+    package let client: KubernetesClient
+    /// Nil for the pass at a start, which asks the API server.
+    package var informers: SharedInformers?
+
+    package init(client: KubernetesClient, informers: SharedInformers? = nil) {
+        self.client = client
+        self.informers = informers
+    }
+
+    /// Returns the informer that has an object.
+    package func cache<T: BuiltInObject>(of object: T) throws -> Informer<T>? {
+        let key = ObjectKey(object.objectMeta)
+        // Objects of these kinds are few and small, so one watch serves all of them.
+        let isShared = object is RBACV1.ClusterRoleBinding || object is RBACV1.Role || object is RBACV1.RoleBinding
+        guard isShared else { return try self.informers?.informer(T.self, named: key) }
+        return try self.informers?.informer(namespace: key.namespace.nonEmpty)
+    }
+
+    /// Creates an object, or corrects the existing one, and returns it. It reads before it creates, because creating a
+    /// Service that already exists would fail for its cluster IP instead of with AlreadyExists.
+    @discardableResult
+    package func keep<T: BuiltInObject>(_ wanted: T, correct: (T) -> T?) async throws -> T {
+        let key = ObjectKey(wanted.objectMeta)
+        if let cached = try self.cache(of: wanted)?.get(key), correct(cached)?.underlying == cached.underlying {
+            return cached
+        }
+        do {
+            let found = try await self.client.get(T.self, namespace: key.namespace.nonEmpty, name: key.name)
+            if let right = correct(found) {
+                return right.underlying == found.underlying ? found : try await self.client.update(right)
+            }
+            try await self.client.delete(T.self, namespace: key.namespace.nonEmpty, name: key.name)
+        } catch let error as StatusError where error.isNotFound {
+            // The object is created below.
+        }
+        return try await self.client.create(wanted)
+    }
+}

@@ -1,0 +1,297 @@
+internal import APIServer
+internal import Blocking
+internal import Controllers
+internal import Core
+internal import Documents
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+package import Logging
+internal import Runtime
+internal import Store
+internal import Transport
+
+/// Gathers the status of this machine's node (`martlet status`). All servers are asked at the same time.
+package struct StatusSurvey: Sendable {
+    private let node: NodeQuestions
+
+    private var options: ClusterOptions { self.node.options }
+
+    /// Refers to the node that has these options.
+    package init(_ options: ClusterOptions, logger: Logger) {
+        self.node = NodeQuestions(options: options, logger: logger)
+    }
+
+    /// Refers to the node in a data directory, also while that directory's disk is away.
+    /// - Throws: `BootstrapError` if there is no such node.
+    package init(dataDirectory: String, logger: Logger) throws {
+        let isAway = DataDiskRecord(dataDirectory: dataDirectory).finding != nil
+        let options =
+            try isAway ? ClusterOptions(dataDirectory: dataDirectory) : InstalledNode.options(in: dataDirectory)
+        self.init(options, logger: logger)
+    }
+
+    /// Prints the status. Throws an `ExitStatus` if something needs attention.
+    package func run(output: DiagnosticOutput) async throws {
+        let status = await self.status()
+        Console().line(output == .json ? try DiagnosticOutput.json(status) : status.lines.joined(separator: "\n"))
+        guard status.attention.isEmpty else { throw DiagnosticOutput.attention }
+    }
+
+    func status() async -> NodeStatus {
+        if let cluster = LocalCluster(self.options) { return await self.status(of: cluster) }
+        var status = self.blankStatus
+        status.process = self.node.process
+        let isRunning = status.process != nil
+        status.lastBackup = await self.options.lastBackup()
+        status.remedies = Remedies(self.options, backup: status.lastBackup)
+        async let preflight = Preflight(options: self.options).findings(isRunning: isRunning)
+        async let obstacles = StartObstacles(options: self.options, logger: self.node.logger).findings(
+            isRunning: isRunning
+        )
+        async let hungDirectory = self.hungDirectory()
+        status.host = await HostFacts.settled(self.options, isRunning: isRunning)
+        status.certificates = NodeCertificates(self.options).validities
+        status.awaitsServingCertificate =
+            self.options.isWorker && !self.options.isInKubeadmCluster
+            && !Files.exists(WorkerIdentity(options: self.options, logger: self.node.logger).serverCertificatePath)
+        self.addRecords(to: &status)
+        if let process = status.process {
+            status.startedAt = (try? FileStatus(self.node.layout.pidFile)).map { Int64($0.modifiedSeconds) }
+            status.components = self.components(of: process)
+            status.stuckPods = StuckPodRecord(self.node.layout).read()
+            await self.addAnswers(to: &status)
+        } else {
+            status.pods = self.pods(try? await self.node.inventory())
+        }
+        status.hungDirectory = await hungDirectory
+        let files =
+            self.addManifests(to: &status) + ManifestDirectory(self.options).staticPodFindings
+            + ImageArchives(directory: self.node.layout.images).findings
+        let reported = FindingRecord.Topic.running.flatMap { FindingRecord(self.node.layout, $0).findings }
+        let refusals = await preflight + obstacles
+        // The remedy of an obstacle ends with a start, which by itself would only fail again.
+        let hasRemedy = await !obstacles.isEmpty
+        status.attention = refusals + status.findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
+        if isRunning { status.attention += self.options.settings.components.flatMap { $0.findings(self.options) } }
+        return status
+    }
+
+    /// Counts the objects of the manifests directory, and returns the findings about it.
+    private func addManifests(to status: inout NodeStatus) -> [Finding] {
+        guard !self.options.isWorker else { return ManifestDirectory(self.options).workerFindings }
+        // A record that cannot be read is logged and replaced by the component that keeps it.
+        guard let record = try? ManifestRecord.read(at: self.node.layout.manifestRecord) else { return [] }
+        if !record.objects.isEmpty {
+            status.manifests = Dictionary(grouping: record.objects, by: \.file).mapValues(\.count)
+        }
+        return record.findings
+    }
+
+    private var blankStatus: NodeStatus {
+        let now = SystemWallClock().now().secondsSinceEpoch
+        let options = self.options
+        return NodeStatus(name: options.nodeName, role: options.role.rawValue, address: options.nodeAddress, time: now)
+    }
+
+    /// Returns the status of the first local node that has an API, with the findings of all of them.
+    private func status(of cluster: LocalCluster) async -> NodeStatus {
+        let reports = await cluster.nodes.mapAtOnce { node -> (status: NodeStatus?, findings: [Finding]) in
+            do {
+                let status: NodeStatus = try await node.report(of: "status", within: probeTimeLimit * 5)
+                return (status, status.attention.map { $0.on(node.name) })
+            } catch {
+                return (nil, [node.silence(error)])
+            }
+        }
+        let all = reports.compactMap(\.status)
+        var status = all.first { $0.process != nil && $0.apiFailure == nil } ?? all.first ?? self.blankStatus
+        if status.pods != nil { status.pods = all.flatMap { $0.pods ?? [] } }
+        if status.stuckPods != nil { status.stuckPods = all.flatMap { $0.stuckPods ?? [] } }
+        status.lastCrash = all.compactMap(\.lastCrash).max { $0.time < $1.time }
+        let host = await HostFacts.settled(self.options, isRunning: !all.isEmpty)
+        status.host.firewalls = host.firewalls
+        status.host.httpProxy = host.httpProxy
+        let record = PublicationRecord.read(self.node.layout)
+        status.publishedPorts = record?.entries
+        let start = [RemedyStep.martlet("up", in: self.options.dataDirectory)]
+        let cause = "the host's process has ended, which also keeps the host's firewall rules"
+        let ports =
+            record?.findings ?? [Finding(.portUnpublished, "no port is published", cause: cause, steps: start)]
+        let stopped = [Finding(.stopped, "the cluster is not running", steps: start)]
+        let isOff = cluster.nodes.allSatisfy { $0.holder == nil }
+        status.attention = isOff ? stopped : host.networkFindings + ports + reports.flatMap(\.findings)
+        return status
+    }
+
+    private func addAnswers(to status: inout NodeStatus) async {
+        async let store = self.members()
+        async let skew = self.clockSkew()
+        async let inventory = try? self.node.inventory()
+        async let ociRuntime = try? self.node.ociRuntime()
+        async let nodes = self.nodes()
+        async let sleeping =
+            self.options.isWorker ? nil : try? self.node.askAPI { try await SleepController.sleepingWorkloads($0) }
+        async let missing = try? self.node.askAPI { [options] in
+            try await MissingVolumes.claims(of: options, client: $0)
+        }
+        async let failure = self.apiFailure()
+        async let history = try? self.node.askAPI {
+            do {
+                return try await NodeStatus.History($0.json(APIRequest(path: "/martlet/history")))
+            } catch let error as StatusError where error.isNotFound {
+                return NodeStatus.History(.null)
+            }
+        }
+        (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, (try? nodes.get()) ?? [])
+        (status.apiFailure, status.sleeping) = await (failure, sleeping)
+        status.claimsWithoutData = await missing
+        if self.options.isWorker, case .failure(let error) = await nodes {
+            status.isNodeDeleted = (error as? StatusError)?.isNotFound == true
+            // A wrong clock makes a good certificate look bad, too.
+            let skew = status.clockSkewSeconds?.magnitude ?? 0
+            let isClockRight = skew <= ServerGreeting.clockSkewSecondsMax
+            status.distrustsServer =
+                isClockRight && (error as? TransportError)?.isDistrust == true
+        }
+        if !self.options.isWorker {
+            status.storeQuotaBytes = self.options.builtInStoreQuotaBytes
+            status.history = await history
+            if self.options.dashboard.enabled {
+                let endpoint = HTTPEndpoint.tcp(host: self.options.nodeAddress, port: self.options.apiServer.port)
+                status.dashboard = "https://\(endpoint)\(APIServer.dashboardPath)"
+            }
+        }
+        status.ociRuntime = await ociRuntime
+        let answer = await inventory
+        if answer == nil {
+            // A node that still waits for the API has not set them yet.
+            status.host.disabledSysctls = []
+            status.components.removeAll { $0.name == "runtime" && $0.failure == nil }
+            if !status.components.contains(where: { $0.name == "runtime" }) {
+                status.components.append(ComponentHealth(name: "runtime", failure: "its socket does not answer"))
+            }
+        }
+        if status.apiFailure != nil { status.pods = self.pods(answer) }
+    }
+
+    /// Returns the first of the node's directories whose disk does not answer.
+    private func hungDirectory() async -> String? {
+        let layout = self.node.layout
+        let store = self.options.runsStore ? [layout.store] : []
+        let directories = [self.options.dataDirectory] + store + [layout.volumes]
+        async let probed = directories.mapAtOnce { await HungDisk.holdsUpWrite(to: $0) ? $0 : nil }
+        if self.options.runsStore, await HungDisk.holdsUpStore(holding: layout.pidFile) { return layout.store }
+        return await probed.compactMap(\.self).first
+    }
+
+    private func components(of supervisor: Int32) -> [ComponentHealth] {
+        let processes = ProcessTree.forks(of: supervisor)
+        return self.options.processes.flatMap { role -> [ComponentHealth] in
+            let name = role.processName
+            guard let process = processes.first(where: { $0.name == name }) else {
+                return [ComponentHealth(name: name, failure: "its process has ended")]
+            }
+            guard !process.isStopped else { return [.init(name: name, failure: "its process is stopped")] }
+            // Components of these names only run others, and are worth naming only if they fail.
+            let parts = ComponentRecord(prefix: self.node.layout.health, role: role).read(now: SystemWallClock().now())
+            return [.init(name: name, privileges: ProcessPrivileges(of: process.pid))]
+                + parts.filter { $0.failure != nil || !["node", "control-plane"].contains($0.name) }
+        }
+    }
+
+    private func apiFailure() async -> String? {
+        do {
+            let configuration = try self.node.clientConfiguration()
+            let options = self.options
+            let logger = self.node.logger
+            return try await withTimeLimit {
+                try await RunningCluster(options: options, process: 0, logger: logger).apiFailure(configuration)
+            }
+        } catch {
+            return "\(error)"
+        }
+    }
+
+    /// Compares the clock with that of the API on a worker, and else with the nearest of the other control planes.
+    private func clockSkew() async -> Int64? {
+        let others = self.node.layout.peers
+        let hosts = self.options.isWorker ? ["127.0.0.1"] : others.compactMap { HTTPURL(origin: $0.url)?.host }
+        let skews = await hosts.mapAtOnce { [port = self.options.apiServer.port, logger = self.node.logger] host in
+            let server = ControlPlaneEndpoint(host: host, port: port)
+            return try? await withTimeLimit { try await ServerGreeting(from: server, logger: logger).skewSeconds }
+        }
+        return skews.compactMap(\.self).min { $0.magnitude < $1.magnitude }
+    }
+
+    private func nodes() async -> Result<[NodeStatus.Node], any Error> {
+        do {
+            return .success(try await self.node.askAPI { [options] in try await Self.nodes($0, options: options) })
+        } catch {
+            return .failure(error)
+        }
+    }
+
+    private static func nodes(_ client: KubernetesClient, options: ClusterOptions) async throws -> [NodeStatus.Node] {
+        let nodes: [CoreV1.Node]
+        var leases: [CoordinationV1.Lease] = []
+        if options.isWorker {
+            nodes = [try await client.get(CoreV1.Node.self, name: options.nodeName)]
+        } else {
+            nodes = try await client.list(CoreV1.Node.self).items
+            leases = try await client.list(CoordinationV1.Lease.self, namespace: "kube-node-lease").items
+        }
+        let renewals = Dictionary(leases.map { ($0.metadata.name, $0.spec.renewTime?.seconds ?? 0) }) { first, _ in
+            first
+        }
+        return nodes.map { node in
+            NodeStatus.Node(
+                name: node.metadata.name,
+                isReady: node.readyCondition?.status == .true,
+                address: node.status.addresses.first { $0.type == .internalIP }?.address ?? "",
+                version: node.status.nodeInfo.kubeletVersion,
+                message: node.readyCondition?.message ?? "",
+                pressures: node.status.conditions.filter { $0.status == .true }.map(\.type.rawValue).filter {
+                    $0.hasSuffix("Pressure") || $0 == "NetworkUnavailable"
+                },
+                renewedAt: renewals[node.metadata.name].flatMap { $0 > 0 ? $0 : nil }
+            )
+        }
+    }
+
+    private func members() async -> [SurveyedMember] {
+        guard !self.options.isWorker, let store = try? StoreMembership(self.options, logger: self.node.logger) else {
+            return []
+        }
+        let others: [(name: String, urls: [String])] = store.others.map { ($0.name, [$0.url]) }
+        let external = self.options.externalStore?.servers.map { (name: $0, urls: [$0]) }
+        let all = external ?? [(self.options.nodeName, [])] + others
+        return await all.mapAtOnce { name, urls in await store.survey(name, at: urls) }
+    }
+
+    /// - Parameter answer: the runtime's lists; nil to read its records instead.
+    private func pods(_ answer: RuntimeInventory?) -> [NodeStatus.Pod] {
+        let inventory = answer ?? RuntimeInventory(recordsOf: self.options.runtimeConfiguration)
+        let containers = Dictionary(grouping: inventory.containers, by: \.podSandboxId)
+        return inventory.sandboxes.filter { $0.state == .sandboxReady }.map { sandbox in
+            let states = containers[sandbox.id, default: []].map {
+                ($0.metadata.name, $0.state == .containerRunning ? "running" : "not running")
+            }
+            let namespace = sandbox.metadata.namespace
+            let name = sandbox.metadata.name
+            return .init(namespace: namespace, name: name, containers: Dictionary(states) { $0 == "running" ? $0 : $1 })
+        }.sorted { "\($0.namespace)/\($0.name)" < "\($1.namespace)/\($1.name)" }
+    }
+
+    private func addRecords(to status: inout NodeStatus) {
+        let layout = self.node.layout
+        status.backupIntervalSeconds = self.options.backupSchedule?.intervalSeconds
+        guard let path = CrashDirectory(path: layout.crashes).reports.last, let file = try? FileStatus(path) else {
+            return
+        }
+        let summary = SavedLines(path: path).lines.filter { $0.hasPrefix("process: ") || $0.hasPrefix("cause: ") }
+            .map { $0.drop { $0 != " " }.dropFirst() }.joined(separator: ", ")
+        status.lastCrash = FileRecord(time: Int64(file.modifiedSeconds), path: path, summary: summary)
+    }
+}

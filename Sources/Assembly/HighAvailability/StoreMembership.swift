@@ -1,0 +1,248 @@
+internal import Blocking
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+package import Logging
+package import Store
+internal import Transport
+
+/// A control plane's membership in the store, for commands that change it from outside the node's process.
+package struct StoreMembership: Sendable {
+    private let options: ClusterOptions
+    private let tls: TLSClientConfiguration
+    private let logger: Logger
+
+    private var layout: ClusterLayout { ClusterLayout(self.options) }
+
+    /// Reads the store's client certificate; throws on a machine that is no control plane.
+    package init(_ options: ClusterOptions, logger: Logger) throws {
+        func read(_ name: String) throws -> String {
+            let path = "\(ClusterLayout(options).pki)/\(name)"
+            if let text = try KeyFile.read(path) { return text }
+            throw BootstrapError(.file, "\(path) is missing: run this on a control plane")
+        }
+        self.tls = try TLSClientConfiguration(
+            trust: .authorities(pem: read("\(ClusterAuthority.store.rawValue).crt")),
+            certificateChainPEM: read("\(ClusterCertificate.storeClient.path).crt"),
+            privateKeyPEM: read("\(ClusterCertificate.storeClient.path).key")
+        )
+        self.options = options
+        self.logger = logger
+    }
+
+    /// The other members as this control plane knew them last.
+    package var others: [KnownMember] { self.layout.peers }
+
+    /// Saves the list that `others` reads. A member that has never run has no name or client URL, and is left out.
+    package static func save(_ others: [Etcd.Member], in layout: ClusterLayout) throws {
+        try layout.otherMembers.write(
+            others.compactMap { other in other.clientURLs.first.map { "\(other.name) \($0)" } }
+        )
+    }
+
+    /// Returns a client for the members at these URLs, by default this machine's member. If the cluster has an external
+    /// etcd, the default is all its servers. The caller must shut it down.
+    /// - Parameter once: true to try each member only once, and not for as long as an election takes.
+    func client(of urls: [String]? = nil, once: Bool = false) throws -> EtcdStore {
+        let endpoints = (urls ?? []).compactMap { HTTPURL(origin: $0)?.endpoint }
+        if let external = self.options.externalStore {
+            return try external.client(
+                of: endpoints.isEmpty ? nil : urls,
+                CertificateFiles(self.logger),
+                logger: self.logger
+            )
+        }
+        let servers = endpoints.isEmpty ? [.tcp(host: "127.0.0.1", port: self.options.store.port)] : endpoints
+        return try EtcdStore(endpoints: servers, tls: self.tls, repeatFor: .seconds(once ? 0 : 3), logger: self.logger)
+    }
+
+    /// Runs `body` with such a client.
+    package func withClient<Result>(
+        of urls: [String]? = nil,
+        _ body: (EtcdStore) async throws -> Result
+    ) async throws -> Result {
+        let client = try self.client(of: urls)
+        do {
+            let result = try await body(client)
+            await client.shutdown()
+            return result
+        } catch {
+            await client.shutdown()
+            throw error
+        }
+    }
+
+    /// Asks a member for its state.
+    package func survey(_ name: String, at urls: [String]) async -> SurveyedMember {
+        do {
+            return try await self.withClient(of: urls) { await SurveyedMember(name, $0, within: probeTimeLimit) }
+        } catch {
+            return SurveyedMember(name: name, failure: "\(error)")
+        }
+    }
+
+    /// Asks the other members for their states, all at the same time. If this control plane's certificate is unusable,
+    /// they count as silent: it must not take itself for the only one.
+    static func surveyOthers(of options: ClusterOptions, logger: Logger) async -> [SurveyedMember] {
+        let others = ClusterLayout(options).peers
+        do {
+            let membership = try StoreMembership(options, logger: logger)
+            return await others.mapAtOnce { await membership.survey($0.name, at: [$0.url]) }
+        } catch {
+            return others.map { SurveyedMember(name: $0.name, failure: "\(error)") }
+        }
+    }
+
+    /// True if this member, or another that it knows, answers as part of a quorum.
+    package func hasQuorum() async -> Bool {
+        await self.healthyCount(of: [self.options.storeClientURL] + self.others.map(\.url)) > 0
+    }
+
+    /// The number of the members at these URLs that answer as part of a quorum.
+    package func healthyCount(of urls: [String]) async -> Int {
+        await withTaskGroup(of: Bool.self) { group in
+            for url in urls {
+                group.addTask {
+                    (try? await withTimeLimit { try await self.withClient(of: [url]) { try await $0.members() } })
+                        != nil
+                }
+            }
+            return await group.reduce(0) { $0 + ($1 ? 1 : 0) }
+        }
+    }
+
+    /// The names of the other members that run with a store CA which this control plane does not trust.
+    package func othersWithAnotherCA() async -> [String] {
+        await self.others.mapAtOnce { await self.hasAnotherCA($0.url) ? $0.name : nil }.compactMap(\.self)
+    }
+
+    private func hasAnotherCA(_ url: String) async -> Bool {
+        guard let endpoint = HTTPURL(origin: url)?.endpoint,
+            let http = try? HTTPClient(endpoint: endpoint, tls: self.tls, logger: self.logger)
+        else { return false }
+        var problem: (any Error)?
+        do {
+            _ = try await http.execute(HTTPRequestHead(method: "GET", path: "/version"), timeout: .seconds(3))
+        } catch {
+            problem = error
+        }
+        await http.shutdown()
+        return (problem as? TransportError)?.isDistrust == true
+    }
+
+    /// Adds this machine as a learner, and makes its store directory. A learner does not count towards the quorum; it
+    /// asks to be promoted when it runs and has caught up, and the leader removes one that never runs.
+    package func join(at url: String, identity: ClusterIdentity) async throws {
+        let members = try await self.withClient(of: [url]) { client in
+            // An interrupted join, or an earlier installation of this machine, may have left a member behind.
+            try await self.removeOwn(client)
+            while true {
+                do {
+                    return try await client.addLearner(peerURL: self.options.storePeerURL)
+                } catch let error as StoreError where error.code == .tooManyLearners {
+                    try await SystemWallClock().sleep(for: .milliseconds(100))
+                }
+            }
+        }
+        try StoreDirectory(self.layout).makeRoom(now: SystemWallClock().now())
+        var cluster = StoreClusterConfiguration(identity)
+        cluster.isNew = false
+        cluster.initialMembers = members.map { .init(name: $0.name, peerURLs: $0.peerURLs) }
+        // The member that added the learner has certainly applied the change, so it is contacted first.
+        let asked = members.firstIndex { $0.clientURLs.contains(url) }
+        if let asked { cluster.initialMembers.swapAt(0, asked) }
+        var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)
+        configuration.cluster = cluster
+        try await StoreMember.open(configuration, logger: self.logger).shutdown()
+        try Self.save(members.filter { $0.peerURLs != cluster.peerURLs }, in: self.layout)
+    }
+
+    /// Removes this machine's member, through the others. It does nothing if they have no such member.
+    package func leave() async throws {
+        try await self.withClient(of: self.others.map(\.url)) { client in
+            do {
+                try await self.removeOwn(client)
+            } catch {
+                // A leader that removes itself may be gone before it has answered.
+                try await self.removeOwn(client)
+            }
+        }
+    }
+
+    private func removeOwn(_ client: EtcdStore) async throws {
+        for member in try await client.members() where member.peerURLs.contains(self.options.storePeerURL) {
+            try await client.removeMember(id: member.id)
+        }
+    }
+}
+
+extension SurveyedMember {
+    /// Asks the member that a client leads to.
+    package init(_ name: String, _ client: EtcdStore, within limit: Duration) async {
+        self.init(name: name)
+        do {
+            let answer = try await withTimeLimit(limit) { try await client.status() }
+            self.sizeBytes = answer.dbSizeInUse
+            self.isLeader = answer.leader == answer.header.memberId
+            self.isLearner = answer.isLearner
+            self.knowsLeader = answer.leader != 0
+            self.clusterID = answer.header.clusterId
+            self.revision = answer.header.revision
+            self.alarms = answer.errors
+            self.isDamaged = answer.errors.contains { $0.contains("memberID:\(answer.header.memberId) alarm:CORRUPT") }
+        } catch {
+            self.failure = "\(error)"
+        }
+    }
+}
+
+/// Decides when a member that has no Node and does not answer counts as permanently gone. It does no I/O.
+package struct MemberDepartures {
+    /// The time for a voter, which the quorum counts meanwhile.
+    static let gracePeriod = Duration.seconds(15)
+    /// The time that a joining control plane has to start after it was added as a learner, also on a busy machine. It
+    /// is less than the minute for which the next one waits for its turn.
+    static let learnerGracePeriod = Duration.seconds(45)
+
+    private var missingSince: [UInt64: Instant] = [:]
+
+    package init() {
+    }
+
+    /// Returns the members in `missing` that have been missing continuously for the grace period.
+    package mutating func departed(of missing: Set<UInt64>, learners: Set<UInt64> = [], now: Instant) -> [UInt64] {
+        self.missingSince = Dictionary(uniqueKeysWithValues: missing.map { ($0, self.missingSince[$0] ?? now) })
+        return self.missingSince.filter { id, since in
+            now - since >= (learners.contains(id) ? Self.learnerGracePeriod : Self.gracePeriod)
+        }.keys.sorted()
+    }
+}
+
+extension CoreV1.Node {
+    /// Returns the name and the client URL that a control plane's store would have; nil for a worker.
+    package func storePeer(port: Int) -> KnownMember? {
+        guard self.metadata.labels[NodeTrust.controlPlaneLabel] != nil,
+            let address = self.status.addresses.first(where: { $0.type == .internalIP })?.address
+        else { return nil }
+        return (self.metadata.name, "https://\(address.asURLHost):\(port)")
+    }
+}
+
+extension StoreClusterConfiguration {
+    /// Creates the configuration of a control plane's member. Unless it is changed, it starts a new cluster.
+    package init(_ identity: ClusterIdentity) {
+        let name = identity.options.nodeName
+        let urls = [identity.options.storePeerURL]
+        let clientURLs = [identity.options.storeClientURL]
+        self.init(
+            name: name,
+            peerURLs: urls,
+            clientURLs: clientURLs,
+            initialMembers: [.init(name: name, peerURLs: urls)]
+        )
+        // A cluster that is restored at the same address must not be taken for the old one by its members.
+        self.token = BootstrapToken().text
+        identity.options.store.apply(to: &self)
+        self.tls = identity.storeTLS(showing: .store)
+    }
+}

@@ -1,0 +1,99 @@
+internal import Core
+internal import Linux
+internal import Runtime
+
+/// The facts about a control plane's store that are kept outside of it, since they matter when it cannot be read.
+package struct StoreRecord: Sendable {
+    private let layout: ClusterLayout
+    /// A line for each of the `numbers`.
+    private var file: CheckedFile { CheckedFile(path: "\(self.layout.store).id") }
+    private var numbers: (clusterID: UInt64?, rebuiltAt: Int64?) {
+        let lines = self.file.lines
+        return (lines.first.flatMap { UInt64($0) }, lines.dropFirst().first.flatMap { Int64($0) })
+    }
+    /// The fault that has ended the store for good. It lies in the store's directory, and so is set aside with it.
+    private var finalFaultPath: String { "\(self.layout.store)/final-fault.json" }
+    /// The files in which earlier versions kept that fault: the successor's name, and an empty mark.
+    private var formerSuccession: SavedLines { SavedLines(path: "\(self.layout.store)/superseded") }
+    private var formerRemovalPath: String { "\(self.layout.store)/removed" }
+    private var faultPath: String { "\(self.layout.health).store.json" }
+
+    package init(_ layout: ClusterLayout) { self.layout = layout }
+
+    /// The files of this record that lie outside of the store's directory.
+    package var outerPaths: [String] { [self.file.path, self.faultPath] }
+
+    /// True once a store has been opened here. An empty directory is then an error, and never a new cluster.
+    var exists: Bool { Files.exists(self.file.path) }
+
+    /// True if the store's directory has neither a log nor a state.
+    package var isEmpty: Bool { !["log", "state"].contains { Files.exists("\(self.layout.store)/\($0)") } }
+
+    /// The cluster ID of the store that was last opened; nil if another store is expected.
+    package var clusterID: UInt64? { self.numbers.clusterID }
+
+    /// The time at which the store was last rebuilt from its peers, in seconds since the epoch.
+    var rebuiltAt: Int64? { self.numbers.rebuiltAt }
+
+    /// The fault that the store has met since it last had a quorum, which is kept until the next boot. Its remedy is
+    /// not recorded, since that depends on the state of the other members at the time when it is followed.
+    package var lastFault: StoreFault? {
+        get { try? JSONFile.read(StoreFault.self, at: self.faultPath) }
+        nonmutating set {
+            // A full disk only leaves the record out of date, and is a finding of its own.
+            if let newValue {
+                try? JSONFile.write(newValue, to: self.faultPath, durable: false)
+            } else {
+                try? Files.remove(self.faultPath)
+            }
+        }
+    }
+
+    /// The fault that keeps the store from being opened, as far as it can be told without trying.
+    package func fault(of options: ClusterOptions) -> StoreFault? {
+        guard options.runsStore, options.localShape == nil else { return nil }
+        let isIncomplete = !self.layout.hasStore && (options.hasStore || self.exists)
+        if isIncomplete, self.isEmpty { return .missing }
+        guard !options.forcesNewCluster else { return nil }
+        guard isIncomplete else { return self.finalFault }
+        // An interrupted restore or join leaves a part of a store, which is not worth salvaging.
+        if self.exists, self.clusterID == nil { return .missing }
+        return .damaged("\(self.layout.store)/identity is missing", isSalvageable: true)
+    }
+
+    /// A record that cannot be read still keeps the store down.
+    private var finalFault: StoreFault? {
+        if Files.exists(self.formerSuccession.path) { return .superseded(by: self.formerSuccession.lines.first) }
+        if Files.exists(self.formerRemovalPath) { return .removed }
+        guard Files.exists(self.finalFaultPath) else { return nil }
+        return (try? JSONFile.read(StoreFault.self, at: self.finalFaultPath)) ?? .superseded(by: nil)
+    }
+
+    /// Records a store that has been opened. One that was forced to become a new cluster has no successor any more.
+    package func noteOpening(clusterID: UInt64) throws {
+        for path in [self.finalFaultPath, self.formerSuccession.path, self.formerRemovalPath] { try Files.remove(path) }
+        try self.write(clusterID: clusterID, rebuiltAt: self.rebuiltAt)
+    }
+
+    /// Lets the next store have any cluster ID. Call it before the store is replaced or forced.
+    package func expectAnotherStore() throws {
+        if self.exists { try self.write(clusterID: nil, rebuiltAt: self.rebuiltAt) }
+    }
+
+    func noteRebuild(at now: Instant) throws {
+        try self.write(clusterID: self.clusterID, rebuiltAt: now.secondsSinceEpoch)
+    }
+
+    private func write(clusterID: UInt64?, rebuiltAt: Int64?) throws {
+        try self.file.write("\(clusterID?.description ?? "-")\n\(rebuiltAt?.description ?? "-")\n")
+    }
+
+    /// Keeps a store that was superseded or removed from serving again. Otherwise two such members would form a quorum
+    /// whenever they cannot reach the cluster that has gone on without them.
+    package func noteIfFinal(_ fault: StoreFault) throws {
+        switch fault {
+        case .superseded, .removed: try JSONFile.write(fault, to: self.finalFaultPath)
+        case .missing, .damaged, .exchanged: break
+        }
+    }
+}

@@ -1,0 +1,42 @@
+internal import APIServer
+internal import Glibc
+internal import Linux
+package import Runtime
+internal import Settings
+
+extension InstalledNode {
+    /// Like `options(in:)`, for a command that works on one node. In a cluster of `martlet up --nodes`, it throws an
+    /// error that says how to run the command on a node.
+    package static func nodeOptions(in directory: String) throws -> ClusterOptions {
+        let options = try Self.options(in: directory)
+        guard let node = LocalCluster(options)?.nodes.first else { return options }
+        var words = CommandLine.arguments.dropFirst().filter { !$0.hasPrefix("--data-dir=") }
+        if let index = words.firstIndex(of: "--data-dir") { words.removeSubrange(index..<min(index + 2, words.count)) }
+        let program = Files.linkTarget(Program.ownPath) ?? "martlet"
+        let place = directory == SettingsFile.dataDirectory ? "" : " --data-dir \(directory)"
+        throw BootstrapError(
+            .badOption,
+            "this cluster was made with --nodes, and the command is for one node. To run it on \(node.name), where "
+                + "relative paths begin at /:\n  martlet node exec \(node.name)\(place) -- \(program) "
+                + "\(words.joined(separator: " ")) --data-dir \(node.options.dataDirectory)"
+        )
+    }
+
+    /// Opens the image store in a data directory, or that of each local node.
+    /// - Throws: `BootstrapError` if an external runtime has the images.
+    package static func imageStores(in directory: String) throws -> [ImageStore] {
+        try HostRequirements.check()
+        let installed = try? Self.options(in: directory)
+        if let socket = installed?.externalRuntime?.socket {
+            throw BootstrapError(.badOption, "the runtime at \(socket) has this node's images: use its own tools")
+        }
+        if installed == nil, directory == SettingsFile.dataDirectory,
+            let other = Self.options(withState: SettingsFile.stateDirectory)
+        {
+            throw BootstrapError(.badOption, "the node's data are in \(other.dataDirectory): name it with --data-dir")
+        }
+        let local = installed.flatMap(LocalCluster.init)
+        let directories = local?.nodes.map(\.options.dataDirectory) ?? [directory]
+        return try directories.map { try ImageStore(directory: "\($0)/images") }
+    }
+}

@@ -1,0 +1,133 @@
+internal import Core
+internal import Glibc
+internal import Linux
+
+/// Starts this program anew in a session of its own, with its output in the log, and follows it until it says that the
+/// cluster is ready.
+package struct BackgroundProcess {
+    /// The number that a listening socket has in the new process.
+    private static let listenerDescriptor: Int32 = 4
+    /// The number that the `ProcessLock` has in the new process.
+    private static let lockDescriptor: Int32 = 5
+    private static let pollInterval = Duration.milliseconds(20)
+
+    let layout: ClusterLayout
+    let console: Console
+    /// The path of the program to start; nil for this program.
+    var program: String?
+    /// The API server's socket, for the new process to take over.
+    var listener: Descriptor?
+    /// The time after which a process that is not ready is killed. Without one, the wait lasts as long as the start
+    /// makes progress, and the process goes on trying afterwards.
+    var timeout: Duration?
+
+    package init(layout: ClusterLayout, console: Console, program: String? = nil, timeout: Duration? = nil) {
+        self.layout = layout
+        self.console = console
+        self.program = program
+        self.timeout = timeout
+    }
+
+    /// - Parameter arguments: those of `martlet up`, without the program's name.
+    package func start(_ arguments: [String]) async throws {
+        try NodeProxies(self.layout).save()
+        var follower = LogFollower(path: self.layout.logFile, skipsPast: true)
+        let (reading, writing) = try Descriptor.pipe()
+        try reading.setNonblocking(true)
+        let child = try self.spawn(arguments, report: writing)
+        let clock = SystemWallClock()
+        let begin = clock.steady()
+        var progress = StartProgress(now: begin)
+        while !ReadyReport.hasArrived(in: reading) {
+            for line in self.show(&follower) { progress.read(line, now: clock.steady()) }
+            var status: Int32 = 0
+            if waitpid(child, &status, WNOHANG) == child {
+                self.show(&follower)
+                throw BootstrapError(
+                    .process,
+                    "the cluster exited during startup: mend the error above, and run this command again. Its log "
+                        + "is \(self.layout.logFile)"
+                )
+            }
+            if let timeout = self.timeout, clock.steady() - begin >= timeout {
+                kill(-child, SIGKILL)
+                waitpid(child, &status, 0)
+                throw BootstrapError(.notReady, "it was not ready after \(timeout)")
+            }
+            if self.timeout == nil, progress.isStuck(now: clock.steady(), isBusy: { Self.isMachineBusy }) {
+                throw BootstrapError(
+                    .notReady,
+                    "the node is not ready after \(self.console.elapsed), and waits for \(progress.awaited). "
+                        + "Process \(child) goes on trying: \(StartProgress.whereToLook)"
+                )
+            }
+            try await clock.sleep(for: Self.pollInterval)
+        }
+        self.show(&follower)
+    }
+
+    /// Prints the log's new lines, and those of the console as they would appear in the foreground.
+    @discardableResult
+    private func show(_ follower: inout LogFollower) -> [String] {
+        let lines = follower.newEntries().map { $0.component == Console.component ? $0.message : $0.text }
+        for line in lines { self.console.line(line) }
+        return lines
+    }
+
+    /// True if more tasks want to run, or wait for a disk, than the machine has processors.
+    private static var isMachineBusy: Bool {
+        let load = Files.line("/proc/loadavg")?.split(separator: " ").first.flatMap { Double($0) } ?? 0
+        return load > Double(sysconf(Int32(_SC_NPROCESSORS_ONLN)))
+    }
+
+    /// Starts the process with the pipe to report through.
+    private func spawn(_ arguments: [String], report: Descriptor) throws -> pid_t {
+        var arguments = [self.program ?? CommandLine.arguments.first ?? "martlet"] + arguments
+        arguments += ["--ready-descriptor", "\(ReadyReport.descriptor)"]
+        _ = try LogRotation(path: self.layout.logFile).open()
+        // Another program may be an earlier version that takes the lock itself.
+        let lock = self.program == nil ? try ProcessLock(path: self.layout.pidFile) : nil
+        // The copies get numbers above the target numbers, so that no dup2 overwrites one that is still needed.
+        let handedOn = [
+            (self.listener, Self.listenerDescriptor, "--listener-descriptor"),
+            (lock?.descriptor, Self.lockDescriptor, "--lock-descriptor"),
+        ].compactMap { descriptor, number, flag in
+            descriptor.map { (copy: fcntl($0.number, F_DUPFD_CLOEXEC, Self.lockDescriptor + 1), number, flag) }
+        }
+        defer { for (copy, _, _) in handedOn { close(copy) } }
+        var actions = posix_spawn_file_actions_t()
+        posix_spawn_file_actions_init(&actions)
+        defer { posix_spawn_file_actions_destroy(&actions) }
+        posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0)
+        posix_spawn_file_actions_addopen(
+            &actions,
+            STDOUT_FILENO,
+            self.layout.logFile,
+            O_WRONLY | O_CREAT | O_APPEND,
+            LogRotation.mode
+        )
+        posix_spawn_file_actions_adddup2(&actions, STDOUT_FILENO, STDERR_FILENO)
+        posix_spawn_file_actions_adddup2(&actions, report.number, ReadyReport.descriptor)
+        for (copy, number, flag) in handedOn {
+            posix_spawn_file_actions_adddup2(&actions, copy, number)
+            arguments += [flag, "\(number)"]
+        }
+        var attributes = posix_spawnattr_t()
+        posix_spawnattr_init(&attributes)
+        defer { posix_spawnattr_destroy(&attributes) }
+        // 0x80 is POSIX_SPAWN_SETSID, so that closing the terminal does not end the cluster.
+        posix_spawnattr_setflags(&attributes, 0x80)
+        var pointers: [UnsafeMutablePointer<CChar>?] = arguments.map { strdup($0) }
+        defer { for pointer in pointers { free(pointer) } }
+        pointers.append(nil)
+        var child: pid_t = 0
+        // The real path is used if it still exists, so that the process gets the program's name.
+        let own = Files.linkTarget(Program.ownPath).flatMap { Files.exists($0) ? $0 : nil } ?? Program.ownPath
+        let result = posix_spawn(&child, self.program ?? own, &actions, &attributes, pointers, environ)
+        guard result == 0 else {
+            throw SyscallError(call: "posix_spawn", object: self.program ?? own, errno: result)
+        }
+        try lock?.record(holder: child)
+        return child
+    }
+}

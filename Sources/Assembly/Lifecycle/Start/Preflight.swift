@@ -1,0 +1,212 @@
+internal import Core
+internal import Glibc
+internal import KubernetesAPI
+internal import Linux
+internal import Proxy
+internal import Runtime
+internal import Scheduler
+internal import Settings
+internal import Transport
+
+/// Checks before anything starts that the machine has all that a cluster needs, and reports what is missing.
+package struct Preflight {
+    private static let closingTime = Duration.seconds(1)
+
+    let options: ClusterOptions
+    /// The problems that a command has found itself.
+    var found: [PreflightCheck: [String]] = [:]
+    /// True if the cluster on this machine is about to be replaced, so that its flags do not count.
+    var replacesCluster = false
+    /// True if the machine is about to join a cluster, whose ranges it cannot choose.
+    var isJoining = false
+
+    package init(
+        options: ClusterOptions,
+        found: [PreflightCheck: [String]] = [:],
+        replacesCluster: Bool = false,
+        isJoining: Bool = false
+    ) {
+        self.options = options
+        self.found = found
+        self.replacesCluster = replacesCluster
+        self.isJoining = isJoining
+    }
+
+    /// Runs the checks before anything is written, and then claims the cluster's directories.
+    package func checkAndClaim() async throws {
+        try await self.check()
+        for directory in OwnedDirectory.all(self.options) { try directory.claim(for: self.options.record) }
+    }
+
+    /// Runs all checks, and throws a single error that lists every problem.
+    func check() async throws {
+        let lines = try await self.findings(of: PreflightCheck.allCases).map { "\n  - \($0.what)" }.joined()
+        guard lines.isEmpty else {
+            throw BootstrapError(.notReady, "preflight checks failed, nothing was started:\(lines)")
+        }
+        try self.checkSettings()
+    }
+
+    private func checkSettings() throws {
+        try self.options.componentProblems().check()
+        guard !self.options.isWorker else { return }
+        try AdministratorFile(path: self.options.kubeconfig).checkIsReplaceable()
+        if !self.replacesCluster { try self.options.checkFitsExistingCluster() }
+    }
+
+    /// Returns the problems for `martlet status` and `martlet check`. A node that runs has taken its ports itself.
+    package func findings(isRunning: Bool) async -> [Finding] {
+        do {
+            let findings = try await self.findings(of: isRunning ? [.programs] : PreflightCheck.allCases)
+            if !isRunning, findings.isEmpty { try self.checkSettings() }
+            return findings.map { finding in
+                guard let start = finding.what.firstRange(of: "(Debian: ")?.upperBound else { return finding }
+                let packages = finding.what[start...].prefix { $0 != ")" }
+                return Finding(.preflight, finding.what, steps: [.run("apt install \(packages)")])
+            }
+        } catch {
+            return [Finding(refusal: error, start: Remedies(self.options).start)]
+        }
+    }
+
+    private func findings(of checks: [PreflightCheck]) async throws -> [Finding] {
+        // kubeadm's check names may have a suffix, as in Port-6443.
+        let ignored = self.options.ignoredChecks.map { $0.prefix { $0 != "-" } }
+        var findings: [Finding] = []
+        for check in checks where !ignored.contains("all") && !ignored.contains(check.rawValue.lowercased()[...]) {
+            let name = self.options.role == .single ? "" : "[\(check.rawValue)] "
+            findings += (try await self.problems(check) + self.found[check, default: []]).map {
+                Finding(.preflight, name + $0)
+            }
+        }
+        return findings
+    }
+
+    /// Runs the additional checks for a machine that is about to join or create a multi-node cluster, and adds their
+    /// problems to `found`. Later starts skip these checks.
+    mutating func addFirstStartChecks() async throws {
+        if let host = self.options.endpoint?.host, (try? await NameLookups.shared.addresses(of: host)) == nil {
+            self.found[.nameResolution] = ["\(host) does not resolve: add it to DNS or to /etc/hosts"]
+        }
+        if let address = self.options.controlPlane.virtualIP, let problem = await VirtualIPHolder.problem(of: address) {
+            self.found[.virtualIP] = [problem]
+        }
+    }
+
+    /// Runs the checks of a first start, and claims the cluster's directories.
+    /// - Returns: false after a dry run, which only prints the settings.
+    func begin(dryRun: Bool, console: Console) async throws -> Bool {
+        var preflight = self
+        try await preflight.addFirstStartChecks()
+        guard dryRun else {
+            try await preflight.checkAndClaim()
+            return true
+        }
+        try await preflight.check()
+        console.line("The checks pass. Nothing was changed; the node would run with:")
+        for argument in self.options.document.assignments { console.line("  \(argument)") }
+        return false
+    }
+
+    /// The problems that the checks would find on any machine.
+    var settingProblems: [String] { self.nameProblems + PortPlan(self.options).problems { _, _, _ in nil } }
+
+    private var nameProblems: [String] {
+        NameRules.dnsSubdomain(self.options.nodeName).map {
+            "--node-name \(self.options.nodeName): \($0). Choose a name such as --node-name node-1"
+                + self.options.node.$name.note
+        }
+    }
+
+    /// Returns a problem if the data directory is on an overlay file system, such as the root of a CI container. The
+    /// kernel cannot put the writable layers of containers there.
+    private func overlayProblem() throws -> String? {
+        let holder = try LinuxSystemCalls().mountTable().holder(of: self.options.dataDirectory)
+        guard holder?.type == "overlay", self.options.externalRuntime == nil else {
+            return nil
+        }
+        return "--data-dir \(self.options.dataDirectory) is on an overlay file system, where no container can start: "
+            + "choose a directory on a disk or a volume"
+    }
+
+    private func problems(_ check: PreflightCheck) async throws -> [String] {
+        let layout = ClusterLayout(self.options)
+        switch check {
+        case .programs:
+            if let runtime = self.options.externalRuntime {
+                return runtime.problem.map { [$0 + self.options.runtime.$endpoint.note] } ?? []
+            }
+            return self.options.runtimeConfiguration.missingPrograms()
+        case .hostname:
+            return self.nameProblems
+        case .kernel:
+            var problems = await Self.filterProblems() + Self.kernelProblems(try LinuxSystemCalls().mountTable())
+            if let problem = try self.overlayProblem() { problems.append(problem) }
+            if self.options.hasIPv6, let problem = IPv6Settings.problem { problems.append(problem) }
+            if self.options.networking.backend == .wireguard, self.options.localShape == nil,
+                let problem = await PodRouter.wireGuardProblem(tunnel: self.options.tunnelName)
+            {
+                problems.append("the pod network cannot be encrypted: \(problem)")
+            }
+            return problems
+        // Local nodes have ports of their own.
+        case .ports: return self.options.localShape == nil ? try await self.portProblems() : []
+        case .diskSpace:
+            guard self.options.runsStore else { return [] }
+            return [try StoreRoom(path: layout.store).problem()].compactMap(\.self)
+        // A restored cluster has the ranges of its backup.
+        case .ranges:
+            guard !self.replacesCluster else { return [] }
+            let pool = self.isJoining ? [] : try self.options.poolProblems()
+            return try self.options.rangeProblems(isJoining: self.isJoining) + pool
+        case .nameResolution, .virtualIP, .clock, .versionSkew: return []
+        }
+    }
+
+    private static func filterProblems() async -> [String] {
+        do {
+            _ = try await NftClient().tables()
+            return []
+        } catch {
+            return ["services need nftables (\(error)): install the package nftables, and run `modprobe nf_tables`"]
+        }
+    }
+
+    /// Checks the ports, and retries briefly, because those of a cluster that was just killed may still be open.
+    private func portProblems() async throws -> [String] {
+        let plan = PortPlan(self.options)
+        let clock = SystemWallClock()
+        let deadline = clock.steady() + Self.closingTime
+        while true {
+            let problems = plan.problems(PortCheck.problem)
+            if problems.isEmpty || clock.steady() > deadline { return problems }
+            try await clock.sleep(for: .milliseconds(50))
+        }
+    }
+
+    private static func kernelProblems(_ mounts: MountTable) -> [String] {
+        var problems = KernelSettings.fixed().map { "\($0): run `mount -o remount,rw /proc/sys`" }
+        if !mounts.entries.contains(where: { $0.type == "cgroup" || $0.type == "cgroup2" }) {
+            problems.append("no cgroups are mounted at /sys/fs/cgroup: run `mount -t cgroup2 none /sys/fs/cgroup`")
+        }
+        if !CurrentProcess.mayMount {
+            problems.append("mounting is not permitted: a cluster in a container needs a privileged container")
+        } else if !Self.hasOverlays {
+            problems.append(
+                "the kernel has no overlayfs, which containers need: boot one that has it, as Debian's does"
+            )
+        }
+        return problems
+    }
+
+    /// True if the kernel has overlayfs or can load it; a test mount then fails with EINVAL for lack of layers.
+    private static var hasOverlays: Bool {
+        if Files.line("/proc/filesystems")?.split(separator: "\n").contains("nodev\toverlay") == true { return true }
+        do throws(SyscallError) {
+            try LinuxSystemCalls().mount(Mount(source: "overlay", target: "/", type: "overlay"))
+            return true
+        } catch {
+            return error.errno != ENODEV
+        }
+    }
+}

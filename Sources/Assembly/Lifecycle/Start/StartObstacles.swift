@@ -1,0 +1,53 @@
+internal import Core
+internal import Linux
+package import Logging
+
+/// The reasons why a node's own files keep it from starting, for `martlet status` and `martlet check`. It changes
+/// nothing: those that only a start can find are taken from the record of the last one.
+package struct StartObstacles: Sendable {
+    let options: ClusterOptions
+    let logger: Logger
+
+    package init(options: ClusterOptions, logger: Logger) {
+        self.options = options
+        self.logger = logger
+    }
+
+    /// Returns the first obstacle, since the later ones are mostly its effects.
+    /// - Parameter isRunning: true for a node that has been started, whose store or credentials may still be refused.
+    package func findings(isRunning: Bool) async -> [Finding] {
+        let layout = ClusterLayout(self.options)
+        do {
+            if !isRunning { try self.checkDirectories() }
+            // A worker that runs needs these files too, as soon as one of its components restarts.
+            if self.options.isWorker { try self.checkCredentials() }
+        } catch {
+            return [Finding(refusal: error, start: Remedies(self.options).start)]
+        }
+        let store = StoreRecord(layout)
+        guard let fault = (isRunning ? nil : store.fault(of: self.options)) ?? store.lastFault else {
+            return FindingRecord(layout, .start).findings
+        }
+        return [await fault.finding(self.options, logger: self.logger)]
+    }
+
+    private func checkDirectories() throws {
+        try self.options.checkIsSameNode()
+        for directory in OwnedDirectory.all(self.options) { try directory.checkCanClaim() }
+    }
+
+    private func checkCredentials() throws {
+        _ = try WorkerIdentity(options: self.options, logger: self.logger).checkedAuthority(
+            now: SystemWallClock().now()
+        )
+    }
+}
+
+extension ClusterOptions {
+    /// Throws if a start with these options would not go on with the node that has run on this machine.
+    package func checkIsSameNode() throws {
+        try DataDiskRecord(dataDirectory: self.dataDirectory).check()
+        try self.checkCanRestart()
+        try self.checkKeepsMemberAddress()
+    }
+}

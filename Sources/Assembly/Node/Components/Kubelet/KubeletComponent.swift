@@ -1,0 +1,32 @@
+internal import Kubelet
+internal import Runtime
+package import Settings
+
+extension KubeletSection: NodeComponent {
+    package var logNames: [String] { ["kubelet"] }
+
+    package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
+        if self.port == 0 { problems.add(self.$port, "is not a port from 1 to 65535") }
+    }
+
+    package func ports(_ options: ClusterOptions) -> [PortClaim] {
+        [PortClaim(self.$port, at: options.anyAddress, clients: .podsAndNodes)]
+    }
+
+    package func tasks(on node: NodeContext) -> [ComponentTask] { [("kubelet", node.runKubelet)] }
+}
+
+extension NodeContext {
+    fileprivate func runKubelet() async throws {
+        if self.options.externalRuntime != nil { try await self.keepNetworkConfiguration() }
+        var configuration = try self.options.kubeletConfiguration()
+        if self.options.sharesImages {
+            let logger = self.logger.of("runtime")
+            let server = ImageServer(try ImageStore(directory: self.layout.images, logger: logger), logger: logger)
+            configuration.imageServer = { try await server.answer($0, from: $1, to: $2) }
+        }
+        configuration.stuckPodsObserver = { try StuckPodRecord(self.layout).write($0) }
+        for component in self.options.settings.components { component.configure(&configuration, on: self) }
+        try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
+    }
+}

@@ -1,0 +1,110 @@
+package import ControllerRuntime
+package import Kubelet
+package import KubernetesClient
+internal import Linux
+package import Proxy
+package import Settings
+
+/// A part of a node, such as the kubelet or the ingress: a section of `NodeSettings` that says what it needs and does.
+///
+/// The start, the preflight checks, the firewall, `martlet status` and `martlet reset` ask all components, and name
+/// none. They also ask one that is disabled, since it may have to remove what it has made earlier. Every requirement
+/// has a default that does nothing.
+package protocol NodeComponent: NodeBoundSection {
+    /// The names that it has in the node's log.
+    var logNames: [String] { get }
+    /// The names of its own entries in the data directory and in the state directory, which a reset removes.
+    var fileNames: [String] { get }
+    /// The names of its leader election Leases in `kube-system`.
+    var leases: [String] { get }
+
+    /// Returns the ports that its settings choose.
+    func ports(_ options: ClusterOptions) -> [PortClaim]
+    /// Returns the ports that it serves to the world at the moment, which follow from API objects.
+    func publishedPorts(_ options: ClusterOptions) -> Set<Int>
+
+    /// Returns the API objects that the control planes keep for it.
+    func desiredObjects(_ options: ClusterOptions) -> [DesiredObject]
+    /// Creates the objects that the user may replace. It is called once at each start of a control plane.
+    func install(with client: KubernetesClient, clock: any WallClock) async throws
+
+    /// Returns the controllers that it adds to the controller manager.
+    func controllers(_ options: ClusterOptions) -> [any Controller]
+    /// Returns the tasks that it runs in the controllers' process.
+    func tasks(on controlPlane: ControlPlaneClients) -> [ComponentTask]
+    /// Returns the tasks that it runs on every node.
+    func tasks(on node: NodeContext) async throws -> [ComponentTask]
+
+    /// Tells the kubelet what it must know of this component.
+    func configure(_ kubelet: inout Kubelet.Configuration, on node: NodeContext)
+    /// Tells the service proxy what it must know of this component.
+    func configure(_ proxy: inout ProxyConfiguration, on node: NodeContext)
+    /// Tells the enforcement of NetworkPolicies what it must know of this component.
+    func configure(_ policies: inout PolicyCompiler, on node: NodeContext)
+
+    /// Returns what `martlet status` is to report about it on a running node.
+    func findings(_ options: ClusterOptions) -> [Finding]
+    /// Removes the parts of it that outlive a node's processes.
+    func removeFromHost(_ options: ClusterOptions) async throws
+}
+
+extension NodeComponent {
+    var logNames: [String] { [] }
+    package var fileNames: [String] { [] }
+    package var leases: [String] { [] }
+
+    package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {}
+    package func ports(_ options: ClusterOptions) -> [PortClaim] { [] }
+    package func publishedPorts(_ options: ClusterOptions) -> Set<Int> { [] }
+    package func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] { [] }
+    package func install(with client: KubernetesClient, clock: any WallClock) async throws {}
+    package func controllers(_ options: ClusterOptions) -> [any Controller] { [] }
+    package func tasks(on controlPlane: ControlPlaneClients) -> [ComponentTask] { [] }
+    package func tasks(on node: NodeContext) async throws -> [ComponentTask] { [] }
+    package func configure(_ kubelet: inout Kubelet.Configuration, on node: NodeContext) {}
+    package func configure(_ proxy: inout ProxyConfiguration, on node: NodeContext) {}
+    package func configure(_ policies: inout PolicyCompiler, on node: NodeContext) {}
+    package func findings(_ options: ClusterOptions) -> [Finding] { [] }
+    package func removeFromHost(_ options: ClusterOptions) async throws {}
+}
+
+/// Work that runs until it is cancelled. The node restarts it when it fails, and reports its health under its name.
+package typealias ComponentTask = (name: String, run: @Sendable () async throws -> Void)
+
+/// A port that a setting chooses.
+package struct PortClaim {
+    /// The clients that a machine's firewall must let through.
+    enum Clients {
+        case none, pods, podsAndNodes
+    }
+
+    let setting: any AnySetting
+    let port: Int
+    /// The address at which the port must be free for a start; nil if this node can start without it.
+    let host: String?
+    var transports: [PortCheck.Transport] = [.tcp]
+    var clients = Clients.none
+    /// True if the cluster cannot work without it. No tenant gets it then, even while nothing listens there.
+    var isVital = true
+}
+
+extension PortClaim {
+    init(
+        _ setting: Setting<Int>,
+        at host: String?,
+        transports: [PortCheck.Transport] = [.tcp],
+        clients: Clients = .none
+    ) {
+        self.init(setting: setting, port: setting.wrappedValue, host: host, transports: transports, clients: clients)
+    }
+}
+
+extension NodeSettings {
+    /// All components, in the order of their sections.
+    package var components: [any NodeComponent] { self.sections.compactMap { $0 as? any NodeComponent } }
+}
+
+extension ClusterOptions {
+    /// The ports of all components.
+    var ports: [PortClaim] { self.settings.components.flatMap { $0.ports(self) } }
+}

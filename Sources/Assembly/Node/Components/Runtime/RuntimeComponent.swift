@@ -1,0 +1,30 @@
+internal import Kubelet
+internal import KubernetesClient
+internal import Runtime
+
+extension RuntimeSection: NodeComponent {
+    package var logNames: [String] { ["runtime", "images"] }
+
+    package func tasks(on node: NodeContext) -> [ComponentTask] {
+        node.options.externalRuntime == nil ? [("runtime", node.runRuntime)] : []
+    }
+}
+
+extension NodeContext {
+    fileprivate func runRuntime() async throws {
+        try await self.keepNetworkConfiguration()
+        var configuration = self.options.runtimeConfiguration
+        configuration.prefersSystemdCgroups = try self.options.kubeletConfiguration().cgroupDriver == .systemd
+        configuration.networkObserver = self.attachments.map(NetworkPolicyGate.init)
+        let logger = self.logger.of("runtime")
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            if self.options.sharesImages, let tls = self.nodeTLS {
+                let sources = ImageSources(self.options, client: self.registration.client, logger: logger)
+                configuration.imagePeers = sources.peers(tls: tls)
+                group.addPart("image events") { await sources.recorder.run() }
+            }
+            defer { group.cancelAll() }
+            try await RuntimeService(configuration, clock: self.clock, logger: logger).run()
+        }
+    }
+}

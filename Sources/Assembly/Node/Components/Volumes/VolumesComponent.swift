@@ -1,0 +1,46 @@
+package import ControllerRuntime
+internal import Controllers
+package import KubernetesClient
+internal import LocalVolumes
+internal import Settings
+
+/// Dynamic provisioning: a CSI driver in each node's process backs PVCs with directories on that node.
+package struct VolumesComponent: NodeComponent {
+    static let scope: SettingScope? = .cluster
+
+    @Setting("Provision claims as directories on their nodes, by a default StorageClass.", flag: "local-volumes")
+    package var local = true
+    @Setting("Install the VolumeSnapshot CRDs and a class for local volumes.", flag: "volume-snapshots")
+    var snapshots = false
+
+    package var logNames: [String] { ["local-volumes"] }
+
+    package func install(with client: KubernetesClient, clock: any WallClock) async throws {
+        guard self.snapshots else { return }
+        try await SnapshotDefinitions.install(client, clock: clock)
+    }
+
+    package func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] {
+        guard self.local else { return [] }
+        return DesiredObject.controller(account: LocalVolumeControllers.account, rules: LocalVolumeControllers.rules)
+            + StorageObjects.all
+    }
+
+    package func controllers(_ options: ClusterOptions) -> [any Controller] {
+        self.local ? LocalVolumeControllers.all : []
+    }
+
+    package func tasks(on node: NodeContext) -> [ComponentTask] {
+        guard self.local, node.hasOwnControlPlane else { return [] }
+        return [("local-volumes", { try await Self.runDriver(on: node) })]
+    }
+
+    private static func runDriver(on node: NodeContext) async throws {
+        let configuration = LocalVolumeDriver.Configuration(
+            nodeName: node.options.nodeName,
+            directory: node.layout.volumes,
+            socket: "\(node.options.kubeletDirectory)/plugins_registry/local.sock"
+        )
+        try await LocalVolumeDriver(configuration, clock: node.clock, logger: node.logger.of("local-volumes")).run()
+    }
+}

@@ -1,0 +1,135 @@
+internal import Linux
+package import Runtime
+internal import Settings
+
+/// The paths of a cluster's files.
+package struct ClusterLayout: Hashable, Sendable {
+    /// The directory of the log of a node that has the default state directory.
+    package static let logDirectory = "/var/log/martlet"
+    /// The name of the built-in network's CNI configuration file.
+    static let networkListName = "10-martlet.conflist"
+
+    private let dataDirectory: String
+    private let stateDirectory: String
+
+    /// The layout for the directories that `options` names.
+    package init(_ options: ClusterOptions) {
+        self.dataDirectory = options.dataDirectory
+        self.stateDirectory = options.stateDirectory
+    }
+
+    /// Keys and certificates.
+    package var pki: String { Self.pki(in: self.dataDirectory) }
+    /// The store's EncryptionConfiguration, including the keys; readable by its owner only.
+    package var encryption: String { "\(self.pki)/encryption.yaml" }
+    /// The store's log and state.
+    package var store: String { "\(self.dataDirectory)/store" }
+    /// The image store, and the archives that are imported into it at the start.
+    package var images: String { "\(self.dataDirectory)/images" }
+    /// The kubelet's root directory, which holds the pods' volumes. They are mounted below `kubeletDirectory`.
+    package var kubelet: String { "\(self.dataDirectory)/kubelet" }
+    /// The persistent volumes and snapshots of the local driver.
+    package var volumes: String { Self.volumes(in: self.dataDirectory) }
+    /// Manifests of static pods, and those that a control plane applies.
+    package var manifests: String { "\(self.dataDirectory)/manifests" }
+    /// The `ManifestRecord`.
+    package var manifestRecord: String { "\(self.manifests).json" }
+    /// The network configuration that CNI plugins read.
+    package var networkConfiguration: String { "\(self.dataDirectory)/cni" }
+    /// The CNI configuration file of the pod network.
+    package var networkList: String { "\(self.networkConfiguration)/\(Self.networkListName)" }
+    /// A worker's kubeconfig, which names its client certificate.
+    package var kubeletKubeconfig: String { "\(self.pki)/kubelet.conf" }
+    /// The copy from which a lost or damaged `kubeletKubeconfig` is put back.
+    package var spareKubeconfig: CheckedFile { CheckedFile(path: self.kubeletKubeconfig + ".spare") }
+    /// The node's private key for an encrypted pod network.
+    var wireGuardKey: String { "\(self.pki)/wireguard.key" }
+    /// The API servers that a worker knew last.
+    package var apiServers: SavedLines { SavedLines(path: "\(self.dataDirectory)/api-servers") }
+    /// The pod CIDRs that the node had last.
+    var podRanges: SavedLines { SavedLines(path: "\(self.dataDirectory)/pod-cidrs") }
+    /// The other members that a control plane's store knew last, each as its name and its client URL.
+    package var otherMembers: SavedLines { SavedLines(path: "\(self.dataDirectory)/store-members") }
+    /// The members that `otherMembers` lists. It reads that file.
+    package var peers: [KnownMember] { Self.peers(in: self.otherMembers.lines) }
+    /// The proxy variables that a start in the background has seen.
+    var proxyVariables: SavedLines { SavedLines(path: "\(self.dataDirectory)/proxy") }
+    /// The users' kubeconfigs that have this cluster's context, each as user ID, group ID and path.
+    package var userKubeconfigs: SavedLines { SavedLines(path: "\(self.dataDirectory)/user-kubeconfigs") }
+    /// The `HostPathRecord`.
+    var hostPaths: SavedLines { SavedLines(path: "\(self.dataDirectory)/host-paths") }
+    /// The time of the last backup, in seconds since the epoch, and its path.
+    package var lastBackup: SavedLines { SavedLines(path: "\(self.dataDirectory)/last-backup") }
+    /// The beginning of the paths of the `ComponentRecord`s.
+    package var health: String { "\(self.stateDirectory)/health" }
+    /// The `StuckPodRecord`.
+    var stuckPods: SavedLines { SavedLines(path: "\(self.stateDirectory)/stuck-pods") }
+    /// The `PublicationRecord` of a cluster of local nodes.
+    package var publishedPorts: String { "\(self.stateDirectory)/published-ports.json" }
+    /// The name and the addresses of the host of local nodes, for their API servers' certificates.
+    package var hostNames: SavedLines { Self.hostNames(in: self.dataDirectory) }
+    /// The program and the backup that an upgrade can go back to.
+    package var beforeUpgrade: String { "\(self.dataDirectory)/before-upgrade" }
+    /// True if the machine holds a member of the store.
+    package var hasStore: Bool { Files.exists("\(self.store)/identity") }
+    /// The CNI plugins' own state: the IP address allocations.
+    package var networkState: String { "\(self.stateDirectory)/cni" }
+    /// The runtime's socket.
+    package var runtimeSocket: String { "\(self.stateDirectory)/runtime.sock" }
+    /// The PID file, which the cluster's process holds locked.
+    package var pidFile: String { "\(self.stateDirectory)/martlet.pid" }
+    /// True for the machine's usual node. Further clusters and local nodes have their logs in their state directories.
+    package var isUsualNode: Bool { self.stateDirectory == NodeSettings.defaults.stateDirectory }
+    /// The log of a node that systemd does not run.
+    package var logFile: String { "\(self.isUsualNode ? Self.logDirectory : self.stateDirectory)/martlet.log" }
+    /// The `LogLevelFile` of the running node.
+    package var logLevel: String { "\(self.stateDirectory)/log-level" }
+    /// The systemd unit that last ran the node.
+    package var journalUnit: SavedLines { SavedLines(path: "\(self.dataDirectory)/journal-unit") }
+    /// The kernel's settings as they were before the cluster.
+    package var kernelSettings: String { "\(self.stateDirectory)/kernel-settings" }
+    /// The logs of pods, or a link to them.
+    package var podLogs: String { "\(self.dataDirectory)/logs" }
+    /// The crash reports.
+    package var crashes: String { "\(self.dataDirectory)/crashes" }
+    /// The API server's audit log.
+    package var auditLog: String { "\(self.dataDirectory)/audit/audit.log" }
+
+    /// The name of the EncryptionConfiguration in `pki`.
+    package static let encryptionName = "encryption.yaml"
+
+    /// Returns the `pki` of a data directory.
+    static func pki(in directory: String) -> String { "\(directory)/pki" }
+
+    /// Returns the copy of the shared keys in a `pki` directory.
+    package static func spareKeys(of pki: String) -> CheckedFile { CheckedFile(path: pki + ".spare") }
+
+    /// Returns the `volumes` of a data directory.
+    package static func volumes(in directory: String) -> String { "\(directory)/volumes" }
+
+    /// Returns the `hostNames` of a data directory.
+    package static func hostNames(in directory: String) -> SavedLines { SavedLines(path: "\(directory)/host-names") }
+}
+
+extension ClusterOptions {
+    /// The container runtime's configuration.
+    package var runtimeConfiguration: RuntimeConfiguration {
+        let layout = ClusterLayout(self)
+        var configuration = RuntimeConfiguration(
+            address: layout.runtimeSocket,
+            root: self.dataDirectory,
+            state: self.stateDirectory,
+            foreignShimPath: self.runtime.shim,
+            ociRuntime: self.runtime.ociRuntime,
+            handlers: self.runtime.handlers,
+            cniConfDir: self.networkDirectory,
+            cgroupParent: "/" + self.cgroupName,
+            registryConfigPath: self.runtime.registryConfigPath
+        )
+        if !self.hasExternalNetwork { configuration.ignoredNetworkPlugins = HostPathConflict.providerPlugins }
+        if let paths = self.hostPaths, paths.hasNetworkNamespaces {
+            configuration.sharedNetworkNamespaces = paths.networkNamespaces
+        }
+        return configuration
+    }
+}

@@ -1,0 +1,36 @@
+internal import Linux
+internal import Logging
+internal import Settings
+package import Systemd
+
+/// The package's `martlet.service`, which runs the node in the default directories.
+package struct ServiceUnit {
+    package static let name = "martlet.service"
+    /// The unit's `TimeoutStartSec`.
+    package static let startTimeout = Duration.seconds(300)
+
+    package let manager: UnitManager
+    package let options: ClusterOptions
+
+    /// Returns nil unless the unit is installed, and would run this program for this node.
+    package init?(_ options: ClusterOptions) {
+        let program = Files.linkTarget(Program.ownPath)
+        guard options.stateDirectory == NodeSettings.defaults.stateDirectory,
+            options.dataDirectory == NodeSettings.defaults.dataDirectory,
+            let prefix = ["/usr", "/usr/local"].first(where: { program == "\($0)/bin/martlet" }),
+            Files.exists("\(prefix)/lib/systemd/system/\(Self.name)"), let manager = UnitManager.system
+        else { return nil }
+        self.manager = manager
+        self.options = options
+    }
+
+    /// Begins to stop the unit. Ending the node's process is not enough, because the unit retries a failed start.
+    package func stop() async throws { try await self.manager.stop(Self.name) }
+
+    /// Stops and disables the unit, which would make a new cluster at the next boot.
+    package func disable(console: Console) async throws {
+        try await self.stop()
+        guard Files.exists("/etc/systemd/system/multi-user.target.wants/\(Self.name)") else { return }
+        try await console.step("\(Self.name) disabled") { try await self.manager.setEnabled(false, Self.name) }
+    }
+}

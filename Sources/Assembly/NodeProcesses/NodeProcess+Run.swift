@@ -1,0 +1,88 @@
+internal import Core
+internal import Linux
+internal import Logging
+
+extension NodeProcess {
+    /// Gives up the privileges that the role does not need. The process must have a single thread.
+    /// - Parameter listener: the API server's socket, if this process has inherited it.
+    package func prepare(_ options: ClusterOptions, log: LogRotation, listener: Int32?) throws -> ProcessJail {
+        options.adoptProxies()
+        try self.board.hideCredentials(from: self.role)
+        do {
+            if self.role != .node { try ProcessDeputy.start(for: self, options: options, log: log, listener: listener) }
+            return try ProcessJail.enter(as: self.role, options: options, logger: self.logger)
+        } catch {
+            Self.record(refusal: error, options)
+            throw error
+        }
+    }
+
+    private static func record(refusal error: any Error, _ options: ClusterOptions) {
+        FindingRecord(ClusterLayout(options), .start).write([Finding(refusal: error, start: Remedies(options).start)])
+    }
+
+    /// Runs the components of the role until SIGTERM or SIGINT.
+    package func run(_ options: ClusterOptions, in jail: ProcessJail, log: LogRotation, clock: any WallClock)
+        async throws
+    {
+        try await ComponentRun.untilSignalled {
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                group.addPart("log rotation") { try await log.follow(clock: clock) }
+                group.addPart("heartbeat") {
+                    while true {
+                        self.board[self.role].heartbeat.write(["\(clock.steady().nanosecondsSinceEpoch)"])
+                        try await clock.tick(every: Watchdog.interval)
+                        if ProcessDeputy.isAnyGone { throw BootstrapError(.process, "its deputy has ended") }
+                        try jail.check()
+                    }
+                }
+                group.addPart("cluster") {
+                    do {
+                        try await self.runComponents(options) {
+                            FindingRecord(ClusterLayout(options), .start).write([])
+                            ProcessSupervisor.announceStart(of: self.role, on: self.board)
+                        }
+                    } catch  where !Task.isCancelled {
+                        Self.record(refusal: error, options)
+                        throw error
+                    }
+                }
+                try await group.next()
+            }
+        }
+    }
+
+    private func runComponents(
+        _ options: ClusterOptions,
+        didBecomeReady: @escaping @Sendable () async throws -> Void
+    ) async throws {
+        if self.role == .node {
+            try KernelSettingsRecord(path: ClusterLayout(options).kernelSettings).note(withIPv6: options.hasIPv6)
+        }
+        let record = ComponentRecord(prefix: ClusterLayout(options).health, role: self.role)
+        let supervisor = Supervisor(sharing: (self.board, self.role), record: record)
+        if options.isWorker {
+            let worker = WorkerNode(
+                options: options,
+                supervisor: supervisor,
+                console: self.console,
+                logger: self.logger
+            )
+            return try await worker.run(didBecomeReady: didBecomeReady)
+        }
+        var options = options
+        while true {
+            do {
+                guard self.role == .api else {
+                    let clients = try await ControlPlaneClients(options, in: self, supervisor: supervisor)
+                    return try await clients.run(didBecomeReady: didBecomeReady)
+                }
+                let server = try await ControlPlaneNode(options, in: self, supervisor: supervisor)
+                return try await server.run(didBecomeReady: didBecomeReady)
+            } catch is AuthorityRotated {
+                self.logger.notice("restarting with the rotated CA", metadata: ["process": "\(self.role.processName)"])
+                options.forcesNewCluster = false
+            }
+        }
+    }
+}

@@ -1,0 +1,136 @@
+internal import Core
+internal import Glibc
+internal import Identity
+internal import Linux
+internal import Logging
+internal import Synchronization
+
+/// The privileged half of a process that has given up root. It does what `FileGrants` and `DeputyTask` list, has no
+/// port, and ends with that process. The supervisor does not do this itself, since it must never wait for a disk.
+///
+/// State: confined to the only thread of its process.
+struct ProcessDeputy {
+    /// The number of refusals that are logged, so that a process cannot fill the disk with them.
+    private static let refusalsMax = 20
+
+    private let options: ClusterOptions
+    private let role: ProcessRole
+    private let supervisor: Int32
+    private var grants: FileGrants
+    private let log: LogRotation
+    private let logger: Logger
+    private var virtualIP: VirtualIPHolder?
+    private var refusals = 0
+
+    /// True if one of this process's deputies has ended.
+    static var isAnyGone: Bool {
+        [Deputy.current, DeputyTask.deputyOfVirtualIP.withLock(\.self)].contains { $0?.isGone == true }
+    }
+
+    /// Forks the deputies of this process, which must have a single thread.
+    /// - Parameter listener: the API server's socket, if it has inherited one, which a deputy must not keep open.
+    static func start(for process: NodeProcess, options: ClusterOptions, log: LogRotation, listener: Int32?) throws {
+        let deputy = ProcessDeputy(
+            options: options,
+            role: process.role,
+            supervisor: getppid(),
+            grants: FileGrants(options, role: process.role),
+            log: log,
+            logger: process.logger.of("deputy"),
+            virtualIP: options.controlPlane.virtualIP.map {
+                VirtualIPHolder(address: $0, nodeAddress: options.nodeAddress)
+            }
+        )
+        if process.role == .api, options.controlPlane.virtualIP != nil {
+            let holder = try deputy.fork(as: "martlet-vip", closing: listener)
+            DeputyTask.deputyOfVirtualIP.withLock { $0 = holder }
+        }
+        Deputy.current = try deputy.fork(as: process.role.deputyName, closing: listener)
+    }
+
+    private func fork(as name: String, closing listener: Int32?) throws -> Deputy {
+        let (own, other) = try UnixSocket.pair()
+        guard try CurrentProcess.fork() == nil else { return Deputy(own) }
+        CurrentProcess.setName(name)
+        // A terminal signals all processes, and the other one needs its deputy until it has stopped.
+        for number in [SIGINT, SIGTERM, SIGPIPE] { signal(number, SIG_IGN) }
+        for number in [own.number] + [listener].compactMap(\.self) { close(number) }
+        var deputy = self
+        withExtendedLifetime(own) { Deputy.serve(other) { try deputy.answer($0) } }
+        CurrentProcess.exit(EXIT_SUCCESS)
+    }
+
+    private mutating func answer(_ request: Deputy.Request) throws -> Deputy.Reply {
+        if request.action == .task, let task = DeputyTask(rawValue: request.path),
+            self.role == .api || task == .wakeSupervisor
+        {
+            do {
+                return Deputy.Reply(file: try self.run(task, with: request.bytes))
+            } catch {
+                return Deputy.Reply(bytes: Array("\(error)".utf8))
+            }
+        }
+        guard self.grants.allows(request) else { throw self.refusal(of: request) }
+        // This process writes to the log, too.
+        if request.action == .open, request.path == self.log.path { try? self.log.reopenIfRotated() }
+        return try Self.grant(request)
+    }
+
+    private static func grant(_ request: Deputy.Request) throws -> Deputy.Reply {
+        let path = request.path
+        let flags = OpenFlags(rawValue: request.flags)
+        // No other user gains access to a file, whatever mode is asked for.
+        let mode = request.mode & 0o750
+        switch request.action {
+        case .status: return Deputy.Reply(bytes: try Files.statusBytes(of: path, flags: request.flags))
+        case .connect: return Deputy.Reply(file: try UnixSocket.connectAtOnce(to: path))
+        case .open:
+            // Opening a named pipe would wait for its writer.
+            let safe = flags.contains(.append) ? flags : flags.union(.nonblocking)
+            return Deputy.Reply(file: try Descriptor(path: path, safe, mode: mode))
+        case .replace: try Files.replace(path, with: request.bytes, mode: mode, durable: request.flags != 0)
+        case .remove: try Files.remove(path)
+        case .makeDirectories: try Files.makeDirectories(path, mode: mode)
+        case .rename:
+            // The next audit log gets the owner and mode of this one, which its writer could not give it.
+            let old = try FileStatus(of: Descriptor(path: path, .pathOnly))
+            try Files.rename(path, to: String(decoding: request.bytes, as: UTF8.self))
+            try Files.write([], to: path, mode: 0o600)
+            try Files.setOwner(path, user: old.user, group: old.group)
+            try Files.setMode(path, old.permissions & 0o666)
+        case .task: break
+        }
+        return Deputy.Reply()
+    }
+
+    private mutating func run(_ task: DeputyTask, with bytes: [UInt8]) throws -> Descriptor? {
+        switch task {
+        case .wakeSupervisor: kill(self.supervisor, SIGUSR1)
+        case .listen: return try IPAddress(self.options.anyAddress)?.listen(at: self.options.apiServer.port)
+        case .holdVirtualIP: try self.virtualIP?.hold()
+        case .releaseVirtualIP: self.virtualIP?.release()
+        case .saveKubeconfig:
+            let texts = bytes.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
+            guard texts.count == 3 else { throw BootstrapError(.process, "a kubeconfig needs three texts") }
+            let pair = KeyPair(certificatePEM: texts[1], privateKeyPEM: texts[2])
+            try AdministratorFile(path: self.options.kubeconfig)
+                .write(port: self.options.apiServer.port, authorityPEM: texts[0], pair: pair)
+        }
+        return nil
+    }
+
+    private mutating func refusal(of request: Deputy.Request) -> SyscallError {
+        let error = SyscallError(call: "\(request.action)", object: request.path, errno: ErrorNumber.denied)
+        // A file that does not exist is no secret, and its absence may be what the process wants to know.
+        if [.open, .connect, .remove].contains(request.action), Files.kind(of: request.path) == nil {
+            return SyscallError(call: error.call, object: error.object, errno: ErrorNumber.noEntry)
+        }
+        self.refusals += 1
+        guard self.refusals <= Self.refusalsMax else { return error }
+        self.logger.warning(
+            "refused access to a file",
+            metadata: ["process": "\(self.role.processName)", LogKey.error: "\(error)"]
+        )
+        return error
+    }
+}

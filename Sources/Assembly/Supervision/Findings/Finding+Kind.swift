@@ -1,0 +1,28 @@
+extension Finding {
+    /// The kind of a finding. Scripts depend on these names, which the guide's page on recovery lists.
+    package enum Kind: String, Codable, CaseIterable, Sendable {
+        // The machine
+        case machineOff, preflight, diskFull, diskReadOnly, diskHung, diskMissing, diskStale, clockWrong, addressLost
+        case cgroupMissing, sysctlOff, firewall, conntrackFull, mtu, rangeCollision, hostPathConflict, portUnpublished
+
+        // The node
+        case stopped, startRefused, componentUnhealthy, crashed, apiUnavailable
+        case certificateExpiring, credentialsInvalid, nodeDeleted, servingCertificateMissing
+
+        // The store
+        case storeMissing, storeDamaged, storeFull, storeSuperseded, memberSilent, memberRemoved, quorumLost
+        case etcdUnhealthy
+
+        // Backups
+        case backupOverdue, backupFailed, backupIncomplete, backupCommandFailed
+
+        // The cluster
+        case nodeNotReady, nodePressure, podStuck, volumeMissing, manifest, imageImport, ingress
+
+        // `martlet check`
+        case podNetwork, trialFailed
+
+        /// A finding of another version, whose kind this one does not know.
+        case other
+    }
+}

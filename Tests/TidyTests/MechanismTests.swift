@@ -1,0 +1,72 @@
+import Testing
+
+/// Rules that keep one mechanism for each purpose, and one plain step on each line.
+struct MechanismTests {
+    /// Paths such as `"status.phase"` in `mctl`, where a typing mistake reads as empty. The number may only fall.
+    private static let stringPathsMax = 145
+
+    /// Returns the places of the lines of code that pass a test.
+    private static func places(in files: [SourceTree.File], where isFound: (String) -> Bool) -> [String] {
+        files.flatMap { file in file.code.filter { isFound($0.text) }.map { "\(file.path):\($0.number)" } }
+    }
+
+    /// True for `let (a, b) = (1, 2)` and `(a, b) = (1, 2)`. A swap needs the tuples, and has `swap`.
+    private static func assignsTuple(_ line: String) -> Bool {
+        line.contains(") = (") && line.contains(/^\s*(let |var )?\([^()]*,[^()]*\) = \(.*,.*\)$/)
+    }
+
+    @Test func valuesAreAssignedOneByOne() {
+        #expect(Self.assignsTuple("    var (writer, failures) = (Writer(), 0)"))
+        #expect(!Self.assignsTuple("    let (status, output) = try run()"))
+        #expect(Self.places(in: SourceTree.sources, where: Self.assignsTuple) == [])
+    }
+
+    @Test func onlyCommandsParseArguments() {
+        let importing = SourceTree.sources.filter { $0.lines.contains { $0.hasSuffix("import ArgumentParser") } }
+        let libraries = Set(importing.map(\.target)).subtracting(ModuleMap.layers.last ?? [])
+        #expect(libraries == ["MartletCommands", "Benchmarks", "CommandLineTool"])
+    }
+
+    @Test func aTimeoutIsCalledATimeout() {
+        let retired = SourceTree.sources.filter { $0.lines.contains { $0.contains("atience") } }
+        #expect(retired.map(\.path) == [])
+    }
+
+    @Test func hashesAndBackoffsComeFromCore() {
+        let others = SourceTree.sources.filter { $0.target != "Core" }
+        let primes = ["16777619", "0x01000193", "1099511628211", "0x100000001b3", "0x00000100000001b3"]
+        let hashes = Self.places(in: others) { line in
+            guard line.contains("&*") else { return false }
+            return primes.contains(where: line.replacing("_", with: "").lowercased().contains)
+        }
+        #expect(hashes == [], "use `FNV1a`")
+        let doublings = Self.places(in: others) { $0.contains("= min(") && $0.contains(" * 2,") }
+        #expect(doublings == [], "use `Backoff`")
+    }
+
+    @Test func luaIsInFilesThatALinterReads() {
+        #expect(Self.places(in: SourceTree.sources) { $0.contains("core.register_") } == [])
+    }
+
+    @Test func theClientReadsFieldsThroughTypes() {
+        let lines = SourceTree.sources.filter { $0.target == "CommandLineTool" }.flatMap(\.code).map(\.text)
+        let calls = ["text", "texts", "list", "has", "time", "members", "labels"].map { ".\($0)(\"" } + ["[at: \""]
+        let count = lines.filter { $0.contains("\"") }.reduce(0) { count, line in
+            count + calls.reduce(0) { $0 + line.ranges(of: $1).count - line.ranges(of: $1 + "\"").count }
+        }
+        #expect(count == Self.stringPathsMax, "decode the generated type instead")
+    }
+
+    /// The preflight checks, the firewall, the status and the reset ask components, and do not name them.
+    @Test func onlyTheSettingsNameAComponent() {
+        let folder = "Sources/Assembly/Node/Components/"
+        let components = SourceTree.sources.filter { $0.path.hasPrefix(folder) }.flatMap(\.types)
+            .filter { $0.hasSuffix("Component") && $0 != "NodeComponent" }
+        #expect(components.contains("IngressComponent"))
+        let naming = SourceTree.sources.filter { file in
+            guard file.path.hasPrefix("Sources/Assembly/"), !file.path.hasPrefix(folder) else { return false }
+            return file.code.contains { line in components.contains { line.text.contains(String($0)) } }
+        }
+        #expect(naming.map(\.path) == ["Sources/Assembly/Node/Settings/NodeSettings.swift"])
+    }
+}
