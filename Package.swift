@@ -338,8 +338,8 @@ let package = Package(
             .assembly,
             "Supervision",
             [
-                "CCrash", "Core", "Documents", "Settings", "RPCMessages", "KubernetesAPI", "Linux", "Blocking",
-                "Signals", "Logs", "Systemd", "Identity", "Transport", "KubernetesClient", "DelegatedAccess", logging,
+                "CCrash", "Core", "Documents", "RPCMessages", "KubernetesAPI", "Linux", "Blocking", "Signals", "Logs",
+                "Systemd", "Identity", "Transport", "KubernetesClient", "DelegatedAccess", logging,
             ]
         ),
         library(
@@ -398,7 +398,7 @@ let package = Package(
             "Lifecycle",
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Blocking", "Logs", "Systemd", "Identity",
-                "Transport", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
+                "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
                 "Kubelet", "Runtime", "Proxy", "LocalVolumes", "NodeProcesses", nio, logging,
             ]
         ),

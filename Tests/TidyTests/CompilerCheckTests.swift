@@ -8,7 +8,8 @@ struct CompilerCheckTests {
         work=$(mktemp -d); trap 'rm -r "$work"' EXIT
         echo 'do { try await CompilerCheck.run(); print("starts") } catch { print(error) }' > "$work/main.swift"
         swiftc -Osize -wmo -swift-version 6 -enable-upcoming-feature NonisolatedNonsendingByDefault "$@" \
-            Sources/Assembly/Supervision/Processes/CompilerCheck.swift "$work/main.swift" -o "$work/check" && "$work/check"
+            Sources/Assembly/Supervision/Processes/CompilerCheck.swift "$work/main.swift" -o "$work/check" \
+                && "$work/check"
         """
 
     private static var hasFaultyCompiler: Bool {

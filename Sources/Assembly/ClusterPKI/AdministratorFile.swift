@@ -13,9 +13,7 @@ package struct AdministratorFile: Sendable {
 
     let path: String
 
-    package init(path: String) {
-        self.path = path
-    }
+    package init(path: String) { self.path = path }
 
     /// Throws if overwriting the file would lose data, because it is not a kubeconfig or has other clusters.
     package func checkIsReplaceable() throws {

@@ -17,9 +17,7 @@ package struct CertificateRenewal {
     /// verification, for example because they were restored.
     private var verified: (at: Instant, files: [FileVersion?])?
 
-    package init(_ identity: ClusterIdentity) {
-        self.identity = identity
-    }
+    package init(_ identity: ClusterIdentity) { self.identity = identity }
 
     /// Checks the certificates periodically until the task is cancelled, and calls `didLook` after each check.
     package func run(clock: any WallClock, didLook: () -> Void) async {

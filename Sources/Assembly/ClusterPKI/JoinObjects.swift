@@ -28,7 +28,7 @@ package struct JoinObjects: Sendable {
                 return right
             }
         }
-        return Self.rights + maps
+        return Self.rights + [DesiredObject(name: "the ConfigMaps for joining", inOrder: maps)]
     }
 
     /// Gives a ConfigMap the wanted entries. If it is from kubeadm, what they replace is kept as `KEY.original`.

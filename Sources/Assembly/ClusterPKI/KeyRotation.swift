@@ -10,8 +10,7 @@ internal import Logging
 /// The error that restarts a node's components because a CA bundle or the service account keys have changed.
 package struct AuthorityRotated: Error, CustomStringConvertible {
 
-    package init() {
-    }
+    package init() {}
     package var description: String { "the cluster's keys were rotated" }
 }
 

@@ -12,9 +12,7 @@ package struct SpareKeys: Sendable {
     /// The path of `pki/`.
     let directory: String
 
-    package init(directory: String) {
-        self.directory = directory
-    }
+    package init(directory: String) { self.directory = directory }
 
     package var file: CheckedFile { ClusterLayout.spareKeys(of: self.directory) }
     private var keys: SharedKeys? { self.file.text.flatMap(SharedKeys.init(json:)) }

@@ -45,6 +45,15 @@ extension DesiredObject {
         }
     }
 
+    /// Keeps several objects, each only once those before it are right.
+    package init(name: String, inOrder objects: [DesiredObject]) {
+        self.init(name: name) { keeper in
+            for object in objects { try object.watch(keeper) }
+        } keep: { keeper in
+            for object in objects { try await object.keep(keeper) }
+        }
+    }
+
     /// Makes an object whenever none has its name, and never changes one.
     /// - Parameter make: returns the object, given all others of its kind.
     package static func unlessPresent<T: BuiltInObject>(_ name: String, make: @escaping @Sendable ([T]) -> T)

@@ -206,8 +206,7 @@ package struct MemberDepartures {
 
     private var missingSince: [UInt64: Instant] = [:]
 
-    package init() {
-    }
+    package init() {}
 
     /// Returns the members in `missing` that have been missing continuously for the grace period.
     package mutating func departed(of missing: Set<UInt64>, learners: Set<UInt64> = [], now: Instant) -> [UInt64] {

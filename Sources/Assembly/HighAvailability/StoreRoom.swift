@@ -8,9 +8,7 @@ package struct StoreRoom: Sendable {
     /// The store's directory.
     let path: String
 
-    package init(path: String) {
-        self.path = path
-    }
+    package init(path: String) { self.path = path }
 
     /// The disk space problem; nil when there is room. An existing store needs no free space to start, or waits for
     /// it.

@@ -56,7 +56,7 @@ struct SettingFlags<Root: SettingsRoot>: ParsableArguments, CustomReflectable {
         )
         if setting.traits.contains(.repeatable) { return Option<[String]>(wrappedValue: [], name: name, help: help) }
         // As in Kubernetes' programs, such a flag alone means true.
-        if Root.isStandalone, case .boolean = setting.form {
+        if Root.isStandalone, setting.form.isBoolean {
             return Option<String?>(name: name, defaultAsFlag: "true", parsing: .next, help: help)
         }
         return Option<String?>(name: name, help: help)
@@ -69,7 +69,9 @@ extension SettingForm {
         switch self {
         case .boolean: "true|false"
         case .integer, .number: "number"
-        case .text, .record: "value"
+        case .text(let kind):
+            kind.split(separator: " such as ").first?.split(separator: " ").last.map(String.init) ?? ""
+        case .record: "value"
         case .choice(let words): words.joined(separator: "|")
         case .list(let item): "\(item.placeholder),…"
         case .map(let item, let separator): "key\(separator)\(item.placeholder),…"

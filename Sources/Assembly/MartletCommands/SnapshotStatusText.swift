@@ -5,9 +5,7 @@ package struct SnapshotStatusText: Sendable {
     private let status: SnapshotStatus
 
     /// Formats a status.
-    package init(_ status: SnapshotStatus) {
-        self.status = status
-    }
+    package init(_ status: SnapshotStatus) { self.status = status }
 
     private var cells: [String] {
         [

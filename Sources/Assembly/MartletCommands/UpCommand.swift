@@ -47,14 +47,7 @@ struct UpCommand: ParsableCommand {
 
     func run() throws {
         try HostRequirements.check()
-        try NodeStart(
-            detach: self.detach,
-            sample: self.sample,
-            forceNewCluster: self.forceNewCluster,
-            readyDescriptor: self.readyDescriptor,
-            lockDescriptor: self.lockDescriptor,
-            listenerDescriptor: self.listenerDescriptor,
-            logger: self.logging.logger()
-        ).run(self.node.configuration())
+        let logger = self.logging.logger()
+        try self.runNode(self.node.configuration(), logger: logger)
     }
 }

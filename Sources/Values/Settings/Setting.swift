@@ -93,7 +93,7 @@ extension Setting: ReflectedSetting {
             [rule = self.cell.rule] json throws(InvalidSetting) in
             let value = try Value.Plain(json: json)
             if let objection = rule?.objection(value) { throw InvalidSetting(objection) }
-            return value.json
+            return (rule?.normalize(value) ?? value).json
         }
     }
 

@@ -79,15 +79,25 @@ package struct SettingTraits: OptionSet, Sendable {
     package static let nodeOnly = Self(rawValue: 1 << 10)
     /// The setting is part of a node's identity, so that messages do not suggest to forget it.
     package static let identity = Self(rawValue: 1 << 11).union(.neverEmpty)
+    /// Setting it has an effect even with the default value, so that lists of defaults leave it out.
+    package static let differsWhenSet = Self(rawValue: 1 << 12)
 }
 
 /// A limit on the values of a setting, beyond those of its type.
 package struct SettingRule<Value: SettingValue>: Sendable {
     let objection: @Sendable (Value) -> String?
+    private(set) var normalize: @Sendable (Value) -> Value = { $0 }
 
     /// - Parameter objection: returns nil for a good value, and else the end of a sentence that begins with the
     ///   setting and its value, such as "is odd".
     package init(_ objection: @escaping @Sendable (Value) -> String?) { self.objection = objection }
+
+    /// Allows all values, and gives those that mean the same one spelling, in which they are compared and saved.
+    package static func normalizing(_ normalize: @escaping @Sendable (Value) -> Value) -> Self {
+        var rule = Self { _ in nil }
+        rule.normalize = normalize
+        return rule
+    }
 }
 
 extension SettingRule where Value: Comparable {

@@ -30,21 +30,25 @@ package indirect enum SettingForm: Sendable {
         }
     }
 
+    /// True for `boolean`.
+    package var isBoolean: Bool { if case .boolean = self { true } else { false } }
+
     /// Returns the value for the text of a flag. A text that is not of this form stays a string, which the setting's
     /// type then refuses.
     package func value(of text: String) -> JSONValue {
-        let items = text.isEmpty ? [] : text.split(separator: ",", omittingEmptySubsequences: false)
+        // Scripts make empty items, as in `$A,$B` with an unset variable.
+        let items = text.split(separator: ",").map { String($0).trimmed }.filter { !$0.isEmpty }
         switch self {
         case .boolean: return GoSyntax.bool(text).map(JSONValue.bool) ?? .string(text)
         case .integer: return Int64(text).map(JSONValue.integer) ?? .string(text)
         case .number: return Double(text).flatMap { $0.isFinite ? JSONValue.double($0) : nil } ?? .string(text)
         case .text, .choice, .record: return .string(text)
         case .list(let item):
-            return Self.container(in: text) ?? .array(items.map { item.value(of: String($0).trimmed) })
+            return Self.container(in: text) ?? .array(items.map(item.value))
         case .map(let item, let separator):
             if let container = Self.container(in: text) { return container }
             var object = JSONObject()
-            for pair in items where !pair.isEmpty {
+            for pair in items {
                 guard let middle = pair.firstRange(of: separator) else { return .string(text) }
                 let value = String(pair[middle.upperBound...]).trimmed
                 object[String(pair[..<middle.lowerBound]).trimmed] = item.value(of: value)

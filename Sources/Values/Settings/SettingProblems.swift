@@ -93,7 +93,8 @@ extension AnySetting {
             return "\(self.flag) \(value) \(objection.withFlags)" + involved.map(\.note).joined()
         }
         let notes = involved.filter { $0.entry?.origin == .saved }.map(\.note)
-        return "\(place): \(self.descriptor.key) \(value) \(objection.withKeys)" + notes.joined()
+        let shown = self.entry == nil ? "\(value) (the default)" : "\(value)"
+        return "\(place): \(self.descriptor.key) \(shown) \(objection.withKeys)" + notes.joined()
     }
 
     /// A line for the end of a message that names the flag, which says where else the value is from. It begins with a

@@ -182,11 +182,12 @@ extension Dictionary: SettingValue where Key == String, Value: SettingValue {
         for member in object.members {
             do throws(InvalidSetting) {
                 // YAML makes a number of a quantity or a label such as 1000.
-                self[member.key] = try Value(
-                    json: member.value.integer.map { Value.form.value(of: "\($0)") } ?? member.value
-                )
+                let fromNumber = member.value.integer.map { Value.form.value(of: "\($0)") }
+                self[member.key] = try Value(json: fromNumber ?? member.value)
             } catch {
-                throw InvalidSetting(error.objection, item: "\(member.key)=\(Value.form.text(of: member.value))")
+                let isQuoted = member.value.string.map { Value.form.value(of: $0).string == nil } == true
+                let objection = isQuoted ? "is a string: remove the quotes" : error.objection
+                throw InvalidSetting(objection, item: "\(member.key)=\(Value.form.text(of: member.value))")
             }
         }
     }

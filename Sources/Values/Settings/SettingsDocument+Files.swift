@@ -53,7 +53,7 @@ extension SettingsDocument {
         var value = value
         var target: SettingDescriptor? = setting
         if setting.traits.contains(.standaloneOnly), !Root.isStandalone {
-            guard !value.isNull else { return }
+            guard !value.isNull, value.object?.members.isEmpty != true else { return }
             let text = setting.form.text(of: value)
             do throws(InvalidSetting) {
                 target = try Root.substitute(for: setting.flag, text: text)
@@ -95,7 +95,10 @@ extension SettingsDocument {
 extension SettingDescriptor {
     /// Returns a file's value with a relative path resolved, or null if it asks for the default.
     fileprivate func fileValue(_ value: JSONValue, in directory: String) -> JSONValue {
-        let isEmpty = value == .array([]) || value == .string("")
+        let value = value.array.map { JSONValue.array($0.filter { $0 != .string("") }) } ?? value
+        // To a component, an empty map is a value: `evictionHard: {}` switches evictions off.
+        let isEmptyMap = value.object?.members.isEmpty == true && !self.isOfComponent
+        let isEmpty = value == .array([]) || value == .string("") || isEmptyMap
         let isZero = value == .integer(0) || value.string.flatMap(DurationText.decode) == 0
         if isEmpty && !self.traits.contains(.mayBeEmpty) || isZero && self.traits.contains(.zeroIsDefault) {
             return .null

@@ -22,7 +22,10 @@ extension SettingsDocument {
     /// The command line that sets these values. An empty value is a word of its own, since the parser takes `--flag=`
     /// for a flag without one.
     package var arguments: [String] {
-        self.assignments.flatMap { $0.firstIndex(of: "=") == $0.indices.last ? [String($0.dropLast()), ""] : [$0] }
+        self.assignments.flatMap { assignment in
+            let isEmpty = assignment.firstIndex(of: "=") == assignment.indices.last
+            return isEmpty ? [String(assignment.dropLast()), ""] : [assignment]
+        }
     }
 
     /// These values, each as `--flag=value`.

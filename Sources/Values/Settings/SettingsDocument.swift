@@ -72,13 +72,25 @@ package struct SettingsDocument<Root: SettingsRoot>: Sendable {
             }
             if !value.isNull { entry.value = try setting.normalize(value) }
         } catch {
-            entry.fault = error
+            entry.fault = Self.faultOfQuotes(in: entry, of: setting) ?? error
         }
         self.entries[setting] = entry
     }
 
+    /// Returns the fault of a string in a file that would be right as a number, a boolean, a list or a map.
+    private static func faultOfQuotes(in entry: SettingEntry, of setting: SettingDescriptor) -> InvalidSetting? {
+        guard entry.origin.place != nil, let meant = entry.value.string.map(setting.form.value), meant.string == nil,
+            (try? setting.normalize(meant)) != nil
+        else { return nil }
+        let isScalar = meant.array == nil && meant.object == nil
+        return InvalidSetting("is a string: " + (isScalar ? "remove the quotes" : "write \(meant.text.prefix(200))"))
+    }
+
     /// Lets the values of another document replace these. Its nulls remove them.
     package mutating func merge(_ other: SettingsDocument) {
+        // A mistake in a file stays one if a later file replaces the value.
+        let replaced = self.filter { other.entries[$0] != nil && self.entries[$0]?.origin.place != nil }
+        self.otherProblems.add(replaced.problems)
         for (setting, entry) in other.entries { self.entries[setting] = entry.value.isNull ? nil : entry }
         self.unknown += other.unknown
         self.otherProblems.add(other.otherProblems)
@@ -111,7 +123,8 @@ package struct SettingsDocument<Root: SettingsRoot>: Sendable {
         }
         // Each hint takes long, and a file of another kind has many unknown keys.
         for (key, _, origin) in self.unknown.prefix(SettingProblems.countMax + 1) {
-            let hint = SettingsSchema<Root>.hint(key, among: Root.schema.sections + Root.schema.settings.map(\.key))
+            let sections = Root.schema.sections.filter { !key.hasPrefix($0 + ".") }
+            let hint = SettingsSchema<Root>.hint(key, among: Array(sections) + Root.schema.settings.map(\.key))
             problems.add(
                 "\(origin.place ?? ""): \(key.prefix(200)) is not a key that Martlet supports\(hint)",
                 at: origin

@@ -103,6 +103,36 @@ struct SettingTests {
         #expect(try Self.read(settings.yaml { _ in "saved" }.joined(separator: "\n")) == settings)
     }
 
+    @Test func emptyItemsAndMapsSetNothing() throws {
+        let file = try Self.read(#"{featureGates: {}, node: {labels: {}}, apiServer: {extraSANs: [a, ""]}}"#)
+        let saved = NodeRecord(text: "--apiserver-cert-extra-sans=,a,\n").settings
+        #expect(file.problems.message == nil)
+        #expect(file == saved)
+    }
+
+    /// The version before an upgrade has saved these spellings, and must be able to read them again.
+    @Test(arguments: [
+        ("--skip-phases=addon", "addon/coredns,addon/kube-proxy"), ("--ignore-preflight-errors=Swap", "swap"),
+        ("--audit-log-path=", "/dev/null"),
+        ("--feature-gates=HPAScaleToZero=true,InPlacePodVerticalScalingAllocatedStatus=true", "HPAScaleToZero=true"),
+    ])
+    func equalValuesAreSavedAlike(line: String, saved: String) throws {
+        let document = try NodeDocument(arguments: line)
+        #expect(document.problems.message == nil)
+        #expect(Array(document.flags.values) == [saved])
+    }
+
+    @Test func aStringIsToldFromWhatItSpells() throws {
+        let problems = try Self.read(#"{ingress: {enabled: "false"}, node: {ips: 192.0.2.1}}"#).problems.texts
+        #expect(problems.contains { $0.hasSuffix("ingress.enabled false is a string: remove the quotes") })
+        #expect(problems.contains { $0.hasSuffix(#"node.ips 192.0.2.1 is a string: write ["192.0.2.1"]"#) })
+    }
+
+    @Test func aLaterFileHidesNoMistake() throws {
+        let settings = try Self.read("kubelet: {maxPods: x}", "kubelet: {maxPods: 3}")
+        #expect(settings.problems.message?.hasSuffix("kubelet.maxPods x is not an integer") == true)
+    }
+
     @Test func aValueMayHoldAComma() throws {
         let claims = ["org=Acme, Inc.", "team=a"]
         let settings = try Self.read(#"apiServer: {oidc: {requiredClaims: ["org=Acme, Inc.", team=a]}}"#)

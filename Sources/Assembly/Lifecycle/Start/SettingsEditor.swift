@@ -29,6 +29,7 @@ package struct SettingsEditor {
         var values = NodeDocument()
         if includingDefaults {
             for setting in NodeSettings.schema.settings where setting.defaultText != nil {
+                if setting.traits.contains(.differsWhenSet) { continue }
                 values.set(setting, to: setting.defaultValue, origin: .flag)
             }
             values.merge(try configuration.options().document)

@@ -9,7 +9,7 @@ package import Settings
 ///
 /// The start, the preflight checks, the firewall, `martlet status` and `martlet reset` ask all components, and name
 /// none. They also ask one that is disabled, since it may have to remove what it has made earlier. Every requirement
-/// has a default that does nothing.
+/// but `logNames` has a default that does nothing.
 package protocol NodeComponent: NodeBoundSection {
     /// The names that it has in the node's log.
     var logNames: [String] { get }
@@ -49,7 +49,6 @@ package protocol NodeComponent: NodeBoundSection {
 }
 
 extension NodeComponent {
-    var logNames: [String] { [] }
     package var fileNames: [String] { [] }
     package var leases: [String] { [] }
 

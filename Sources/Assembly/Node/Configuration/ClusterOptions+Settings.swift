@@ -101,6 +101,7 @@ extension ClusterOptions {
         document[\.networking.$podCIDRs] = self.podRanges
         document[\.networking.$serviceCIDRs] = self.serviceRanges
         document[\.networking.$dnsDomain] = self.networking.dnsDomain
+        document[\.networking.$backend] = self.networking.backend
         document[\.apiServer.$port] = self.apiServer.port
         document[\.controlPlane.$endpoint] = self.endpoint
         guard let shape = self.localShape else { return document }
@@ -125,6 +126,7 @@ extension ClusterOptions {
     /// The settings that all control planes have in common, beside `clusterSettings`.
     package var controlPlaneSettings: NodeDocument {
         var settings = self.document.filter { $0.scope == .allControlPlanes }
+        // Each control plane may choose its port, but one that joins starts from that of the others.
         settings[\.apiServer.$port] = self.apiServer.port
         // Without a load balancer or a virtual IP, each control plane uses its own address as the endpoint.
         if self.endpoint == self.ownEndpoint { settings[\.controlPlane.$endpoint] = nil }

@@ -78,13 +78,11 @@ package struct ClusterOptions: Sendable {
 
     /// The preflight checks whose failures are ignored, in lower case.
     package var ignoredChecks: Set<String> {
-        self.skips(.preflight) ? ["all"] : Set(self.ignorePreflightErrors.map { $0.lowercased() })
+        self.skips(.preflight) ? ["all"] : self.ignorePreflightErrors
     }
 
     /// True if a phase of kubeadm is left out.
-    package func skips(_ phase: InitPhase) -> Bool {
-        self.skipPhases.contains(phase) || self.skipPhases.contains(.addOns) && [.dns, .proxy].contains(phase)
-    }
+    package func skips(_ phase: InitPhase) -> Bool { self.skipPhases.contains(phase) }
 
     /// True on a node that has joined, and runs no control plane.
     package var isWorker: Bool { self.role == .worker }

@@ -4,20 +4,8 @@ internal import KubernetesAPI
 internal import Linux
 internal import Settings
 
-/// A phase of `kubeadm init` that `--skip-phases` can leave out.
-package enum InitPhase: String, CaseIterable, SettingValue {
-    case preflight
-    case uploadCertificates = "upload-certs"
-    case markControlPlane = "mark-control-plane"
-    case bootstrapToken = "bootstrap-token"
-    case addOns = "addon"
-    case dns = "addon/coredns"
-    case proxy = "addon/kube-proxy"
-    case showJoinCommand = "show-join-command"
-}
-
 /// kubeadm's configuration file, translated to settings. It reads `kubeadm.k8s.io/v1beta4`, and v1beta3 where that is
-/// the same. It does no I/O.
+/// the same. Only `read` does I/O.
 package struct KubeadmConfiguration {
     /// The command that reads the file.
     package enum Command {

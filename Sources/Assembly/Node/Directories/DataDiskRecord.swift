@@ -19,9 +19,7 @@ package struct DataDiskRecord: Sendable {
 
     let dataDirectory: String
 
-    package init(dataDirectory: String) {
-        self.dataDirectory = dataDirectory
-    }
+    package init(dataDirectory: String) { self.dataDirectory = dataDirectory }
 
     /// The file that tells a node that was set up while its disk was away from the node on that disk.
     private var mark: String { "\(self.flagsPath).\(Self.withoutDisk)" }

@@ -10,9 +10,7 @@ internal import Proxy
 package struct PodBridge {
     let options: ClusterOptions
 
-    package init(options: ClusterOptions) {
-        self.options = options
-    }
+    package init(options: ClusterOptions) { self.options = options }
 
     private var name: String { self.options.bridgeName }
 

@@ -5,4 +5,9 @@ package struct PodNamespace: Sendable {
     package let path: String
     /// The pod's addresses, the primary one first.
     package let addresses: [IPAddress]
+
+    package init(path: String, addresses: [IPAddress]) {
+        self.path = path
+        self.addresses = addresses
+    }
 }

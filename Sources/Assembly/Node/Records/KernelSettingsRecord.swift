@@ -10,9 +10,7 @@ package struct KernelSettingsRecord {
 
     let path: String
 
-    package init(path: String) {
-        self.path = path
-    }
+    package init(path: String) { self.path = path }
 
     /// Notes the settings as they are, unless an earlier start of the cluster did.
     package func note(withIPv6: Bool) throws {

@@ -18,9 +18,7 @@ package struct ImageArchives: Sendable {
 
     let directory: String
 
-    package init(directory: String) {
-        self.directory = directory
-    }
+    package init(directory: String) { self.directory = directory }
 
     private var recordPath: String { "\(self.directory)/archives.json" }
 

@@ -1,7 +1,6 @@
 internal import APIServer
 internal import Core
 internal import Identity
-internal import Ingress
 package import Kubelet
 internal import KubernetesAPI
 package import KubernetesClient
@@ -76,12 +75,10 @@ package struct NodeContext: Sendable {
 
     /// Returns the options with the pod CIDRs from the API server or, for an `OfflineStart`, with the last ones.
     private func findPodRanges() async throws -> (ClusterOptions, isOffline: Bool) {
-        try await withThrowingTaskGroup(of: (ClusterOptions, isOffline: Bool).self) { group in
-            group.addTask { (try await self.registration.register(), false) }
-            group.addTask { (try await OfflineStart(self.options, clock: self.clock).wait(), true) }
-            defer { group.cancelAll() }
-            guard let first = try await group.next() else { throw CancellationError() }
-            return first
+        try await race {
+            (try await self.registration.register(), false)
+        } against: {
+            (try await OfflineStart(self.options, clock: self.clock).wait(), true)
         }
     }
 
@@ -175,9 +172,7 @@ package struct NodeContext: Sendable {
         var events = EventCorrelator(component: "martlet", host: node.name)
         var event = events.observe(node, .warning, reason: reason, message: summary, now: self.clock.now())
         event.metadata.name = "\(node.name).\(HashName.sha256(summary).prefix(16))"
-        do {
-            try await self.registration.client.create(event)
-        } catch let error as StatusError where error.isAlreadyExists {}
+        try await self.registration.client.createIfMissing(event)
     }
 
     /// Stops the pods and removes their bridge if the node's pod CIDR has changed. A Node that was deleted and created

@@ -41,10 +41,10 @@ package struct APIServerSection: SettingsSection {
         rule: SettingRule(Self.objection(toVersions:))
     )
     package var runtimeConfig: [String] = []
-    @Setting("Request timeout; watches and streams are exempt.", rule: .aboveZero) var requestTimeout =
-        Duration.seconds(60)
+    @Setting("Request timeout; watches and streams are exempt.", rule: .aboveZero)
+    var requestTimeout = Duration.seconds(60)
     @Setting(
-        "Limit on in-flight reads. With that on writes, it gives the seats that priority levels share.",
+        "Limit on in-flight reads. Priority levels share the sum of this limit and the one on writes.",
         rule: .within(0...Int(Int32.max))
     )
     var maxRequestsInflight = 400
@@ -190,7 +190,9 @@ struct AuditSection: SettingsSection {
     @Setting(
         "Path of the audit log; \"-\" for standard output, empty for no log.",
         flag: .direct("audit-log-path"),
-        traits: [.path, .mayBeEmpty]
+        traits: [.path, .mayBeEmpty],
+        // To the version before an upgrade, an empty saved path means the default.
+        rule: .normalizing { $0.nonEmpty ?? "/dev/null" }
     )
     var logPath: String?
     @Setting(

@@ -4,8 +4,8 @@ package import Settings
 
 /// The API server's ways to authenticate users.
 package struct AuthenticationSection: SettingsSection {
-    @Setting("Allow anonymous requests; by default only for health and version.", flag: "anonymous-auth") package
-        var anonymous: Bool?
+    @Setting("Allow anonymous requests; by default only for health and version.", flag: "anonymous-auth")
+    package var anonymous: Bool?
     @Setting(
         "AuthenticationConfiguration file: identity providers and anonymous access.",
         flag: "authentication-config",
@@ -115,7 +115,8 @@ struct OIDCSection: SettingsSection {
 package struct AuthorizationSection: SettingsSection {
     @Setting(
         "Authorizers, consulted in the order given: Node, RBAC, Webhook, AlwaysAllow, AlwaysDeny.",
-        flag: "authorization-mode"
+        flag: "authorization-mode",
+        traits: .differsWhenSet
     )
     var modes = ["Node", "RBAC"]
     @Setting("AuthorizationConfiguration file: the chain of authorizers.", flag: "authorization-config", traits: .file)

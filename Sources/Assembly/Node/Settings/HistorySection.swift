@@ -73,7 +73,7 @@ package struct DashboardSection: SettingsSection {
     var oidc = Client()
 
     package func validate(_ problems: inout SettingProblems) {
-        guard !self.enabled, let setting = self.oidc.settings.first(where: { $0.isSet }) else { return }
+        guard !self.enabled, let setting = self.oidc.settings.first(where: { $0.isChanged }) else { return }
         problems.add(setting, "needs \(self.$enabled)")
     }
 
@@ -81,7 +81,7 @@ package struct DashboardSection: SettingsSection {
     package func login(at issuers: [OpenIDIssuer], logger: Logger) throws -> OpenIDLogin? {
         guard self.enabled else { return nil }
         guard let issuer = issuers.first else {
-            guard let setting = self.oidc.settings.first(where: { $0.isSet }) else { return nil }
+            guard let setting = self.oidc.settings.first(where: { $0.isChanged }) else { return nil }
             throw setting.refusal("needs an OIDC provider in apiServer.oidc")
         }
         let base = issuer.url.hasSuffix("/") ? String(issuer.url.dropLast()) : issuer.url

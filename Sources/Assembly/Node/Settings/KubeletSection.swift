@@ -43,8 +43,8 @@ package struct KubeletSection: SettingsSection {
         traits: [.path, .standaloneOnly]
     )
     package var bootstrapKubeconfig: String?
-    @Setting("Rotate the client certificate before it expires.", traits: .standaloneOnly) package
-        var rotateCertificates = false
+    @Setting("Rotate the client certificate before it expires.", traits: .standaloneOnly)
+    package var rotateCertificates = false
     @Setting(
         "Request the serving certificate from the API server and rotate it before it expires.",
         flag: "rotate-server-certificates",
@@ -55,8 +55,8 @@ package struct KubeletSection: SettingsSection {
     var certDir: String?
     @Setting("Serving certificate (PEM); by default a self-signed one.", traits: [.path, .standaloneOnly])
     package var tlsCertFile: String?
-    @Setting("Private key of that certificate.", traits: [.path, .standaloneOnly]) package var tlsPrivateKeyFile:
-        String?
+    @Setting("Private key of that certificate.", traits: [.path, .standaloneOnly])
+    package var tlsPrivateKeyFile: String?
     var authentication = Authentication()
     var authorization = Authorization()
 
@@ -80,7 +80,7 @@ package struct KubeletSection: SettingsSection {
     @Setting("Size above which a container log is rotated.", rule: .atLeast(Quantity(1)))
     var containerLogMaxSize = Quantity(10 << 20, format: .binarySI)
     @Setting("Number of log files to keep per container.", rule: .atLeast(2)) var containerLogMaxFiles = 5
-    @Setting("DNS servers for pods; by default the cluster's own.") var clusterDNS: [IPAddress]?
+    @Setting("DNS servers for pods; by default the tenth address of the Service range.") var clusterDNS: [IPAddress]?
     @Setting("The cluster's DNS domain.", traits: .standaloneOnly) var clusterDomain = "cluster.local"
     @Setting("The node's own resolv.conf file.", traits: .path) package var resolvConf = "/etc/resolv.conf"
     var crashLoopBackOff = CrashLoopBackOff()
@@ -101,7 +101,7 @@ package struct KubeletSection: SettingsSection {
         rule: SettingRule { Kubelet.Configuration.objection(toUnsafeSysctls: $0).map { "cannot be allowed: \($0)" } }
     )
     var allowedUnsafeSysctls: [String] = []
-    @Setting("The images on the node for which a pod needs credentials.")
+    @Setting("The images on the node for which a pod needs credentials.", traits: .differsWhenSet)
     var imagePullCredentialsVerificationPolicy = ImageVerification.pulled
     @Setting(
         "Preloaded images that NeverVerifyAllowlistedImages exempts, as in busybox and example.com/team/*.",
@@ -125,8 +125,8 @@ package struct KubeletSection: SettingsSection {
     @Setting("Parent of kubepods, the cgroup of all pods.", traits: .standaloneOnly) var cgroupRoot = ""
     @Setting("Give pods cgroups grouped by QoS class.") var cgroupsPerQOS = true
     @Setting("Enforce CPU limits with CFS quota.") var cpuCFSQuota = true
-    @Setting("On cgroup v2, kill one process for memory instead of its whole container.") var singleProcessOOMKill =
-        false
+    @Setting("On cgroup v2, kill one process for memory instead of its whole container.")
+    var singleProcessOOMKill = false
     @Setting(
         """
         The groups that are held to their part of the node: pods, system-reserved, kube-reserved, the latter two also \
@@ -169,17 +169,19 @@ package struct KubeletSection: SettingsSection {
     var evictionMinimumReclaim: [String: EvictionThreshold.Value] = [:]
     @Setting("Time a node keeps a pressure condition after the pressure ends.", traits: .zeroIsDefault)
     var evictionPressureTransitionPeriod = Duration.seconds(300)
-    @Setting("Cap on a pod's termination grace period in a soft eviction, in seconds.") var evictionMaxPodGracePeriod:
-        Int64 = 0
+    @Setting("Cap on a pod's termination grace period in a soft eviction, in seconds.")
+    var evictionMaxPodGracePeriod: Int64 = 0
     @Setting(
         "Disk usage, in percent, at which unused images are removed. Unless it is set, at most 30 GiB are kept free.",
         flag: "image-gc-high-threshold",
+        traits: .differsWhenSet,
         rule: .within(0...100)
     )
     var imageGCHighThresholdPercent = 85
     @Setting(
         "Disk usage, in percent, at which the removal of images stops. Unless it is set, at most 40 GiB are freed.",
         flag: "image-gc-low-threshold",
+        traits: .differsWhenSet,
         rule: .within(0...100)
     )
     var imageGCLowThresholdPercent = 80
@@ -196,12 +198,12 @@ package struct KubeletSection: SettingsSection {
 
     @Setting(
         "Time to delay node shutdown for pods to terminate. The flag with 0s disables graceful shutdown.",
-        traits: .zeroIsDefault,
+        traits: [.zeroIsDefault, .differsWhenSet],
         rule: SettingRule { $0 == .zero || $0 >= .seconds(1) ? nil : "must be zero or at least 1s" }
     )
     var shutdownGracePeriod = Duration.seconds(120)
     @Setting(
-        "Part of that time for critical pods, which terminate last; by default 30s unless that is set.",
+        "Part of that time for critical pods, which terminate last; 30s if neither period is set.",
         traits: .zeroIsDefault
     )
     var shutdownGracePeriodCriticalPods: Duration?

@@ -113,8 +113,8 @@ package struct MetricsSection: SettingsSection {
 package struct ControlPlaneSection: NodeBoundSection {
     package static let scope: SettingScope? = .allControlPlanes
 
-    @Setting("The address of a load balancer for the API servers; none is needed.") package var endpoint:
-        ControlPlaneEndpoint?
+    @Setting("The address of a load balancer for the API servers; none is needed.")
+    package var endpoint: ControlPlaneEndpoint?
     @Setting(
         "A free IP on the control planes' link. A healthy one holds it, for clients outside the cluster.",
         flag: "control-plane-vip"

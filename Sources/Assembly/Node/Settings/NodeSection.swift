@@ -8,7 +8,8 @@ package struct NodeSection: NodeBoundSection {
         case external
     }
 
-    @Setting("Node name; by default the hostname at the first start.", traits: .identity) package var name: String?
+    @Setting("Node name; by default the hostname at the first start.", traits: .identity, rule: .domain)
+    package var name: String?
     @Setting(
         "Node IPs, one per IP family; by default the addresses that route to other machines.",
         flag: .direct("node-ip", aliases: ["apiserver-advertise-address"]),

@@ -96,8 +96,7 @@ extension NodeDocument {
         let (name, value) = String(argument.drop { $0 == "-" }).cut(at: "=")
         let flag = component.flag(name)
         do throws(InvalidSetting) {
-            if value == nil, let form = NodeSettings.schema.setting(flag: flag)?.form, form.summary != Bool.form.summary
-            {
+            if value == nil, let form = NodeSettings.schema.setting(flag: flag)?.form, !form.isBoolean {
                 throw InvalidSetting("needs a value, as in \(name)=VALUE")
             }
             try self.add(flag: flag, text: value ?? "true", directory: directory)

@@ -36,11 +36,14 @@ package struct NodeSettings: SettingsRoot {
         rule: .within(6...36_500 * 86_400)
     )
     var certificateValiditySeconds = 365 * 86_400
-    @Setting("Run the API server, the store and the controllers as confined users of their own.") package var dropRoot =
-        true
-    @Setting("Preflight checks to ignore, or `all`.") var ignorePreflightErrors: Set<String> = []
-    @Setting(FeatureGates.help, scope: .cluster, traits: .repeatable) package var featureGates = FeatureGates()
-    @Setting("Phases of `kubeadm init` to skip.", scope: .cluster) package var skipPhases: Set<InitPhase> = []
+    @Setting("Run the API server, the store and the controllers as confined users of their own.")
+    package var dropRoot = true
+    @Setting("Preflight checks to ignore, or `all`.", rule: .normalizing { Set($0.map { $0.lowercased() }) })
+    var ignorePreflightErrors: Set<String> = []
+    @Setting(FeatureGates.help, scope: .cluster, traits: .repeatable)
+    package var featureGates = FeatureGates()
+    @Setting("Phases of `kubeadm init` to skip.", scope: .cluster, rule: .normalizing(InitPhase.expanded))
+    package var skipPhases: Set<InitPhase> = []
 
     package var logging = LoggingSection()
     package var node = NodeSection()

@@ -1,5 +1,5 @@
 internal import KubernetesAPI
-internal import Runtime
+package import Runtime
 package import Settings
 
 /// The settings of the container runtime.
@@ -40,7 +40,7 @@ package struct RuntimeSection: SettingsSection {
         flag: "image-sharing",
         scope: .cluster
     )
-    var imageSharing = ImageSharing.strict
+    package var imageSharing = ImageSharing.strict
 
     package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
         guard options.externalRuntime != nil else { return }
@@ -65,7 +65,7 @@ package struct RuntimeSection: SettingsSection {
     private static func objection(toHandlers handlers: [String: String]) -> String? {
         handlers.compactMap { name, program in
             NameRules.dnsLabel(name).first.map { "has a handler that no RuntimeClass can name: \($0)" }
-                ?? Self.objection(toProgram: program).map { "has \(program), which \($0)" }
+                ?? Self.objection(toProgram: program).map { "has a program for \(name) that \($0)" }
         }
         .min()
     }

@@ -72,7 +72,9 @@ extension FeatureGates: SettingValue {
     package static var form: SettingForm { [String: Bool].form }
 
     package init(json: JSONValue) throws(InvalidSetting) {
-        let choices = try [String: Bool](json: json)
+        var choices = try [String: Bool](json: json)
+        // Kubernetes has removed this gate, but a node of commit a4c1fb85 may have saved it.
+        choices["InPlacePodVerticalScalingAllocatedStatus"] = nil
         do throws(ParsingError) {
             try self.init(parsing: choices.flagText)
         } catch {
@@ -98,10 +100,14 @@ extension CoreV1.Taint: SettingValue {
         let isMap = json.object?.members.allSatisfy {
             ["key", "value", "effect"].contains($0.key) && $0.value.string != nil
         }
+        if isMap == false { throw InvalidSetting("may have only the strings key, value and effect") }
         let text = try Self.required(isMap == true ? Self.form.text(of: json) : json.string)
         let (pair, effect) = text.cut(at: ":")
         let (key, value) = pair.cut(at: "=")
         guard let effect, Self.effects.contains(effect) else {
+            if isMap == true {
+                throw InvalidSetting("needs one of the effects \(Self.effects.joined(separator: ", "))")
+            }
             throw InvalidSetting("must end in one of :\(Self.effects.joined(separator: ", :"))")
         }
         self.init {

@@ -64,9 +64,9 @@ package struct BackupsSection: SettingsSection {
         traits: .path
     )
     package var directory: String?
-    @Setting("Time between scheduled backups.", flag: "backup-interval", rule: .atLeast(.seconds(1)))
+    @Setting("Time between scheduled backups.", flag: "backup-interval")
     var interval = Duration.seconds(86_400)
-    @Setting("Number of scheduled backups to keep.", flag: "backup-retention", rule: .atLeast(1)) var retention = 7
+    @Setting("Number of scheduled backups to keep.", flag: "backup-retention") var retention = 7
     @Setting("Include this node's local volumes, without which a worker makes no backups.", flag: "backup-volumes")
     var volumes = false
     @Setting("Encrypt scheduled backups with the key in this file.", flag: "backup-key-file", traits: .path)
@@ -78,7 +78,11 @@ package struct BackupsSection: SettingsSection {
     var command: String?
 
     package func validate(_ problems: inout SettingProblems) {
-        guard self.directory == nil else { return }
+        guard self.directory == nil else {
+            if self.interval < .seconds(1) { problems.add(self.$interval, "must be at least 1s") }
+            if self.retention < 1 { problems.add(self.$retention, "must be at least 1") }
+            return
+        }
         for setting: any AnySetting in [self.$volumes, self.$keyFile] where setting.isChanged {
             problems.add(setting, "is for scheduled backups, which need \(self.$directory)")
         }

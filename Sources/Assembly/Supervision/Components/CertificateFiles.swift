@@ -20,9 +20,7 @@ package final class CertificateFiles: Sendable {
     private let followed = Mutex<[Followed]>([])
 
     /// Starts without any files. Failures to reload one are reported to the logger.
-    package init(_ logger: Logger) {
-        self.logger = logger
-    }
+    package init(_ logger: Logger) { self.logger = logger }
 
     /// Loads the certificate and the key that two flags name, and follows their changes. Errors name the flag.
     package func certificate(

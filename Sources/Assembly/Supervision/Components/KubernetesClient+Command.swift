@@ -3,7 +3,6 @@ package import Identity
 package import KubernetesClient
 internal import Linux
 package import Logging
-internal import Settings
 
 extension KubernetesClient {
     /// Runs `body`, and shuts the client down however that ends.

@@ -5,9 +5,7 @@ internal import Linux
 package struct CheckedFile: Sendable {
     package let path: String
 
-    package init(path: String) {
-        self.path = path
-    }
+    package init(path: String) { self.path = path }
 
     /// The text; nil if the file is missing or damaged.
     package var text: String? {

@@ -5,9 +5,7 @@ internal import Linux
 package struct SavedLines: Sendable {
     package let path: String
 
-    package init(path: String) {
-        self.path = path
-    }
+    package init(path: String) { self.path = path }
 
     package var lines: [String] { (Files.line(self.path) ?? "").split(separator: "\n").map(String.init) }
 

@@ -1,5 +1,3 @@
-internal import Settings
-
 /// One step of a finding's remedy, in a form that a program can follow. It does no I/O.
 package struct RemedyStep: Codable, Hashable, Sendable {
     /// The thing to do.

@@ -15,8 +15,7 @@ package struct Watchdog {
     private var lastCheck: Instant?
     private var misses = 0
 
-    package init() {
-    }
+    package init() {}
 
     /// True once the heartbeat has been the same for the whole timeout.
     package var hasExpired: Bool { self.misses >= Self.missesMax }

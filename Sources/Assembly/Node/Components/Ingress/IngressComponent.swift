@@ -42,8 +42,8 @@ package struct IngressComponent: NodeComponent {
         rule: SettingRule(Self.objection(toSelector:))
     )
     package var nodeSelector: String?
-    @Setting("The Secret for hosts without a certificate, instead of a self-signed one.") var defaultCertificate:
-        ObjectKey?
+    @Setting("The Secret for hosts without a certificate, instead of a self-signed one.")
+    var defaultCertificate: ObjectKey?
     @Setting(
         "The proxies in front of ingress whose X-Forwarded-* headers are trusted.",
         rule: SettingRule {

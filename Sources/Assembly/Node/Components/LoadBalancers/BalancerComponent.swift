@@ -61,7 +61,7 @@ package struct BalancerComponent: NodeComponent {
         [IngressAddressService(addresses: self.chosenAddresses, settings: options.ingress.routing).desired]
     }
 
-    /// Returns the controller even if the add-on is disabled, so that it takes back the addresses that it assigned.
+    /// Returns the controller even if the component is disabled, so that it takes back the addresses that it assigned.
     package func controllers(_ options: ClusterOptions) -> [any Controller] {
         let record = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.hostsConfigMap)
         let ingress = options.ingress

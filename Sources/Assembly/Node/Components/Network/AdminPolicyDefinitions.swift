@@ -8,22 +8,11 @@ internal import KubernetesClient
 enum AdminPolicyDefinitions {
     /// Creates the missing CRDs, and leaves existing ones unchanged.
     static func install(_ client: KubernetesClient) async throws {
-        for spec in [Self.admin, Self.baseline] {
-            var definition = APIExtensionsV1.CustomResourceDefinition()
-            definition.spec = try .init(json: YAMLReader.value(Array(spec.utf8)).encoded)
-            definition.spec.group = "policy.networking.k8s.io"
-            definition.spec.scope = .cluster
-            definition.metadata.name = "\(definition.spec.names.plural).\(definition.spec.group)"
-            // A CRD in a group under k8s.io must link to its API review.
-            definition.metadata.annotations = [
-                "api-approved.kubernetes.io": "https://github.com/kubernetes-sigs/network-policy-api/pull/30"
-            ]
-            do {
-                try await client.create(definition)
-            } catch let error as StatusError where error.isAlreadyExists {
-                continue
-            }
-        }
+        try await client.installDefinitions(
+            [Self.admin, Self.baseline],
+            group: "policy.networking.k8s.io",
+            approval: "https://github.com/kubernetes-sigs/network-policy-api/pull/30"
+        )
     }
 
     private static let selector = """
@@ -85,6 +74,7 @@ enum AdminPolicyDefinitions {
 
     private static let admin = """
         names: {kind: AdminNetworkPolicy, plural: adminnetworkpolicies, shortNames: [anp]}
+        scope: Cluster
         versions:
         - name: v1alpha1
           served: true
@@ -106,6 +96,7 @@ enum AdminPolicyDefinitions {
 
     private static let baseline = """
         names: {kind: BaselineAdminNetworkPolicy, plural: baselineadminnetworkpolicies, shortNames: [banp]}
+        scope: Cluster
         versions:
         - name: v1alpha1
           served: true

@@ -68,7 +68,7 @@ struct ImageSources: Sendable {
 extension ClusterOptions {
     /// True if the node serves images to other nodes and fetches from them. In a kubeadm cluster, a node may not list
     /// the others, and their serving certificates cannot be verified.
-    var sharesImages: Bool {
+    package var sharesImages: Bool {
         self.runtime.imageSharing != .disabled && self.isMultiNode && self.externalRuntime == nil
             && !self.isInKubeadmCluster
     }

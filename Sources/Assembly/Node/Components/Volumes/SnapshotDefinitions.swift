@@ -12,13 +12,11 @@ enum SnapshotDefinitions {
 
     /// Creates the missing objects, and leaves existing ones unchanged.
     static func install(_ client: KubernetesClient, clock: any WallClock) async throws {
-        for definition in try Self.definitions() {
-            do {
-                try await client.create(definition)
-            } catch let error as StatusError where error.isAlreadyExists {
-                continue
-            }
-        }
+        try await client.installDefinitions(
+            [Self.snapshots, Self.contents, Self.classes],
+            group: Self.group,
+            approval: "https://github.com/kubernetes-csi/external-snapshotter/pull/814"
+        )
         for attempt in 1... {
             do {
                 return try await Self.makeClass(client)
@@ -45,20 +43,6 @@ enum SnapshotDefinitions {
             "driver": .string(LocalCSIDriver.name), "deletionPolicy": "Delete",
         ])
         _ = try await client.json(request)
-    }
-
-    private static func definitions() throws -> [APIExtensionsV1.CustomResourceDefinition] {
-        try [Self.snapshots, Self.contents, Self.classes].map { spec in
-            var definition = APIExtensionsV1.CustomResourceDefinition()
-            definition.spec = try .init(json: YAMLReader.value(Array(spec.utf8)).encoded)
-            definition.spec.group = Self.group
-            definition.metadata.name = "\(definition.spec.names.plural).\(Self.group)"
-            // A CRD in a group under k8s.io must link to its API review.
-            definition.metadata.annotations = [
-                "api-approved.kubernetes.io": "https://github.com/kubernetes-csi/external-snapshotter/pull/814"
-            ]
-            return definition
-        }
     }
 
     private static let error =

@@ -4,44 +4,16 @@ internal import Diagnostics
 internal import KubernetesAPI
 internal import Lifecycle
 internal import Linux
-package import Logging
-package import Node
+internal import Logging
+internal import Node
 internal import Supervision
 internal import Systemd
 
-/// The start of this machine's node, in the foreground or the background (`martlet up`).
-package struct NodeStart {
-    private let detach: Bool
-    private let sample: Bool
-    private let forceNewCluster: Bool
-    private let readyDescriptor: Int32?
-    private let lockDescriptor: Int32?
-    private let listenerDescriptor: Int32?
-    private let logger: Logger
-
-    /// Takes the flags of `martlet up` that have these names. The descriptors are those that the process inherited.
-    package init(
-        detach: Bool,
-        sample: Bool,
-        forceNewCluster: Bool,
-        readyDescriptor: Int32?,
-        lockDescriptor: Int32?,
-        listenerDescriptor: Int32?,
-        logger: Logger
-    ) {
-        self.detach = detach
-        self.sample = sample
-        self.forceNewCluster = forceNewCluster
-        self.readyDescriptor = readyDescriptor
-        self.lockDescriptor = lockDescriptor
-        self.listenerDescriptor = listenerDescriptor
-        self.logger = logger
-    }
-
+extension UpCommand {
     /// Runs the node until it is told to end, or exits once a detached node is ready. It forks, so the caller must
     /// never have started a thread.
     /// - Throws: `BootstrapError` for flags that do not fit the node, or if it cannot start.
-    package func run(_ configuration: ClusterConfiguration) throws {
+    func runNode(_ configuration: ClusterConfiguration, logger: Logger) throws {
         var configuration = configuration
         try configuration.assume(configuration.savedRole)
         try configuration.avoidHostNetworks()
@@ -49,7 +21,7 @@ package struct NodeStart {
         options.forcesNewCluster = self.forceNewCluster
         try self.check(options)
         ProcessFlags.current = ProcessFlags(arguments: configuration.record.flags.map { "\($0.key)=\($0.value)" })
-        try self.start(options, configuration)
+        try self.start(options, configuration, logger: logger)
     }
 
     private func check(_ options: ClusterOptions) throws {
@@ -67,7 +39,7 @@ package struct NodeStart {
         try options.checkIsSameNode()
     }
 
-    private func start(_ options: ClusterOptions, _ configuration: ClusterConfiguration) throws {
+    private func start(_ options: ClusterOptions, _ configuration: ClusterConfiguration, logger: Logger) throws {
         let report = try self.readyDescriptor.map { try Descriptor(inherited: $0, flag: "--ready-descriptor") }
         let lock = try self.lockDescriptor.map {
             try ProcessLock(inherited: Descriptor(inherited: $0, flag: "--lock-descriptor"))
@@ -78,7 +50,6 @@ package struct NodeStart {
         var options = options
         options.inheritsListener = listener != nil
         let console = Console()
-        let logger = self.logger
         let hasSample = self.sample
         if let local = LocalCluster(options) {
             // This process only starts the nodes, and then exits.
