@@ -1,7 +1,7 @@
 #!/bin/bash
 # `make test-upgrade`: takes three control planes and a worker from a former build to this one and back, one node at a
 # time and under load. After each step, no object may be lost or changed, and no container restarted. All along, every
-# node must serve an Ingress, and keep one closed that asks for a password.
+# node must serve an Ingress, keep one closed that asks for a password, and keep the settings of a file and of flags.
 # Usage: upgrade.sh FORMER MARTLET. Each program has its shim beside it.
 set -uo pipefail
 export PATH=$PATH:/usr/sbin:/sbin
@@ -10,6 +10,7 @@ former=$(realpath "$1") M=$(realpath "$2")
 # shellcheck source=functions.sh
 . "$(dirname "$0")/functions.sh"
 
+chosen_settings() { sed -nE 's/ +#.*//; /^ *(labels|maxPods|featureGates|extraSANs|nodePortRange|logPath):/p'; }
 # What users wrote into the objects, and which ReplicaSets, revisions, pods and containers exist.
 state() {
     kubectl get -f $here/objects.yaml -f $here/custom-object.yaml -o json | jq -cS '.items[] | del(.status)
@@ -18,6 +19,9 @@ state() {
     kubectl get -n shop pods -o json | jq -c '.items[] | [.metadata.name, .metadata.uid, .metadata.deletionTimestamp,
         (.status | .phase, .podIP, (.initContainerStatuses + .containerStatuses | map(.containerID, .restartCount, .ready)))]'
     kubectl exec -n shop database-0 -- /bin/busybox cat /data/written
+    kubectl get nodes -o json | jq -c '.items[] | [.metadata.labels.zone, .status.capacity.pods]'
+    chosen_settings < <($program config show --data-dir $D/data)
+    for node in node-{1..4}; do chosen_settings < <(at $node config show); done
 }
 is_unchanged() { diff $D/before <(state 2> $D/errors) || { cat $D/errors; false; }; }
 # A new pod on every node shows that the controllers, the scheduler and the kubelets have taken up their work again.
@@ -35,7 +39,7 @@ ask_ingresses() {
 are_right_answers() { ! grep -vE '^(open 200|guarded (401|403|503)) ' "$1"; }
 ingresses_work() { ask_ingresses | are_right_answers -; }
 step() {
-    local program=$1; shift
+    program=$1; shift
     for name; do
         must at $name upgrade apply $program --timeout 3m
         writes_go_on
@@ -46,7 +50,16 @@ step() {
     done
 }
 
-must $former up $F --nodes 4 --control-planes 3
+cat > $D/config.yaml << END
+apiVersion: martlet.io/v1
+kind: ClusterConfiguration
+node: {labels: {zone: attic}}
+kubelet: {maxPods: 77}
+apiServer: {extraSANs: [cluster.example, api.example]}
+END
+program=$former
+must $former up $F --nodes 4 --control-planes 3 --config $D/config.yaml --feature-gates HPAScaleToZero=true \
+    --kube-apiserver-arg service-node-port-range=20000-32767 --audit-log-path ''
 M=$former import_image node-1 sleeper:1 0
 must until_true kubectl apply -f $here/objects.yaml -f $here/custom-object.yaml
 # A build without strict validation stores this CIDR, and the object must then be able to keep it.
@@ -60,7 +73,8 @@ must kubectl -n shop rollout status deployments,statefulsets,daemonsets --timeou
 must kubectl -n shop wait pods --all --for condition=Ready --timeout 5m
 must kubectl -n shop exec database-0 -- /bin/busybox sh -c 'echo kept > /data/written'
 state > $D/before || exit
-echo "The cluster has $(grep -c '^{' $D/before) objects under observation, and $(grep -c '^\[' $D/before) pods."
+must test "$(grep -c 'maxPods: 77' $D/before)" = 5
+echo "The cluster has $(grep -c '^{' $D/before) objects under observation, and $(grep -c '^\[.*Running' $D/before) pods."
 
 SERVER=https://172.30.0.2:6443 steps=0
 must until_true ingresses_work

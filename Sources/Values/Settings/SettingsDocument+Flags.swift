@@ -49,6 +49,9 @@ extension SettingsDocument {
             let problem = "\(setting.shortFlag) is empty; `martlet config unset` goes back to a default"
             return self.otherProblems.add(problem, at: .flag)
         }
+        if setting.traits.contains(.neverEmpty), case .list = setting.form, ",\(text),".contains(",,") {
+            return self.otherProblems.add("\(setting.shortFlag) \(text) has an empty item", at: .flag)
+        }
         let isOneItem =
             setting.traits.contains(.oneItemPerFlag) && !text.isEmpty && SettingForm.container(in: text) == nil
         let value =

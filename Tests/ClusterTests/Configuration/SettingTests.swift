@@ -90,7 +90,7 @@ struct SettingTests {
         #expect(
             settings.flags == [
                 "--feature-gates": "ImageVolume=true", "--node-labels": "zone=a", "--node-taints": "gpu:NoSchedule",
-                "--kube-apiserver-arg=oidc-ca-file": "/etc/oidc.crt", "--audit-log-path": "",
+                "--kube-apiserver-arg=oidc-ca-file": "/etc/oidc.crt", "--audit-log-path": "/dev/null",
                 "--kube-apiserver-arg=oidc-required-claim": "a=b,c=d", "--cluster-domain": "corp.example",
                 "--kube-controller-manager-arg=node-eviction-rate": "0.5", "--kubelet-arg=eviction-hard": "",
                 "--kubelet-arg=eviction-soft": "memory.available<7%",
@@ -104,7 +104,7 @@ struct SettingTests {
     }
 
     @Test func emptyItemsAndMapsSetNothing() throws {
-        let file = try Self.read(#"{featureGates: {}, node: {labels: {}}, apiServer: {extraSANs: [a, ""]}}"#)
+        let file = try Self.read("featureGates: {}\nnode: {labels: {}}\napiServer: {extraSANs: [a, '']}")
         let saved = NodeRecord(text: "--apiserver-cert-extra-sans=,a,\n").settings
         #expect(file.problems.message == nil)
         #expect(file == saved)
@@ -123,7 +123,7 @@ struct SettingTests {
     }
 
     @Test func aStringIsToldFromWhatItSpells() throws {
-        let problems = try Self.read(#"{ingress: {enabled: "false"}, node: {ips: 192.0.2.1}}"#).problems.texts
+        let problems = try Self.read("ingress: {enabled: 'false'}\nnode: {ips: 192.0.2.1}").problems.texts
         #expect(problems.contains { $0.hasSuffix("ingress.enabled false is a string: remove the quotes") })
         #expect(problems.contains { $0.hasSuffix(#"node.ips 192.0.2.1 is a string: write ["192.0.2.1"]"#) })
     }
@@ -186,7 +186,7 @@ struct SettingTests {
         ("role: master", "role master is not one of single, controlPlane, worker"),
         ("node: {labels: {a: 'b,c=d'}}", "is not a set of labels"),
         ("node: {labels: {a: true}}", "node.labels a=true is not a string: put it in quotes"),
-        ("node: {taints: [{key: a, efect: NoSchedule}]}", "is not {key, value, effect}"),
+        ("node: {taints: [{key: a, efect: NoSchedule}]}", "may have only the strings key, value and effect"),
         (#"node: {name: "a\nb"}"#, "several lines"),
         ("kubelet: {tlsCertFile: /a}", "kubelet.tlsCertFile /a cannot be set"),
         ("kubelet: {clusterDomain: a}\nnetworking: {dnsDomain: b}", "contradicts /etc/a.yaml:3, which has a"),

@@ -158,16 +158,6 @@ extension Kubelet {
             self.runtimeSocketPath = runtimeSocketPath
         }
 
-        /// Returns the reason why these cannot be `allowedUnsafeSysctls`; nil if they can.
-        package static func objection(toUnsafeSysctls patterns: [String]) -> String? {
-            do {
-                _ = try SysctlAllowList(unsafe: patterns)
-                return nil
-            } catch {
-                return "\(error)"
-            }
-        }
-
         /// The total of the resources that are reserved and therefore not available to pods.
         package var reserved: [String: Quantity] {
             var result = self.systemReserved.merging(self.kubeReserved) { $0 + $1 }

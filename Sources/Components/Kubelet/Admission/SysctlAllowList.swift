@@ -67,3 +67,15 @@ struct SysctlAllowList: Sendable {
         return isShared ? "\"\(name)\" not allowed with host \(namespace.rawValue) enabled" : nil
     }
 }
+
+extension Kubelet.Configuration {
+    /// Returns the reason why these cannot be `allowedUnsafeSysctls`; nil if they can.
+    package static func objection(toUnsafeSysctls patterns: [String]) -> String? {
+        do {
+            _ = try SysctlAllowList(unsafe: patterns)
+            return nil
+        } catch {
+            return "\(error)"
+        }
+    }
+}
