@@ -47,6 +47,19 @@ struct QuotaTests {
         #expect(used() == ["pods": "0", "requests.cpu": "0", "count/pods": "1", "count/secrets": "0"])
     }
 
+    /// The cache of a kind may lag behind that of the quotas, and admission charges only once a quota has a status.
+    @Test func anObjectThatArrivesAfterTheCountRaisesTheUsageAndLowersNone() throws {
+        var simulation = Simulation([ResourceQuotaController(clock: FixedClock())])
+        simulation.create(try self.quota(#""hard":{"pods":"10","count/secrets":"3"}"#))
+        simulation.settle()
+        simulation.change(CoreV1.ResourceQuota.self, ObjectKey(namespace: "ns", name: "q")) {
+            $0.status.used["count/secrets"] = Resource.Quantity { $0.string = "1" }
+        }
+        simulation.create(self.pod("late"))
+        simulation.settle()
+        #expect(self.used(simulation) == ["pods": "1", "count/secrets": "1"])
+    }
+
     @Test func claimsStayWhileAPodUsesThem() {
         var simulation = Simulation([ClaimProtectionController()])
         let key = ObjectKey(namespace: "ns", name: "data")

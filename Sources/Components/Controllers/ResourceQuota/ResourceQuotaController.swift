@@ -6,9 +6,26 @@ package import KubernetesClient
 /// Recalculates the usage of ResourceQuotas.
 ///
 /// Admission charges for created objects. This controller recounts when a quota is created or changed, when an object
-/// is deleted or ends, and periodically. A creation triggers no recount, because the cache may not have the new object
-/// yet, and admission's charge would be lost.
+/// is deleted or ends, and periodically. A creation can only raise the usage, because the cache may lack other new
+/// objects, whose charges would be lost.
 package struct ResourceQuotaController: Controller {
+    /// A quota, and the way in which its usage may change.
+    package enum Key: Hashable, Comparable, Sendable, ResourceKey {
+        case recount(ObjectKey)
+        /// The last count may have missed an object that admission has not charged for, since caches lag.
+        case raise(ObjectKey)
+
+        package var subject: (resource: GroupVersionResource, key: ObjectKey)? {
+            (CoreV1.ResourceQuota.resource, self.quota)
+        }
+
+        var quota: ObjectKey {
+            switch self {
+            case .recount(let key), .raise(let key): key
+            }
+        }
+    }
+
     package static let name = "resourcequota-controller"
     static let resyncInterval = Duration.seconds(300)
     /// Retry interval for counting objects that are not yet fully listed.
@@ -23,28 +40,33 @@ package struct ResourceQuotaController: Controller {
         self.clock = clock
     }
 
-    package var watches: [Watch<ObjectKey>] {
+    package var watches: [Watch<Key>] {
         [
             Watch(CoreV1.ResourceQuota.resource) { change, _ in
                 guard let new = change.new.map({ CoreV1.ResourceQuota(underlying: $0) }) else { return [] }
                 let old = change.old.map { CoreV1.ResourceQuota(underlying: $0) }
                 let isCounted = old?.spec == new.spec && new.status.hard == new.spec.hard
-                return isCounted ? [] : [ObjectKey(new.metadata)]
+                return isCounted ? [] : [.recount(ObjectKey(new.metadata))]
             },
             Watch(ResourceV1.DeviceClass.resource) { _, world in
-                world.list(CoreV1.ResourceQuota.self).map { ObjectKey($0.metadata) }
+                world.list(CoreV1.ResourceQuota.self).map { .recount(ObjectKey($0.metadata)) }
             },
             .custom { self.work(CountedKind(resource: $0), change: $1, in: $2) },
         ] + self.builtIn.map { kind in Watch(kind.resource) { self.work(kind, change: $0, in: $1) } }
     }
 
-    private func work(_ kind: CountedKind, change: ObjectChange, in world: borrowing World) -> [ObjectKey] {
+    private func work(_ kind: CountedKind, change: ObjectChange, in world: borrowing World) -> [Key] {
         let quotas = world.list(CoreV1.ResourceQuota.self, namespace: change.metadata.namespace)
+        guard change.old != nil else {
+            return quotas.filter { $0.spec.hard.keys.contains { QuotaUsage.concerns($0, kind.resource.groupResource) } }
+                .map { .raise(ObjectKey($0.metadata)) }
+        }
         guard !quotas.isEmpty, kind.matters(change, now: self.clock.now()) else { return [] }
-        return quotas.map { ObjectKey($0.metadata) }
+        return quotas.map { .recount(ObjectKey($0.metadata)) }
     }
 
-    package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+    package func reconcile(_ work: Key, _ world: borrowing World, now: Instant) -> Reconciliation {
+        let key = work.quota
         guard let quota = world.get(CoreV1.ResourceQuota.self, key) else { return Reconciliation() }
         var used = quota.spec.hard.mapValues { _ in Quantity.zero }
         let kinds = self.builtIn + CountedKind.custom(world)
@@ -66,7 +88,14 @@ package struct ResourceQuotaController: Controller {
             Self.addExtendedUsage(in: key.namespace, world, now: now, to: &used)
         }
         var result = Reconciliation()
-        result.requeue(at: now + (world.unlisted.isEmpty ? Self.resyncInterval : Self.listingPeriod))
+        if case .raise = work {
+            for (name, charged) in quota.status.used { used[name] = used[name].map { max($0, charged.amount) } }
+        }
+        if !world.unlisted.isEmpty {
+            result.requeue(at: now + Self.listingPeriod)
+        } else if case .recount = work {
+            result.requeue(at: now + Self.resyncInterval)
+        }
         let status = CoreV1.ResourceQuotaStatus {
             $0.hard = quota.spec.hard
             $0.used = used.mapValues { Resource.Quantity($0) }
