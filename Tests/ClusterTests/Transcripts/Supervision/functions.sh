@@ -2,14 +2,14 @@
 # Functions for the transcripts about crashes.
 
 # kill_alone NAME: kills one of the node's processes, and waits for its successor. Fails if another one than its
-# deputy has changed.
+# deputy has ended. New ones are not compared, since a fork has its parent's name until it takes its own.
 kill_alone() {
     local old=$(pgrep -x $1)
     local others=$(node_processes | grep -vxF "$(pgrep -x "$1(-su)?")")
     kill -KILL $old &&
         until_true eval "pgrep -x $1 | grep -vx $old" &&
-        node_processes | grep -vxF "$(pgrep -x "$1(-su)?")" | diff - <(echo "$others") &&
-        until_true kubectl get --raw /livez
+        until_true kubectl get --raw /livez &&
+        ! grep -vxF "$(node_processes)" <<< "$others"
 }
 
 # await_skipped KIND NAME: waits for the warning that this object is skipped.
