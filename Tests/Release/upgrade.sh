@@ -28,24 +28,35 @@ is_unchanged() { diff $D/before <(state 2> $D/errors) || { cat $D/errors; false;
 everything_works() {
     kubectl -n default rollout restart daemonset witness && kubectl -n default rollout status daemonset witness --timeout 3m
 }
-# ask_ingresses: a line with the host, the status and the node, for each of both Ingresses on each node.
+# ask_ingresses: a line with the host, the status, the node and the time, for each of both Ingresses on each node.
 ask_ingresses() {
     for host in open guarded; do
-        curl -s -m 10 -H "Host: $host.example" -w "%{stderr}$host %{http_code} %{url}\n" \
+        curl -s -m 10 -H "Host: $host.example" -w "%{stderr}$host %{http_code} %{url} $EPOCHSECONDS\n" \
             'http://172.30.0.[11-14]/etc/hostname' > /dev/null
     done 2>&1
 }
 # A control plane that does not know the guard answers 503, and a node that does not know it 403.
 are_right_answers() { ! grep -vE '^(open 200|guarded (401|403|503)) ' "$1"; }
+# HAProxy has to restart when one of the two builds runs it as root and the other does not. Then, and only then, a node
+# may be silent once for at most three seconds.
+root_proxies() { pgrep -c -x -u root haproxy; }
+without_restarts() {
+    awk 'FILENAME == ARGV[1] { allowed["http://" $1 "/etc/hostname"]++; next }
+        $2 != "000" { delete since[$3]; print; next }
+        !($3 in since) { since[$3] = $4; allowed[$3]-- }
+        allowed[$3] < 0 || $4 - since[$3] > 3' $D/restarts $D/answers
+}
 ingresses_work() { ask_ingresses | are_right_answers -; }
 step() {
     program=$1; shift
     for name; do
+        local before=$(root_proxies)
         must at $name upgrade apply $program --timeout 3m
         writes_go_on
         must until_true everything_works
         must kubectl create service clusterip "step-$((++steps))" --tcp 80
         must until_true is_unchanged
+        [ "$(root_proxies)" = $before ] || address_of $name >> $D/restarts
         echo "$name runs $($program --version), and nothing has changed"
     done
 }
@@ -78,6 +89,7 @@ echo "The cluster has $(grep -c '^{' $D/before) objects under observation, and $
 
 SERVER=https://172.30.0.2:6443 steps=0
 must until_true ingresses_work
+touch $D/restarts
 begin_load
 until [ -e $D/load.end ]; do ask_ingresses; sleep 0.2; done > $D/answers &
 step $M node-{1..4}
@@ -86,6 +98,7 @@ end_load > $D/verdict
 echo "Of $(wc -l < $D/load.acknowledged) writes: $(cat $D/verdict)"
 must grep -x 'lost 0, stale 0, unwatched 0, watched twice 0' $D/verdict
 echo "The Ingresses answered:"; cut -d ' ' -f 1,2 $D/answers | sort | uniq -c
-must are_right_answers $D/answers
+echo "HAProxy changed its user $(wc -l < $D/restarts) times."
+must are_right_answers <(without_restarts)
 must test -z "$(kubectl get services -A -o json | jq -r '.items[].spec.clusterIP' | grep -v None | sort | uniq -d)"
 echo "The upgrade and the way back passed."

@@ -91,7 +91,7 @@ struct HAProxyDriver {
         on table: RoutingTable,
         planning plan: @escaping @Sendable (HAProxyConfiguration) -> ServerPlan
     ) async throws {
-        var running = try await self.runningStatus()
+        let running = try await self.runningStatus()
         if running == nil { self.heldPorts = [] }
         var table = table
         var configuration = try await self.render(table)
@@ -104,10 +104,6 @@ struct HAProxyDriver {
                 return
             }
             if try await self.updateServers(of: configuration, to: servers) { return self.note(running, has: servers) }
-        }
-        if running != nil, self.applied == nil, try await offloaded({ [process] in process.runsAsRoot }) {
-            try await self.replace(because: "haproxy was started by an earlier release, as root")
-            running = nil
         }
         if running != nil, try await self.reloadUnchecked(configuration, servers: servers) { return }
         var refusals: [Substring: Int] = [:]
@@ -128,6 +124,10 @@ struct HAProxyDriver {
         }
         self.heldPorts = []
         guard configuration.listens else { return try await self.process.stop() }
+        // A reload cannot change the master's user. The ports stay open until the new configuration has been checked.
+        if running != nil, self.applied == nil, try await offloaded({ [process] in process.runsAsRoot }) {
+            try await self.replace(because: "haproxy was started by an earlier release, as root")
+        }
         self.note(try await self.load(digest: configuration.digest), has: servers)
     }
 
