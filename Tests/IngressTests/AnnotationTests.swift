@@ -78,14 +78,6 @@ struct AnnotationTests {
         #expect(file.users.map(\.name) == ["d"] && file.flaws == 3 && file.charge > 250_000)
     }
 
-    /// Such a node sees only the filters, and a list without a valid CIDR admits nobody.
-    @Test func aNodeOfAnEarlierReleaseRefusesGuardedRequests() throws {
-        var scene = try Scene()
-        try scene.serve("web.test/admin/v[0-9]", ["auth-url": "http://b.default.svc"])
-        let rule = try #require(scene.translate().table.ports.first?.rules.first)
-        #expect(rule.path == .prefix("/admin") && rule.choices.map(\.action.filters) == [[.allowSources(["guarded"])]])
-    }
-
     @Test func theGuidesTableOfChartsIsTrue() throws {
         let path = Repository.path("Sources/Guide.docc/IngressCharts.md")
         let page = String(decoding: try Files.read(path), as: UTF8.self)

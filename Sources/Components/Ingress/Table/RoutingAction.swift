@@ -70,12 +70,10 @@ struct RoutingAction: Hashable, Codable, Sendable {
         set { self.storedOptions = newValue == RoutingOptions() ? nil : StoredOptions(newValue) }
     }
 
-    /// The filter that accompanies guards. To a node of an earlier release, which does not see the guards, it is a list
-    /// of sources that admits nobody.
+    /// The filter that a controller of commit a4c1fb85 puts beside guards. Read as it is, it would admit nobody.
     static let guardMark = Filter.allowSources(["guarded"])
 
     mutating func require(_ check: RoutingGuard) {
-        if self.guards == nil { self.filters.append(Self.guardMark) }
         self.guards = (self.guards ?? []) + [check]
     }
 }
