@@ -114,7 +114,8 @@ let documented: Set<String> = [
     "APIServer", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "ControllerRuntime", "Scheduler", "Store", "Transport",
     "Proxy", "Dashboard",
-    "Supervision", "Node", "ClusterPKI", "HighAvailability", "Backup", "Lifecycle", "Diagnostics",
+    "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses", "Lifecycle",
+    "Diagnostics",
 ]
 
 let package = Package(
@@ -408,7 +409,7 @@ let package = Package(
             [
                 "Core", "Documents", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Signals", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers", "Runtime",
-                "Proxy", "LocalVolumes", "Lifecycle", nio, logging,
+                "Proxy", "Lifecycle", nio, logging,
             ]
         ),
         library(

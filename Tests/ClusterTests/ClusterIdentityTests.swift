@@ -54,7 +54,7 @@ struct ClusterIdentityTests {
 
     /// Whether an API server with this identity knows the clients of it by their certificates.
     private static func isWhole(_ identity: ClusterIdentity, at now: Instant) -> Bool {
-        ClusterCertificate.allCases.allSatisfy { certificate in
+        ClusterCertificate.all.allSatisfy { certificate in
             let authority = identity.authority(certificate.authority)
             guard authority.notBefore <= now, now <= authority.notAfter else { return false }
             return authority.flaw(
@@ -66,7 +66,7 @@ struct ClusterIdentityTests {
     }
 
     private static func serial(_ identity: ClusterIdentity) -> [String] {
-        ClusterCertificate.allCases.map { identity.certificate($0).current.chainPEM }
+        ClusterCertificate.all.map { identity.certificate($0).current.chainPEM }
     }
 
     @Test func certificatesAreRenewedAfterTwoThirdsOfTheirLife() async throws {
@@ -244,7 +244,7 @@ struct ClusterIdentityTests {
     }
 
     private static func isValid(_ identity: ClusterIdentity, at now: Instant) throws -> Bool {
-        try ClusterCertificate.allCases.allSatisfy {
+        try ClusterCertificate.all.allSatisfy {
             try X509Certificate(pem: identity.certificate($0).current.chainPEM).isValid(at: now)
         }
     }

@@ -5,7 +5,8 @@ import Testing
 struct UserAgentTests {
     @Test(arguments: [
         (ClusterCertificate.controllerManager, "kube-controller-manager/martlet"), (.kubelet, "kubelet/martlet"),
-        (.scheduler, "kube-scheduler/martlet"), (.proxy, "kube-proxy/martlet"), (.dns, "martlet-dns"),
+        (.scheduler, "kube-scheduler/martlet"), (.proxy, "kube-proxy/martlet"),
+        (DNSComponent.certificate, "martlet-dns"),
     ])
     func componentsAreNamedAsInKubernetes(component: ClusterCertificate, agent: String) {
         #expect(UserAgent.of(component.path) == agent)

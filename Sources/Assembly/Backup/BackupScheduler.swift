@@ -175,16 +175,21 @@ extension BackupSchedule {
     /// Says at a node's start why its backups will not be made, and forgets the failures of a schedule that it no
     /// longer has. The node starts in any case, since the cluster can run without backups.
     package static func reviewAtStart(for options: ClusterOptions, console: Console) {
+        if options.backupSchedule == nil { FindingRecord(ClusterLayout(options), .backup).write([]) }
+        for line in Self.remarks(on: options) { console.line(line) }
+    }
+
+    /// Returns a line for each reason why the settings would not give the backups that they seem to ask for.
+    package static func remarks(on options: ClusterOptions) -> [String] {
         guard let schedule = options.backupSchedule else {
-            if options.backups.directory != nil {
-                console.line("Note: a worker has only volumes to back up, and does that with --backup-volumes true.")
-            }
-            return FindingRecord(ClusterLayout(options), .backup).write([])
+            guard options.backups.directory != nil else { return [] }
+            return ["Note: a worker has only volumes to back up, and does that with --backup-volumes true."]
         }
         do {
             _ = try schedule.keyFile.map(BackupKey.init)
+            return []
         } catch {
-            console.line("\(Self.warningPrefix)scheduled backups fail until --backup-key-file is mended: \(error)")
+            return ["\(Self.warningPrefix)scheduled backups fail until --backup-key-file is mended: \(error)"]
         }
     }
 }

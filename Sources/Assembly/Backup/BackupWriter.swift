@@ -18,7 +18,7 @@ package struct BackupWriter {
     /// Nil on a worker.
     let store: StoreMembership?
     /// The nodes on this machine whose local volumes and snapshots are included.
-    var nodesWithVolumes: [ClusterOptions] = []
+    var nodesWithVolumes: [ClusterOptions]
     /// The key to encrypt with; nil for a plain tar archive.
     var key: BackupKey?
 

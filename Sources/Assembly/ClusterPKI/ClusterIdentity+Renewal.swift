@@ -25,7 +25,7 @@ extension ClusterIdentity {
         for authority in ClusterAuthority.allCases {
             attempt { try authority.tend(self.authority(authority), in: directory, now: now, logger: self.logger) }
         }
-        for certificate in ClusterCertificate.allCases {
+        for certificate in ClusterCertificate.all {
             attempt {
                 let shown = self.certificate(certificate)
                 try shown.renew(self.pair(certificate, inUse: shown.pair, now: now))
@@ -42,7 +42,7 @@ extension ClusterIdentity {
     /// The paths of the files of all keys and certificates, and of the kubeconfig.
     var paths: [String] {
         let directory = ClusterLayout(self.options).pki
-        let names = ClusterCertificate.allCases.flatMap { ["\($0.path).crt", "\($0.path).key"] } + SharedKeys.names
+        let names = ClusterCertificate.all.flatMap { ["\($0.path).crt", "\($0.path).key"] } + SharedKeys.names
         return names.map { "\(directory)/\($0)" } + [self.options.kubeconfig]
     }
 

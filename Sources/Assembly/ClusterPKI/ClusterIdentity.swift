@@ -17,8 +17,7 @@ package struct ClusterIdentity: Sendable {
     package let serviceAccountKey: ServiceAccountKey
     package let options: ClusterOptions
     let logger: Logger
-    /// The certificates, in the order of `ClusterCertificate.allCases`.
-    private var certificates: [RenewableCertificate] = []
+    private var certificates: [ClusterCertificate: RenewableCertificate] = [:]
     /// The generation and the texts of the shared keys when they were loaded.
     private var loaded: (generation: Int, texts: [String?]) = (0, [])
 
@@ -59,14 +58,15 @@ package struct ClusterIdentity: Sendable {
     }
 
     private mutating func loadCertificates(now: Instant) throws {
-        self.certificates = try ClusterCertificate.allCases.map { certificate in
-            RenewableCertificate(try self.pair(certificate, inUse: nil, now: now))
+        for certificate in ClusterCertificate.all {
+            self.certificates[certificate] = RenewableCertificate(try self.pair(certificate, inUse: nil, now: now))
         }
     }
 
     /// A certificate with its key; renewed while the cluster runs.
     package func certificate(_ certificate: ClusterCertificate) -> RenewableCertificate {
-        self.certificates[certificate.rawValue]
+        guard let loaded = self.certificates[certificate] else { preconditionFailure("no component declares it") }
+        return loaded
     }
 
     /// True unless `pki/` holds other CAs or service account keys than those in use.

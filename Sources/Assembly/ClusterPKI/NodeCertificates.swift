@@ -21,7 +21,7 @@ package struct NodeCertificates {
                 [$0] + Self.expiration("\(pki)/\($0)-current.pem") + [ClusterAuthority.cluster.rawValue]
             }
         } else {
-            rows += ClusterCertificate.allCases.map {
+            rows += ClusterCertificate.all.map {
                 [$0.path] + Self.expiration("\(pki)/\($0.path).crt") + [$0.authority.rawValue]
             }
             rows += [[], ["CERTIFICATE AUTHORITY", "EXPIRES", "RESIDUAL TIME"]]
@@ -33,7 +33,7 @@ package struct NodeCertificates {
     /// The times between which the certificates and CAs are valid. Missing ones are left out.
     package var validities: [CertificateValidity] {
         let isWorker = self.options.isWorker
-        let own = isWorker ? ["kubelet-client", "kubelet-server"] : ClusterCertificate.allCases.map(\.path)
+        let own = isWorker ? ["kubelet-client", "kubelet-server"] : ClusterCertificate.all.map(\.path)
         return (own + ClusterAuthority.allCases.map(\.rawValue)).compactMap { name in
             let file = name + (isWorker && own.contains(name) ? "-current.pem" : ".crt")
             guard let pem = Files.line("\(ClusterLayout(self.options).pki)/\(file)"),
@@ -61,7 +61,7 @@ package struct NodeCertificates {
             throw BootstrapError(.badOption, "a worker renews its certificates itself, and when it joins again")
         }
         let chosen = try names.flatMap { name in
-            let found = ClusterCertificate.allCases.filter { name == "all" || $0.path == name }
+            let found = ClusterCertificate.all.filter { name == "all" || $0.path == name }
             if !found.isEmpty { return found }
             throw BootstrapError(
                 .badOption,

@@ -29,7 +29,8 @@ extension DesiredObject {
             var role = Self.reconciled(empty, name: name, in: namespace)
             role.objectMeta.labels = labels
             role[keyPath: path] = rules
-            return DesiredObject(role) { found in
+            // A cluster may have many large ClusterRoles.
+            return DesiredObject(role, scope: namespace.isEmpty ? .object : .namespace) { found in
                 var right = found
                 if !Self.isTakenOver(found) {
                     right[keyPath: path] = additions.merge(rules, into: found[keyPath: path])
@@ -60,7 +61,7 @@ extension DesiredObject {
             binding.objectMeta.annotations.merge(annotations) { $1 }
             binding[keyPath: path] = subjects
             binding[keyPath: referencePath] = reference
-            return DesiredObject(binding) { found in
+            return DesiredObject(binding, scope: .namespace) { found in
                 guard !Self.isTakenOver(found) else { return found }
                 // The role of a binding cannot be changed.
                 guard found[keyPath: referencePath] == reference else { return nil }

@@ -37,11 +37,15 @@ package struct DesiredObject: Sendable {
 extension DesiredObject {
     /// Keeps an object.
     /// - Parameter correct: returns what an existing object should be, or nil if it must be deleted and made again.
-    package init<T: BuiltInObject>(_ wanted: T, correct: @escaping @Sendable (_ found: T) -> T?) {
+    package init<T: BuiltInObject>(
+        _ wanted: T,
+        scope: ObjectKeeper.WatchScope = .object,
+        correct: @escaping @Sendable (_ found: T) -> T?
+    ) {
         self.init(name: wanted.objectMeta.name) {
-            _ = try $0.cache(of: wanted)
+            _ = try $0.cache(of: T.self, ObjectKey(wanted.objectMeta), scope: scope)
         } keep: {
-            try await $0.keep(wanted, correct: correct)
+            try await $0.keep(wanted, scope: scope, correct: correct)
         }
     }
 
@@ -59,10 +63,11 @@ extension DesiredObject {
     package static func unlessPresent<T: BuiltInObject>(_ name: String, make: @escaping @Sendable ([T]) -> T)
         -> DesiredObject
     {
-        DesiredObject(name: name) {
-            _ = try $0.cache(of: make([]))
+        let key = ObjectKey(name: name)
+        return DesiredObject(name: name) {
+            _ = try $0.cache(of: T.self, key)
         } keep: { keeper in
-            guard try keeper.cache(of: make([]))?.get(ObjectKey(name: name)) == nil else { return }
+            guard try keeper.cache(of: T.self, key)?.get(key) == nil else { return }
             let all = try await keeper.client.list(T.self).items
             if !all.contains(where: { $0.objectMeta.name == name }) { try await keeper.client.create(make(all)) }
         }
@@ -72,6 +77,13 @@ extension DesiredObject {
 /// The client and the informers with which `DesiredObject`s are kept. An object that is correct in a cache needs no
 /// request to the API server.
 package struct ObjectKeeper: Sendable {
+    /// The objects that one informer watches.
+    package enum WatchScope: Sendable {
+        case object
+        /// All of a kind in a namespace, which saves watches where they are few and small.
+        case namespace
+    }
+
     package let client: KubernetesClient
     /// Nil for the pass at a start, which asks the API server.
     package var informers: SharedInformers?
@@ -81,23 +93,24 @@ package struct ObjectKeeper: Sendable {
         self.informers = informers
     }
 
-    /// Returns the informer that has an object.
-    package func cache<T: BuiltInObject>(of object: T) throws -> Informer<T>? {
-        let key = ObjectKey(object.objectMeta)
-        // Objects of these kinds are few and small, so one watch serves all of them.
-        let isShared = object is RBACV1.ClusterRoleBinding || object is RBACV1.Role || object is RBACV1.RoleBinding
-        guard isShared else { return try self.informers?.informer(T.self, named: key) }
-        return try self.informers?.informer(namespace: key.namespace.nonEmpty)
+    /// Returns the informer that has an object; nil at a start.
+    package func cache<T: BuiltInObject>(of type: T.Type, _ key: ObjectKey, scope: WatchScope = .object) throws
+        -> Informer<T>?
+    {
+        switch scope {
+        case .object: try self.informers?.informer(type, named: key)
+        case .namespace: try self.informers?.informer(namespace: key.namespace.nonEmpty)
+        }
     }
 
     /// Creates an object, or corrects the existing one, and returns it. It reads before it creates, because creating a
     /// Service that already exists would fail for its cluster IP instead of with AlreadyExists.
     @discardableResult
-    package func keep<T: BuiltInObject>(_ wanted: T, correct: (T) -> T?) async throws -> T {
+    package func keep<T: BuiltInObject>(_ wanted: T, scope: WatchScope = .object, correct: (T) -> T?) async throws -> T
+    {
         let key = ObjectKey(wanted.objectMeta)
-        if let cached = try self.cache(of: wanted)?.get(key), correct(cached)?.underlying == cached.underlying {
-            return cached
-        }
+        let cached = try self.cache(of: T.self, key, scope: scope)?.get(key)
+        if let cached, correct(cached)?.underlying == cached.underlying { return cached }
         do {
             let found = try await self.client.get(T.self, namespace: key.namespace.nonEmpty, name: key.name)
             if let right = correct(found) {

@@ -1,15 +1,8 @@
 internal import Documents
-package import KubernetesAPI
+internal import KubernetesAPI
 package import KubernetesClient
 
 extension KubernetesClient {
-    /// Creates an object, unless one has its name.
-    package func createIfMissing(_ object: some BuiltInObject) async throws {
-        do {
-            try await self.create(object)
-        } catch let error as StatusError where error.isAlreadyExists {}
-    }
-
     /// Creates the missing CRDs of a group, and leaves existing ones unchanged.
     /// - Parameters:
     ///   - specs: the `spec` of each CRD without its group, as YAML.

@@ -59,24 +59,20 @@ package struct MemberRebuild: Sendable {
     package func run(because cause: String) async throws -> Bool {
         guard self.isAllowed else { return false }
         let membership = try StoreMembership(self.identity.options, logger: self.logger)
-        let deadline = self.clock.steady() + Self.timeout
-        while self.clock.steady() < deadline {
+        return try await becomesTrue(within: Self.timeout, every: .milliseconds(500), clock: self.clock) {
             let sponsor = self.sponsor(among: await self.surveyOthers())
-            if let url = membership.others.first(where: { $0.name == sponsor?.name })?.url {
-                self.logger.error(
-                    "the store is damaged: setting it aside, and copying that of the other control planes",
-                    metadata: [LogKey.error: "\(cause)"]
-                )
-                // An attempt that fails counts too.
-                try self.record.noteRebuild(at: self.clock.now())
-                try await withStepTimeout("the store at \(url)") {
-                    try await membership.join(at: url, identity: self.identity)
-                }
-                return true
+            guard let url = membership.others.first(where: { $0.name == sponsor?.name })?.url else { return false }
+            self.logger.error(
+                "the store is damaged: setting it aside, and copying that of the other control planes",
+                metadata: [LogKey.error: "\(cause)"]
+            )
+            // An attempt that fails counts too.
+            try self.record.noteRebuild(at: self.clock.now())
+            try await withStepTimeout("the store at \(url)") {
+                try await membership.join(at: url, identity: self.identity)
             }
-            try await self.clock.sleep(for: .milliseconds(500))
+            return true
         }
-        return false
     }
 
     /// Watches a running member, until the task is cancelled. While it has damaged values, it hands the leadership, and

@@ -4,39 +4,81 @@ internal import Node
 internal import Settings
 internal import Supervision
 
-/// The flags of all settings of a root, for an `@OptionGroup`.
+/// The flags of all settings of a root, for an `@OptionGroup`. The help has a heading for each section.
 ///
 /// The argument parser finds a command's flags by reflection, and fills them in through `Decodable`. So this type
-/// shows it one property for each setting, which gives them the help, the completion and the errors of any other flag.
+/// shows it one group for each section, and each group one property for each setting. That gives them the help, the
+/// completion and the errors of any other flag.
 struct SettingFlags<Root: SettingsRoot>: ParsableArguments, CustomReflectable {
-    private struct Key: CodingKey {
-        let stringValue: String
-        var intValue: Int? { nil }
-
-        init(stringValue: String) { self.stringValue = stringValue }
-        init?(intValue: Int) { nil }
-    }
-
     /// The settings that the command line sets.
     private(set) var document = SettingsDocument<Root>()
 
-    private static var settings: [SettingDescriptor] {
-        Root.schema.settings.filter { $0.passedBy == nil && !$0.traits.contains(.fileOnly) }
+    private static var groups: [(heading: String, section: any SettingsSection.Type)] {
+        var seen: Set<String> = []
+        return Root.flagSettings.filter { seen.insert($0.heading).inserted }.map { ($0.heading, $0.section) }
     }
 
     init() {}
 
     init(from decoder: any Decoder) throws {
-        let container = try decoder.container(keyedBy: Key.self)
+        let container = try decoder.container(keyedBy: FlagKey.self)
+        func texts<Section: SettingsSection>(of _: Section.Type, key: FlagKey) throws -> [(String, String)] {
+            try container.decode(OptionGroup<SectionFlags<Root, Section>>.self, forKey: key).wrappedValue.texts
+        }
         // A component that runs alone is not started again from another directory.
         let directory = Root.isStandalone ? nil : CurrentProcess.directory ?? "/"
+        for (heading, section) in Self.groups {
+            for (flag, text) in try texts(of: section, key: FlagKey(stringValue: heading)) {
+                try self.document.add(flag: flag, text: text, directory: directory)
+            }
+        }
+    }
+
+    var customMirror: Mirror {
+        func group<Section: SettingsSection>(of _: Section.Type, title: String) -> Any {
+            OptionGroup<SectionFlags<Root, Section>>(title: title)
+        }
+        var children: [Mirror.Child] = []
+        for (heading, section) in Self.groups {
+            let value = group(of: section, title: heading)
+            children.append((heading, value))
+        }
+        return Mirror(self, children: children)
+    }
+}
+
+extension SettingsRoot {
+    fileprivate static var flagSettings: [SettingDescriptor] {
+        Self.schema.settings.filter { $0.passedBy == nil && !$0.traits.contains(.fileOnly) }
+    }
+}
+
+private struct FlagKey: CodingKey {
+    let stringValue: String
+    var intValue: Int? { nil }
+
+    init(stringValue: String) { self.stringValue = stringValue }
+    init?(intValue: Int) { nil }
+}
+
+/// The flags of one section of a root.
+private struct SectionFlags<Root: SettingsRoot, Section: SettingsSection>: ParsableArguments, CustomReflectable {
+    /// The flags that were given, each with its value.
+    private(set) var texts: [(flag: String, text: String)] = []
+
+    private static var settings: [SettingDescriptor] { Root.flagSettings.filter { $0.section == Section.self } }
+
+    init() {}
+
+    init(from decoder: any Decoder) throws {
+        let container = try decoder.container(keyedBy: FlagKey.self)
         for setting in Self.settings {
-            let key = Key(stringValue: setting.key)
+            let key = FlagKey(stringValue: setting.key)
             let texts =
                 setting.traits.contains(.repeatable)
                 ? try container.decode(Option<[String]>.self, forKey: key).wrappedValue
                 : try container.decode(Option<String?>.self, forKey: key).wrappedValue.map { [$0] } ?? []
-            for text in texts { try self.document.add(flag: setting.flag, text: text, directory: directory) }
+            self.texts += texts.map { (setting.flag, $0) }
         }
     }
 
@@ -88,7 +130,7 @@ struct NodeFlags: ParsableArguments {
         )
     )
     var config: String?
-    @OptionGroup(title: "Settings") var settings: SettingFlags<NodeSettings>
+    @OptionGroup var settings: SettingFlags<NodeSettings>
     @Flag(help: "Encrypt the pod network between nodes: --network-backend wireguard.") var networkEncryption = false
     @Option(help: ArgumentHelp("A flag of kube-apiserver, such as oidc-client-id=ID.", valueName: "name=value"))
     var kubeApiserverArg: [String] = []

@@ -54,7 +54,7 @@ extension ControlPlaneClients {
 
     /// The tasks of the controllers' process.
     private var controllers: [ComponentTask] {
-        self.options.settings.components.flatMap { $0.tasks(on: self) } + [("manifests", self.keepManifests)]
+        self.options.components.flatMap { $0.tasks(on: self) } + [("manifests", self.keepManifests)]
     }
 
     /// Returns the context of the node's process.

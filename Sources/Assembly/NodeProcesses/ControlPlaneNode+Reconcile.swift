@@ -27,7 +27,7 @@ extension ControlPlaneNode {
     /// Makes the objects that are missing at the start, before the node needs them.
     func installDefaultObjects() async {
         await self.keep(self.desiredObjects, with: ObjectKeeper(client: self.ownClient))
-        for component in self.options.settings.components {
+        for component in self.options.components {
             await self.logger.attempt(task: "\(type(of: component))") {
                 try await component.install(with: self.ownClient, clock: self.clock)
             }
@@ -36,13 +36,13 @@ extension ControlPlaneNode {
 
     /// The labels and taints of the node's own Node, and the objects of all components.
     private var desiredObjects: [DesiredObject] {
-        let node = CoreV1.Node { $0.metadata.name = self.options.nodeName }
-        let marks = DesiredObject(name: node.metadata.name) {
-            _ = try $0.cache(of: node)
+        let node = ObjectKey(name: self.options.nodeName)
+        let marks = DesiredObject(name: node.name) {
+            _ = try $0.cache(of: CoreV1.Node.self, node)
         } keep: {
-            try await self.registration.applyMarks(isFirst: false, cache: $0.cache(of: node))
+            try await self.registration.applyMarks(isFirst: false, cache: $0.cache(of: CoreV1.Node.self, node))
         }
-        return [marks.keptByAll] + self.options.settings.components.flatMap { $0.desiredObjects(self.options) }
+        return [marks.keptByAll] + self.options.components.flatMap { $0.desiredObjects(self.options) }
     }
 
     /// Makes one pass, in which an object that fails does not hold up the others.
@@ -56,7 +56,7 @@ extension ControlPlaneNode {
     /// or a recovery their holder may be gone, and the components need not wait for them to expire.
     func releaseLeasesOfFormerMembers() async {
         guard self.options.isMultiNode, self.store.member?.members.count == 1 else { return }
-        for name in self.options.settings.components.flatMap({ $0.leases }) {
+        for name in self.options.components.flatMap({ $0.leases }) {
             let lease = try? await self.ownClient.get(CoordinationV1.Lease.self, namespace: "kube-system", name: name)
             // The identity of a standalone component contains an underscore, which no node name does.
             guard let holder = lease?.spec.holderIdentity, holder != self.options.nodeName, !holder.contains("_") else {

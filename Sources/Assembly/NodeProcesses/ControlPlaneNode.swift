@@ -198,7 +198,7 @@ final class ControlPlaneNode: Sendable {
         kubelets.certificate = self.identity.certificate(.kubeletClient)
         configuration.kubeletClient = kubelets
         var proxy = ProxyAuthentication(authorityPEM: self.identity.frontProxyAuthority.certificatePEM)
-        proxy.allowedNames = [ClusterCertificate.frontProxyName]
+        proxy.allowedNames = [ClusterCertificate.frontProxyClient.user]
         configuration.proxyAuthentication = proxy
         configuration.proxyIdentity = APIServer.ProxyIdentity(self.identity.certificate(.frontProxyClient))
         return configuration

@@ -170,10 +170,13 @@ struct CorefileReader {
     }
 
     private mutating func readPrometheus(_ plugin: CorefileDirective) {
-        let text = plugin.arguments.first ?? "localhost:9153"
+        let text = plugin.arguments.first ?? "localhost"
         if text.hasPrefix(":"), let port = UInt16(text.dropFirst()), port > 0 {
             self.corefile.metrics = .init(port: Int(port))
-        } else if let place = UpstreamServer(text.replacing("localhost", with: "127.0.0.1"), defaultPort: 9153) {
+        } else if let place = UpstreamServer(
+            text.replacing("localhost", with: "127.0.0.1"),
+            defaultPort: DNSConfiguration.metricsPort
+        ) {
             self.corefile.metrics = .init(host: place.address, port: place.port)
         } else {
             self.passOver(plugin, "names no address and port")

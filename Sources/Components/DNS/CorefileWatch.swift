@@ -23,7 +23,7 @@ struct CorefileWatch: Sendable {
     init(responder: QueryResponder, configuration: DNSConfiguration, client: KubernetesClient, logger: Logger) {
         self.responder = responder
         self.addresses = configuration.addresses
-        self.standardPlace = configuration.metricsAddress.map { .init(host: $0, port: 9153) }
+        self.standardPlace = configuration.metricsAddress.map { .init(host: $0, port: DNSConfiguration.metricsPort) }
         self.client = client
         self.logger = logger
         let host = configuration.nodeName

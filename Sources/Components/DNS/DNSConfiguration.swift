@@ -17,7 +17,10 @@ package struct DNSConfiguration: Sendable {
     package var clients: [CIDR]
     /// The node that events name as their source.
     package var nodeName = ""
-    /// The address at whose port 9153 metrics are served unless the Corefile names a place; nil for none.
+    /// CoreDNS' port for metrics.
+    package static let metricsPort = 9153
+
+    /// The address at whose `metricsPort` metrics are served unless the Corefile names a place; nil for none.
     package var metricsAddress: String?
 
     /// Describes a server.

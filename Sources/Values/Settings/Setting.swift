@@ -89,8 +89,14 @@ protocol ReflectedSetting: AnySetting {
 
 extension Setting: ReflectedSetting {
     func makeDescriptor(at place: SettingPlace) -> SettingDescriptor {
-        SettingDescriptor(self.cell.declaration, at: place, form: Value.form, default: self.wrappedValue.json) {
-            [rule = self.cell.rule] json throws(InvalidSetting) in
+        let rule = self.cell.rule
+        return SettingDescriptor(
+            self.cell.declaration,
+            at: place,
+            form: Value.form,
+            default: self.wrappedValue.json,
+            limits: rule?.limits ?? JSONObject()
+        ) { json throws(InvalidSetting) in
             let value = try Value.Plain(json: json)
             if let objection = rule?.objection(value) { throw InvalidSetting(objection) }
             return (rule?.normalize(value) ?? value).json

@@ -1,3 +1,5 @@
+internal import Documents
+
 /// The arguments of `@Setting`.
 struct SettingDeclaration: Sendable {
     /// One or more sentences for the help and the reference page.
@@ -79,13 +81,18 @@ package struct SettingTraits: OptionSet, Sendable {
     package static let nodeOnly = Self(rawValue: 1 << 10)
     /// The setting is part of a node's identity, so that messages do not suggest to forget it.
     package static let identity = Self(rawValue: 1 << 11).union(.neverEmpty)
+    /// A restore keeps the machine's value, although the setting is shared and the backup has one.
+    package static let survivesRestore = Self(rawValue: 1 << 13)
     /// Setting it has an effect even with the default value, so that lists of defaults leave it out.
     package static let differsWhenSet = Self(rawValue: 1 << 12)
 }
 
 /// A limit on the values of a setting, beyond those of its type.
 package struct SettingRule<Value: SettingValue>: Sendable {
-    let objection: @Sendable (Value) -> String?
+    /// Returns the end of a sentence for a value that is not allowed, and else nil.
+    package let objection: @Sendable (Value) -> String?
+    /// The same limit as keywords of a JSON schema, as far as those can express it.
+    private(set) var limits = JSONObject()
     private(set) var normalize: @Sendable (Value) -> Value = { $0 }
 
     /// - Parameter objection: returns nil for a good value, and else the end of a sentence that begins with the
@@ -98,23 +105,33 @@ package struct SettingRule<Value: SettingValue>: Sendable {
         rule.normalize = normalize
         return rule
     }
+
+    private func limited(least: Value, most: Value? = nil) -> Self {
+        var rule = self
+        for (keyword, bound) in ["minimum": least, "maximum": most] as KeyValuePairs where bound?.json.string == nil {
+            rule.limits[keyword] = bound?.json
+        }
+        return rule
+    }
 }
 
 extension SettingRule where Value: Comparable {
     /// Allows the values of a range.
     package static func within(_ range: ClosedRange<Value>) -> Self {
         Self { range.contains($0) ? nil : "is not from \(range.lowerBound.flagText) to \(range.upperBound.flagText)" }
+            .limited(least: range.lowerBound, most: range.upperBound)
     }
 
     /// Allows a value and all above it.
     package static func atLeast(_ least: Value) -> Self {
-        Self { $0 >= least ? nil : "must be at least \(least.flagText)" }
+        Self { $0 >= least ? nil : "must be at least \(least.flagText)" }.limited(least: least)
     }
 }
 
 extension SettingRule where Value == Int {
     /// Allows the numbers of TCP and UDP ports.
     package static let port = Self { (1...65_535).contains($0) ? nil : "is not a port from 1 to 65535" }
+        .limited(least: 1, most: 65_535)
 }
 
 extension SettingRule where Value == Duration {

@@ -10,6 +10,10 @@ package final class SettingDescriptor: Sendable {
     package let passedBy: String?
     /// Further spellings of `flag`.
     package let aliases: [String]
+    /// The outermost section below the root that declares it; the root itself for one of its own settings.
+    package let section: any SettingsSection.Type
+    /// The heading of that section in the help.
+    package let heading: String
     /// The description, in full sentences.
     package let help: String
     /// The machines to which the setting applies.
@@ -20,6 +24,8 @@ package final class SettingDescriptor: Sendable {
     package let form: SettingForm
     /// The default; null if there is none.
     package let defaultValue: JSONValue
+    /// The JSON schema keywords that follow from its rule, such as `minimum`.
+    let limits: JSONObject
     /// The spelling with which a component's own name for it is passed on; nil if it is not a component's.
     let componentFlag: String?
     /// True if the flag is the component's own, and not one of the node's commands.
@@ -32,6 +38,7 @@ package final class SettingDescriptor: Sendable {
         at place: SettingPlace,
         form: SettingForm,
         default defaultValue: JSONValue,
+        limits: JSONObject,
         normalize: @escaping @Sendable (JSONValue) throws(InvalidSetting) -> JSONValue
     ) {
         let name = declaration.flag.name ?? place.derivedFlag
@@ -42,6 +49,9 @@ package final class SettingDescriptor: Sendable {
         self.componentFlag = place.passedBy.map { "\($0)=\(name)" }
         self.isOfComponent = place.passedBy != nil && declaration.flag.direct == nil
         self.aliases = place.isStandalone ? [] : declaration.flag.aliases.map { "--\($0)" }
+        self.section = place.section
+        self.heading = place.keys.count > 1 ? SettingPlace.words(of: place.keys[0]).joined(separator: " ") : "general"
+        self.limits = limits
         self.help = declaration.help
         self.scope = declaration.scope ?? place.scope
         self.traits = declaration.traits
@@ -75,20 +85,26 @@ extension SettingDescriptor: Hashable, Comparable {
 /// The place of a property in the tree of sections, with what it inherits from those above it.
 struct SettingPlace {
     let isStandalone: Bool
+    var section: any SettingsSection.Type
     var keys: [String] = []
     var scope = SettingScope.node
     var passedBy: String?
 
-    /// The flag for the keys: `oidc.issuerURL` gives `oidc-issuer-url`, and `cpuCFSQuota` gives `cpu-cfs-quota`.
+    /// The flag for the keys: `oidc.issuerURL` gives `oidc-issuer-url`.
     var derivedFlag: String {
-        let bytes = Array(self.keys.dropFirst(self.passedBy == nil ? 0 : 1).joined(separator: "-").utf8)
+        self.keys.dropFirst(self.passedBy == nil ? 0 : 1).flatMap(Self.words).joined(separator: "-")
+    }
+
+    /// Returns the words of a key in lower case: `cpuCFSQuota` gives `cpu`, `cfs` and `quota`.
+    static func words(of key: String) -> [String] {
+        let bytes = Array(key.utf8)
         func isUpper(_ index: Int) -> Bool { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(bytes[index]) }
-        var flag: [UInt8] = []
-        for index in bytes.indices {
+        let starts = bytes.indices.filter { index in
             let isBeforeLower = index + 1 < bytes.count && !isUpper(index + 1)
-            if index > 0, isUpper(index), !isUpper(index - 1) || isBeforeLower { flag.append(UInt8(ascii: "-")) }
-            flag.append(bytes[index])
+            return index == 0 || isUpper(index) && (!isUpper(index - 1) || isBeforeLower)
         }
-        return String(decoding: flag, as: UTF8.self).lowercased()
+        return zip(starts, starts.dropFirst() + [bytes.count]).map {
+            String(decoding: bytes[$0..<$1], as: UTF8.self).lowercased()
+        }
     }
 }

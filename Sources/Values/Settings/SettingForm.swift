@@ -74,6 +74,13 @@ package indirect enum SettingForm: Sendable {
         return isAmbiguous || Self.container(in: joined) != nil ? value.text : joined
     }
 
+    /// Returns the fault of a string that stands for a number, a boolean, a list or a map, with that value.
+    func faultOfQuotes(in value: JSONValue) -> (meant: JSONValue, objection: String)? {
+        guard let meant = value.string.map(self.value), meant.string == nil else { return nil }
+        let isScalar = meant.array == nil && meant.object == nil
+        return (meant, "is a string: " + (isScalar ? "remove the quotes" : "write \(meant.text.prefix(200))"))
+    }
+
     static func container(in text: String) -> JSONValue? {
         guard text.hasPrefix("[") || text.hasPrefix("{") else { return nil }
         return try? JSONValue(parsing: text)

@@ -185,8 +185,7 @@ extension Dictionary: SettingValue where Key == String, Value: SettingValue {
                 let fromNumber = member.value.integer.map { Value.form.value(of: "\($0)") }
                 self[member.key] = try Value(json: fromNumber ?? member.value)
             } catch {
-                let isQuoted = member.value.string.map { Value.form.value(of: $0).string == nil } == true
-                let objection = isQuoted ? "is a string: remove the quotes" : error.objection
+                let objection = Value.form.faultOfQuotes(in: member.value)?.objection ?? error.objection
                 throw InvalidSetting(objection, item: "\(member.key)=\(Value.form.text(of: member.value))")
             }
         }

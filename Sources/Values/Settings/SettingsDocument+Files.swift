@@ -91,26 +91,3 @@ extension SettingsDocument {
         self.set(setting, to: value, origin: origin)
     }
 }
-
-extension SettingDescriptor {
-    /// Returns a file's value with a relative path resolved, or null if it asks for the default.
-    fileprivate func fileValue(_ value: JSONValue, in directory: String) -> JSONValue {
-        let value = value.array.map { JSONValue.array($0.filter { $0 != .string("") }) } ?? value
-        // To a component, an empty map is a value: `evictionHard: {}` switches evictions off.
-        let isEmptyMap = value.object?.members.isEmpty == true && !self.isOfComponent
-        let isEmpty = value == .array([]) || value == .string("") || isEmptyMap
-        let isZero = value == .integer(0) || value.string.flatMap(DurationText.decode) == 0
-        if isEmpty && !self.traits.contains(.mayBeEmpty) || isZero && self.traits.contains(.zeroIsDefault) {
-            return .null
-        }
-        return value.string.map { .string(self.resolving($0, in: directory)) } ?? value
-    }
-
-    /// Returns the text with a relative path made absolute, since a node is started again from other directories.
-    func resolving(_ text: String, in directory: String?) -> String {
-        guard let directory, self.traits.contains(.path), !text.hasPrefix("/"), text != "", text != "-" else {
-            return text
-        }
-        return "\(directory == "/" ? "" : directory)/\(text)"
-    }
-}

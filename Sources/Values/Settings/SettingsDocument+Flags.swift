@@ -45,30 +45,13 @@ extension SettingsDocument {
         var setting = Root.schema.setting(flag: flag)
         if setting == nil { setting = try Root.substitute(for: flag, text: text) }
         guard let setting else { return }
-        guard !text.isEmpty || !setting.traits.contains(.neverEmpty) else {
-            let problem = "\(setting.shortFlag) is empty; `martlet config unset` goes back to a default"
-            return self.otherProblems.add(problem, at: .flag)
-        }
-        if setting.traits.contains(.neverEmpty), case .list = setting.form, ",\(text),".contains(",,") {
-            return self.otherProblems.add("\(setting.shortFlag) \(text) has an empty item", at: .flag)
+        if let objection = setting.objection(toEmpty: text) {
+            return self.otherProblems.add("\(setting.shortFlag) \(objection)", at: .flag)
         }
         let isOneItem =
             setting.traits.contains(.oneItemPerFlag) && !text.isEmpty && SettingForm.container(in: text) == nil
         let value =
-            isOneItem ? JSONValue.array([.string(text)]) : setting.flagValue(setting.resolving(text, in: directory))
+            isOneItem ? JSONValue.array([.string(text)]) : setting.flagValue(text, in: directory)
         self.add(value, to: setting, origin: .flag)
-    }
-}
-
-extension SettingDescriptor {
-    /// Returns the value of a flag, or null if it asks for the default.
-    fileprivate func flagValue(_ text: String) -> JSONValue {
-        guard text.isEmpty, !self.traits.contains(.mayBeEmpty) else { return self.form.value(of: text) }
-        // To Kubernetes' components, an empty list or text is a value like any other.
-        switch self.form {
-        case .list, .map, .text:
-            return self.isOfComponent && !self.traits.contains(.path) ? self.form.value(of: text) : .null
-        default: return .null
-        }
     }
 }

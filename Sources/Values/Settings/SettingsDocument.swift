@@ -72,18 +72,14 @@ package struct SettingsDocument<Root: SettingsRoot>: Sendable {
             }
             if !value.isNull { entry.value = try setting.normalize(value) }
         } catch {
-            entry.fault = Self.faultOfQuotes(in: entry, of: setting) ?? error
+            entry.fault = error
+            if origin.place != nil, let (meant, objection) = setting.form.faultOfQuotes(in: value),
+                (try? setting.normalize(meant)) != nil
+            {
+                entry.fault = InvalidSetting(objection)
+            }
         }
         self.entries[setting] = entry
-    }
-
-    /// Returns the fault of a string in a file that would be right as a number, a boolean, a list or a map.
-    private static func faultOfQuotes(in entry: SettingEntry, of setting: SettingDescriptor) -> InvalidSetting? {
-        guard entry.origin.place != nil, let meant = entry.value.string.map(setting.form.value), meant.string == nil,
-            (try? setting.normalize(meant)) != nil
-        else { return nil }
-        let isScalar = meant.array == nil && meant.object == nil
-        return InvalidSetting("is a string: " + (isScalar ? "remove the quotes" : "write \(meant.text.prefix(200))"))
     }
 
     /// Lets the values of another document replace these. Its nulls remove them.
@@ -136,7 +132,7 @@ package struct SettingsDocument<Root: SettingsRoot>: Sendable {
     /// Returns the typed settings, and all problems. A setting whose value is wrong has its default.
     package func decode() -> (settings: Root, problems: SettingProblems) {
         let root = Root()
-        let members = root.settings(at: SettingPlace(isStandalone: Root.isStandalone))
+        let members = root.settings(at: Root.place)
         for (member, descriptor) in zip(members, Root.schema.all) {
             member.setting.load(self.entries[descriptor].flatMap { $0.value.isNull ? nil : $0 }, as: descriptor)
         }

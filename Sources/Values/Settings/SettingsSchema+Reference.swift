@@ -20,9 +20,9 @@ extension SettingsSchema {
             for setting in self.settings where section(setting) == title {
                 let cells = [
                     "`\(setting.key)`" + (setting.usage.map { ", `\($0)`" } ?? ""),
-                    setting.summary + (setting.defaultText.map { "; `\($0)`" } ?? ""),
+                    setting.summary + (setting.writtenDefault.map { "; `\($0)`" } ?? ""),
                     setting.scope.rawValue,
-                    setting.help.replacing("<", with: "&lt;"),
+                    setting.fullHelp.replacing("<", with: "&lt;"),
                 ]
                 text += "| \(cells.joined(separator: " | ")) |\n"
             }
@@ -41,14 +41,20 @@ extension SettingsSchema {
                 continue
             }
             var schema = setting.form.schema
-            schema["description"] = .string(setting.help)
+            for limit in setting.limits.members { schema[limit.key] = limit.value }
+            if setting.traits.contains(.zeroIsDefault), (schema["minimum"]?.integer ?? 0) > 0 { schema["minimum"] = 0 }
+            // Null asks for the default.
+            schema["type"] = schema["type"].map { [$0, "null"] }
+            schema["enum"] = schema["enum"]?.array.map { .array($0 + [.null]) }
+            schema["description"] = .string(setting.fullHelp)
             if setting.defaultText != nil { schema["default"] = setting.defaultValue }
             properties[name] = .object(schema)
         }
         // A component's pasted file has further keys, which are the same as settings elsewhere.
         let isOpen =
             !prefix.isEmpty && self.all.contains { $0.key.hasPrefix(prefix) && $0.traits.contains(.standaloneOnly) }
-        return ["type": "object", "additionalProperties": .bool(isOpen), "properties": .object(properties)]
+        let type: JSONValue = prefix.isEmpty ? "object" : ["object", "null"]
+        return ["type": type, "additionalProperties": .bool(isOpen), "properties": .object(properties)]
     }
 }
 
@@ -56,10 +62,19 @@ extension SettingDescriptor {
     /// The paragraph that `martlet config explain` prints.
     package var explanation: String {
         let lines = [
-            self.help, self.defaultText.map { "Default: \($0)" }, self.usage.map { "Flag: \($0)" },
+            self.fullHelp, self.writtenDefault.map { "Default: \($0)" }, self.usage.map { "Flag: \($0)" },
             "Applies to: \(self.scope.rawValue)",
         ]
         return "\(self.key) (\(self.summary))\n" + lines.compactMap(\.self).map { "    \($0)\n" }.joined()
+    }
+
+    fileprivate var fullHelp: String {
+        self.help + (self.traits.contains(.zeroIsDefault) ? " In a file, zero means the default." : "")
+    }
+
+    /// The default as a file would have it; nil if there is none, or if it is empty.
+    fileprivate var writtenDefault: String? {
+        self.defaultText.map { self.defaultValue.string == nil ? self.defaultValue.text : $0 }
     }
 
     /// The way to set it on the command line; nil if there is none.

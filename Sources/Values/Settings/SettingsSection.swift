@@ -21,11 +21,14 @@ extension SettingsSection {
     }
 
     /// The settings of this section and of those in it, in the order of their declarations.
-    package var settings: [any AnySetting] { self.settings(at: SettingPlace(isStandalone: false)).map(\.setting) }
+    package var settings: [any AnySetting] {
+        self.settings(at: SettingPlace(isStandalone: false, section: Self.self)).map(\.setting)
+    }
 
     func settings(at outer: SettingPlace) -> [(place: SettingPlace, setting: any ReflectedSetting)] {
         Mirror(reflecting: self).children.flatMap { label, member in
             var place = outer
+            if outer.keys.count < 2 { place.section = Self.self }
             place.scope = Self.scope ?? outer.scope
             place.passedBy = Self.passedBy ?? outer.passedBy
             // A wrapped property is stored under its name with an underscore.
@@ -64,6 +67,8 @@ extension SettingsRoot {
         throw InvalidSetting("is not supported")
     }
 
+    static var place: SettingPlace { SettingPlace(isStandalone: Self.isStandalone, section: Self.self) }
+
     /// The settings with their defaults.
     package static var defaults: Self { Self.schema.defaults }
 }
@@ -83,7 +88,7 @@ package struct SettingsSchema<Root: SettingsRoot>: Sendable {
     /// Collects the declarations. Two settings with one key or one flag are a programming error.
     package init() {
         self.defaults = Root()
-        self.all = self.defaults.settings(at: SettingPlace(isStandalone: Root.isStandalone)).map { place, setting in
+        self.all = self.defaults.settings(at: Root.place).map { place, setting in
             let descriptor = setting.makeDescriptor(at: place)
             setting.load(nil, as: descriptor)
             return descriptor
@@ -101,16 +106,20 @@ package struct SettingsSchema<Root: SettingsRoot>: Sendable {
     /// Returns the setting that has this flag, in any of its spellings.
     package func setting(flag: String) -> SettingDescriptor? { self.byFlag[flag] }
 
-    /// Returns the end of an error message, which suggests the candidate that is most like `word`.
+    /// Returns the end of an error message, which suggests the key or flag that is most like `word`.
     package static func hint(_ word: String, among candidates: [String]) -> String {
+        Self.nearest(to: word, among: candidates).map { "; the nearest known one is \($0)" }
+            ?? "; `martlet config explain` lists all"
+    }
+
+    /// Returns the candidate that is most like `word`; nil if none is much like it.
+    package static func nearest(to word: String, among candidates: [String]) -> String? {
         let wanted = Array(word.lowercased().utf8.prefix(200))
         let distances = candidates.sorted().map { candidate in
             (name: candidate, distance: Array(candidate.lowercased().utf8).difference(from: wanted).count)
         }
         // A guess that shares little with the last part of the word would mislead.
         let last = wanted.reversed().prefix { $0 != UInt8(ascii: ".") }.count
-        guard let nearest = distances.min(by: { $0.distance < $1.distance }), nearest.distance <= max(4, last / 2)
-        else { return "; `martlet config explain` lists all" }
-        return "; the nearest known one is \(nearest.name)"
+        return distances.filter { $0.distance <= max(4, last / 2) }.min { $0.distance < $1.distance }?.name
     }
 }

@@ -32,6 +32,7 @@ struct ComponentConfigurationTests {
         "--kube-apiserver-arg service-node-port-range=1-2 --kube-apiserver-arg service-account-jwks-uri=https://a",
         "--kube-apiserver-arg oidc-issuer-url=https://a --kube-apiserver-arg oidc-client-id=a",
         "--kube-apiserver-arg authorization-mode=AlwaysAllow",
+        "--enable-admission-plugins AlwaysPullImages --disable-admission-plugins Priority",
     ]
 
     /// The options with each single setting changed, and with each of the `lines`.

@@ -53,6 +53,11 @@ struct SettingTests {
         }
     }
 
+    @Test func theHelpHasAHeadingForEachSection() {
+        let help = UpCommand.helpMessage()
+        #expect(help.contains("\nINGRESS:\n  --ingress <true|false>") && help.contains("\nLOAD BALANCERS:\n"))
+    }
+
     /// Saved settings, backups and other nodes name a setting by its flag, so none may ever go.
     @Test func theFlagsOfEarlierVersionsAreStillKnown() throws {
         let path = Repository.root.appending(path: "Tests/ClusterTests/Configuration/released-flags.txt")
@@ -67,7 +72,7 @@ struct SettingTests {
         let isCurrent = try String(contentsOf: path, encoding: .utf8) == SettingsFile.referencePage
         #expect(isCurrent, "write the output of `martlet config explain --markdown` to that page")
         let pods = try JSONValue(parsing: SettingsFile.jsonSchema)["properties"]?["kubelet"]?["properties"]?["maxPods"]
-        #expect(pods?["type"] == "integer" && pods?["default"] == 110)
+        #expect(pods?["type"] == ["integer", "null"] && pods?["default"] == 110 && pods?["minimum"] == 0)
     }
 
     @Test func keysBecomeFlagsAndTheOtherWayRound() throws {
@@ -191,6 +196,8 @@ struct SettingTests {
         ("kubelet: {tlsCertFile: /a}", "kubelet.tlsCertFile /a cannot be set"),
         ("kubelet: {clusterDomain: a}\nnetworking: {dnsDomain: b}", "contradicts /etc/a.yaml:3, which has a"),
         ("kubelet: {allowedUnsafeSysctls: [vm.swappiness]}", "not known to be namespaced"),
+        ("kubelet: {allowedUnsafeSysctls: ['net.core.a,net.core.b']}", "make two items of it"),
+        ("apiServer: {admission: {disable: [PodSecurty]}}", "unknown plugin; did you mean PodSecurity?"),
         ("runtime: {handlers: {gVisor: runsc}}", "no RuntimeClass can name"),
         ("scheduler: {configFile: missing.yaml}", "scheduler.configFile /etc/missing.yaml does not exist"),
     ])

@@ -3,6 +3,7 @@ import Settings
 import Testing
 
 @testable import Node
+@testable import NodeProcesses
 @testable import Supervision
 
 /// The decisions about addresses, ranges and slow starts, without any network.

@@ -4,6 +4,7 @@ import KubernetesClient
 import Linux
 import Testing
 
+@testable import NodeProcesses
 @testable import Supervision
 
 /// The supervisor's decisions and files, without any process.

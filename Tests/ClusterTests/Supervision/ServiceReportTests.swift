@@ -1,6 +1,7 @@
 import Core
 import Testing
 
+@testable import NodeProcesses
 @testable import Supervision
 
 /// The supervisor's messages to systemd.

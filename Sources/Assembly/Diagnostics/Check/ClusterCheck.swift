@@ -37,14 +37,11 @@ package struct ClusterCheck: Sendable {
         }
         Signal.ignoreBrokenPipes()
         let signals = await SignalTrap.stream(of: Signal.interrupt, Signal.terminate, Signal.hangUp)
-        let trials = try await withThrowingTaskGroup(of: [Trial].self) { group in
-            group.addTask { isRunning ? await self.afterStart() : await self.beforeStart() }
-            group.addTask {
-                for await number in signals { throw ExitStatus(128 + number) }
-                return []
-            }
-            defer { group.cancelAll() }
-            return try await group.next() ?? []
+        let trials = try await race {
+            isRunning ? await self.afterStart() : await self.beforeStart()
+        } against: {
+            for await number in signals { throw ExitStatus(128 + number) }
+            return []
         }
         let count = trials.flatMap(\.findings).count
         let ending = count == 0 ? "All is well." : "\(count) problem\(count == 1 ? "" : "s")."
@@ -81,19 +78,17 @@ package struct ClusterCheck: Sendable {
         return await trials + [surroundings.value.nameServers]
     }
 
+    private typealias Loss = (node: String, finding: Finding)
+
     /// Returns the other nodes to which this machine's large packets are lost. They are tried without pods, because
     /// such a node does not get the API server's larger responses either, and so starts none.
-    private func largePackets(toPeersOf status: NodeStatus, causes: NetworkCauses) async -> [(
-        node: String, finding: Finding
-    )] {
+    private func largePackets(toPeersOf status: NodeStatus, causes: NetworkCauses) async -> [Loss] {
         guard let mtu = status.host.uplinkMTU else { return [] }
         var peers = status.nodes.filter { $0.name != status.name }.map { (name: $0.name, address: $0.address) }
         if self.node.options.isWorker, let host = self.node.options.endpoint?.host {
             peers = [("the control plane", host)]
         }
-        return await peers.shuffled().prefix(TrialPods.nodesMax).mapAtOnce {
-            name,
-            text -> (node: String, finding: Finding)? in
+        return await peers.shuffled().prefix(TrialPods.nodesMax).mapAtOnce { name, text -> Loss? in
             guard let address = IPAddress(text) else { return nil }
             let result = await NetworkTrials.largePackets(mtu, from: nil, to: (name, address), causes: causes)
             return result.finding.map { (name, $0) }

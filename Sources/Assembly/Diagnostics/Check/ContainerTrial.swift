@@ -57,23 +57,21 @@ struct ContainerTrial: Sendable {
     }
 
     private func awaitSuccess(of name: String, in namespace: String) async throws {
-        let clock = SystemWallClock()
-        let deadline = clock.steady() + Self.startTime
-        while clock.steady() < deadline {
+        let late = BootstrapError(.notReady, "it has not run within \(Self.startTime.components.seconds) s")
+        try await SystemWallClock().wait(every: .milliseconds(200), timeout: Self.startTime, throwing: late) {
             let pod = try? await self.node.askAPI {
                 try await $0.get(CoreV1.Pod.self, namespace: namespace, name: name)
             }
             let state = pod?.status.containerStatuses.first?.state
             if let end = state?.terminated {
-                guard end.exitCode != 0 else { return }
+                guard end.exitCode != 0 else { return true }
                 throw BootstrapError(.process, end.message.nonEmpty ?? "it has exited with status \(end.exitCode)")
             }
             if let waiting = state?.waiting, Self.obstacles.contains(waiting.reason) {
                 throw BootstrapError(.process, waiting.message)
             }
-            try await clock.sleep(for: .milliseconds(200))
+            return false
         }
-        throw BootstrapError(.notReady, "it has not run within \(Self.startTime.components.seconds) s")
     }
 
     private static func layer() throws -> [UInt8] {

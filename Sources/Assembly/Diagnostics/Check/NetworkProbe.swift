@@ -40,19 +40,18 @@ struct NetworkProbe: Sendable {
     /// Asks until there is an answer, or until `timeout` is over. Returns the last failure, or nil for an answer.
     /// - Parameter pod: the pod to ask from; nil for the host.
     func failure(from pod: PodNamespace?, timeout: Duration) async -> String? {
-        let clock = SystemWallClock()
-        let deadline = clock.steady() + timeout
-        while true {
+        var failure: String?
+        _ = try? await becomesTrue(within: timeout, every: .milliseconds(50)) {
             do {
                 try await Self.onThread(in: pod) { try self.ask() }
-                return nil
+                failure = nil
             } catch {
                 let errno = (error as? SyscallError)?.errno
-                guard clock.steady() < deadline, (try? await clock.sleep(for: .milliseconds(50))) != nil else {
-                    return errno.map { $0 == ETIMEDOUT ? "no answer" : ErrorNumber.text($0) } ?? "\(error)"
-                }
+                failure = errno.map { $0 == ETIMEDOUT ? "no answer" : ErrorNumber.text($0) } ?? "\(error)"
             }
+            return failure == nil
         }
+        return failure
     }
 
     private func ask() throws {

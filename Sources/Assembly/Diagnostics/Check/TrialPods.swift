@@ -99,15 +99,8 @@ struct TrialPods: Sendable {
     {
         let own = self.options.nodeName
         try await client.create(TrialObjects.namespace(self.name))
-        do {
-            // Pods are refused until this exists.
-            try await client.create(
-                CoreV1.ServiceAccount {
-                    $0.metadata.namespace = self.name
-                    $0.metadata.name = "default"
-                }
-            )
-        } catch let error as StatusError where error.isAlreadyExists {}
+        // Pods are refused until this exists.
+        try await client.createIfMissing(CoreV1.ServiceAccount(metadata: .init(name: "default", namespace: self.name)))
         let service = try await client.create(TrialObjects.service(of: "server", in: self.name))
         for name in ["server", "client"] { try await client.create(TrialObjects.pod(name, in: self.name, on: own)) }
         let others = try await client.list(CoreV1.Node.self).items.filter {
@@ -236,12 +229,10 @@ struct TrialPods: Sendable {
     }
 
     private func network(of name: String, in namespace: String) async throws -> PodNamespace {
-        let deadline = Self.clock.steady() + Self.startTime
-        while Self.clock.steady() < deadline {
-            if let network = try await self.node.network(ofPod: name, namespace: namespace) { return network }
-            try await Self.clock.sleep(for: .milliseconds(100))
+        let late = BootstrapError(.notReady, "the runtime has made no network for \(name): see `martlet logs kubelet`")
+        return try await Self.clock.poll(every: .milliseconds(100), timeout: Self.startTime, throwing: late) {
+            try await self.node.network(ofPod: name, namespace: namespace)
         }
-        throw BootstrapError(.notReady, "the runtime has made no network for \(name): see `martlet logs kubelet`")
     }
 
     /// Deletes this check's namespace, and those that killed checks have left.

@@ -54,19 +54,14 @@ package struct SampleWorkload {
     }
 
     private func waitForReplicas(_ client: KubernetesClient) async throws {
-        let deadline = Self.clock.steady() + Self.startTime
-        while true {
-            let current = try await client.get(AppsV1.Deployment.self, namespace: "default", name: Self.name)
-            if Int(current.status.readyReplicas) == Self.replicas { return }
-            guard Self.clock.steady() < deadline else {
-                let ready = current.status.readyReplicas
-                throw BootstrapError(
-                    .notReady,
-                    "\(ready) of \(Self.replicas) replicas are ready after \(Self.startTime)"
-                )
-            }
-            try await Self.clock.sleep(for: Self.pollInterval)
+        var ready: Int32 = 0
+        try await becomesTrue(within: Self.startTime, every: Self.pollInterval) {
+            ready = try await client.get(AppsV1.Deployment.self, namespace: "default", name: Self.name).status
+                .readyReplicas
+            return ready == Self.replicas
         }
+        guard ready != Self.replicas else { return }
+        throw BootstrapError(.notReady, "\(ready) of \(Self.replicas) replicas are ready after \(Self.startTime)")
     }
 
     /// Runs the trials of `martlet check` from inside a replica, because the host reaches pods even where they reach

@@ -183,10 +183,10 @@ extension HostFacts {
 
     /// Gathers the facts, and gives a running node a moment to put its rule back into a firewall that was just loaded.
     static func settled(_ options: ClusterOptions, isRunning: Bool) async -> HostFacts {
-        var facts = HostFacts(options, isRunning: isRunning)
-        for _ in 0..<12 where facts.managesFirewalls && !facts.firewallGaps.isEmpty {
-            try? await SystemWallClock().sleep(for: NodeContext.followInterval / 8)
+        var facts = HostFacts()
+        _ = try? await becomesTrue(within: NodeContext.followInterval * 1.5, every: NodeContext.followInterval / 8) {
             facts = HostFacts(options, isRunning: isRunning)
+            return !facts.managesFirewalls || facts.firewallGaps.isEmpty
         }
         return facts
     }

@@ -33,13 +33,7 @@ enum HungDisk {
 
     /// True if a condition holds for all of `timeout`.
     private static func lasts(checkingEvery interval: Duration, _ condition: () -> Bool) async -> Bool {
-        let clock = SystemWallClock()
-        let deadline = clock.steady() + Self.timeout
-        while condition() {
-            guard clock.steady() < deadline else { return true }
-            guard (try? await clock.sleep(for: interval)) != nil else { break }
-        }
-        return false
+        (try? await becomesTrue(within: Self.timeout, every: interval) { !condition() }) == false
     }
 
     /// Returns the status of a process or thread that is in an uninterruptible wait (proc_pid_status(5)).

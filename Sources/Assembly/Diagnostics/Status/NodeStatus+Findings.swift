@@ -17,7 +17,8 @@ extension NodeStatus {
     /// All that needs attention, with causes before their effects.
     var findings: [Finding] {
         self.host.findings + self.unheardFindings + self.clockFindings + self.certificateFindings + self.diskFindings
-            + self.storeFindings + self.componentFindings + self.nodeFindings + self.volumeFindings + self.podFindings
+            + self.storeFindings + self.componentFindings + self.nodeFindings + (self.reportedFindings ?? [])
+            + self.podFindings
             + self.recordFindings
     }
 
@@ -115,24 +116,6 @@ extension NodeStatus {
                 Finding(.nodeNotReady, "the node \(node.name) is not ready", cause: node.message.nonEmpty, steps: steps)
             ]
         }
-    }
-
-    private var volumeFindings: [Finding] {
-        guard let claims = self.claimsWithoutData, !claims.isEmpty else { return [] }
-        let restore =
-            "run `\(self.remedies.martlet("restore BACKUP").command ?? "")` with the last backup that has them; "
-            + "`martlet backup verify` says what a backup holds"
-        return [
-            Finding(
-                .volumeMissing,
-                "this node has no data for the claim\(claims.count == 1 ? "" : "s") \(OwnedDirectory.list(claims))",
-                cause: "their disk is not mounted, or their files were removed",
-                steps: [
-                    RemedyStep(action: .restoreDisk, path: ClusterLayout.volumes(in: self.remedies.dataDirectory)),
-                    RemedyStep.manual(restore).only(if: .dataLost),
-                ]
-            )
-        ]
     }
 
     private var podFindings: [Finding] {

@@ -85,8 +85,8 @@ struct NodeStatus: Codable, Sendable {
     var pods: [Pod]?
     /// Nil if the node is stopped.
     var stuckPods: [StuckPod]?
-    /// The claims of this node's pods whose local volumes have no data, as `NAMESPACE/NAME`; nil if they are not known.
-    var claimsWithoutData: [String]?
+    /// The findings for which components have asked the API.
+    var reportedFindings: [Finding]?
     /// The facts that the commands in remedies are made of.
     var remedies = Remedies()
     var attention: [Finding] = []

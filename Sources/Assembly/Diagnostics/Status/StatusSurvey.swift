@@ -74,7 +74,7 @@ package struct StatusSurvey: Sendable {
         // The remedy of an obstacle ends with a start, which by itself would only fail again.
         let hasRemedy = await !obstacles.isEmpty
         status.attention = refusals + status.findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
-        if isRunning { status.attention += self.options.settings.components.flatMap { $0.findings(self.options) } }
+        if isRunning { status.attention += self.options.components.flatMap { $0.findings(self.options) } }
         return status
     }
 
@@ -133,8 +133,8 @@ package struct StatusSurvey: Sendable {
         async let nodes = self.nodes()
         async let sleeping =
             self.options.isWorker ? nil : try? self.node.askAPI { try await SleepController.sleepingWorkloads($0) }
-        async let missing = try? self.node.askAPI { [options] in
-            try await MissingVolumes.claims(of: options, client: $0)
+        async let reported = try? self.node.askAPI { [options] client in
+            await options.components.mapAtOnce { (try? await $0.findings(options, asking: client)) ?? [] }
         }
         async let failure = self.apiFailure()
         async let history = try? self.node.askAPI {
@@ -146,7 +146,7 @@ package struct StatusSurvey: Sendable {
         }
         (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, (try? nodes.get()) ?? [])
         (status.apiFailure, status.sleeping) = await (failure, sleeping)
-        status.claimsWithoutData = await missing
+        status.reportedFindings = await reported?.flatMap(\.self)
         if self.options.isWorker, case .failure(let error) = await nodes {
             status.isNodeDeleted = (error as? StatusError)?.isNotFound == true
             // A wrong clock makes a good certificate look bad, too.

@@ -24,6 +24,8 @@ package struct LocalClusterKeeper {
     private var firewall: FirewallKeeper
     private var nat: KernelTable
     private var record: PublicationRecord?
+    /// The ports that each node serves to the world, by its name.
+    private var publishedPorts: [String: PortWatch] = [:]
 
     private var layout: ClusterLayout { ClusterLayout(self.cluster.options) }
 
@@ -84,6 +86,9 @@ package struct LocalClusterKeeper {
         let ports = self.logger.of("published-ports")
         let firewall = self.logger.of("firewall")
         await ports.attempt { try self.followSettings() }
+        for node in self.cluster.nodes where self.publishedPorts[node.name] == nil {
+            self.publishedPorts[node.name] = node.options.watchPublishedPorts()
+        }
         let entries = await self.publisher.publish(self.routes(), in: &relays)
         let record = PublicationRecord(flags: self.cluster.shapeSettings.flags, entries: entries)
         await firewall.attempt { try await self.keepNAT() }
@@ -107,12 +112,7 @@ package struct LocalClusterKeeper {
         let options = self.cluster.options
         let links = try? HostLinks()
         let running = self.cluster.nodes.filter { $0.state(links) == .running }
-        let components = options.settings.components
-        let served = Set(
-            running.flatMap { node in components.flatMap { $0.publishedPorts(node.options) } } + [
-                options.apiServer.port
-            ]
-        )
+        let served = Set(running.flatMap { self.publishedPorts[$0.name]?() ?? [] } + [options.apiServer.port])
         return self.cluster.shape.publication.ports(served: served).map { port in
             let nodes = port.nodePort == options.apiServer.port ? running.filter(\.isControlPlane) : running
             return (port, nodes.map(\.options.nodeAddress))

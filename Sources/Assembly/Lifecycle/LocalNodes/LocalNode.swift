@@ -121,7 +121,7 @@ package struct LocalNode: Sendable {
         // The kernel takes its time to remove a namespace's links.
         if if_nametoindex(self.link) != 0 { try? await Program.required("ip").run(["link", "delete", self.link]) }
         for name in [self.options.cgroupName, self.options.systemCgroupName] { try await ControlGroups.remove(name) }
-        for component in self.options.settings.components { try await component.removeFromHost(self.options) }
+        for component in self.options.components { try await component.removeFromHost(self.options) }
         try Files.removeTree(self.options.stateDirectory)
         try Files.remove(self.pidFile.path)
     }

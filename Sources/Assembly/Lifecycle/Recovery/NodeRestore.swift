@@ -269,9 +269,9 @@ package struct NodeRestore {
         var backup = backup
         backup.settings.remove { $0.isAt("store.etcd") }
         let former = try ClusterOptions(backup)
-        // The ingress node selector is kept, because without it every node could read the TLS keys again.
-        let selector = own.ingress.$nodeSelector.descriptor
-        var settings = own.document.filter { !$0.scope.isShared || configuration.isAsked($0) || $0 == selector }
+        var settings = own.document.filter {
+            !$0.scope.isShared || configuration.isAsked($0) || $0.traits.contains(.survivesRestore)
+        }
         // The configuration file may override the backup, except for settings that the cluster's objects depend on.
         for shared in [former.controlPlaneSettings, former.clusterSettings] {
             settings.merge(

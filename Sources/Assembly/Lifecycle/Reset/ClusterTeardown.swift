@@ -91,7 +91,7 @@ package struct ClusterTeardown {
         try await self.console.step("links") { try await self.removeLinks() }
         try await self.console.step("mounts") { try self.unmountPods() }
         try await self.console.step("control groups") {
-            for component in self.options.settings.components { try await component.removeFromHost(self.options) }
+            for component in self.options.components { try await component.removeFromHost(self.options) }
             try await ControlGroups.remove(self.options.cgroupName)
             try await ControlGroups.removeSlice(self.options.cgroupName)
             do {

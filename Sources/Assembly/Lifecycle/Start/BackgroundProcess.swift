@@ -85,12 +85,11 @@ package struct BackgroundProcess {
         var arguments = [self.program ?? CommandLine.arguments.first ?? "martlet"] + arguments
         arguments += ["--ready-descriptor", "\(ReadyReport.descriptor)"]
         _ = try LogRotation(path: self.layout.logFile).open()
-        // Another program may be an earlier version that takes the lock itself.
-        let lock = self.program == nil ? try ProcessLock(path: self.layout.pidFile) : nil
+        let lock = try ProcessLock(path: self.layout.pidFile)
         // The copies get numbers above the target numbers, so that no dup2 overwrites one that is still needed.
         let handedOn = [
             (self.listener, Self.listenerDescriptor, "--listener-descriptor"),
-            (lock?.descriptor, Self.lockDescriptor, "--lock-descriptor"),
+            (lock.descriptor, Self.lockDescriptor, "--lock-descriptor"),
         ].compactMap { descriptor, number, flag in
             descriptor.map { (copy: fcntl($0.number, F_DUPFD_CLOEXEC, Self.lockDescriptor + 1), number, flag) }
         }
@@ -127,7 +126,7 @@ package struct BackgroundProcess {
         guard result == 0 else {
             throw SyscallError(call: "posix_spawn", object: self.program ?? own, errno: result)
         }
-        try lock?.record(holder: child)
+        try lock.record(holder: child)
         return child
     }
 }

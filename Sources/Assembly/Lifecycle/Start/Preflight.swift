@@ -14,11 +14,11 @@ package struct Preflight {
 
     let options: ClusterOptions
     /// The problems that a command has found itself.
-    var found: [PreflightCheck: [String]] = [:]
+    var found: [PreflightCheck: [String]]
     /// True if the cluster on this machine is about to be replaced, so that its flags do not count.
-    var replacesCluster = false
+    var replacesCluster: Bool
     /// True if the machine is about to join a cluster, whose ranges it cannot choose.
-    var isJoining = false
+    var isJoining: Bool
 
     package init(
         options: ClusterOptions,
@@ -175,13 +175,12 @@ package struct Preflight {
     /// Checks the ports, and retries briefly, because those of a cluster that was just killed may still be open.
     private func portProblems() async throws -> [String] {
         let plan = PortPlan(self.options)
-        let clock = SystemWallClock()
-        let deadline = clock.steady() + Self.closingTime
-        while true {
-            let problems = plan.problems(PortCheck.problem)
-            if problems.isEmpty || clock.steady() > deadline { return problems }
-            try await clock.sleep(for: .milliseconds(50))
+        var problems: [String] = []
+        try await becomesTrue(within: Self.closingTime, every: .milliseconds(50)) {
+            problems = plan.problems(PortCheck.problem)
+            return problems.isEmpty
         }
+        return problems
     }
 
     private static func kernelProblems(_ mounts: MountTable) -> [String] {

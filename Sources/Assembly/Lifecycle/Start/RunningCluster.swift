@@ -25,7 +25,7 @@ package struct RunningCluster {
     let process: Int32
     let logger: Logger
     /// Timeout for a newly started cluster to become ready.
-    var timeout = Duration.seconds(20)
+    var timeout: Duration
 
     package init(options: ClusterOptions, process: Int32, logger: Logger, timeout: Duration = Duration.seconds(20)) {
         self.options = options

@@ -60,6 +60,7 @@ package struct SettingsEditor {
         for problem in Preflight(options: options).settingProblems { problems.add(problem) }
         try problems.check()
         for remark in configuration.remarks { Console().line("Note: \(remark)") }
+        for line in BackupSchedule.remarks(on: options) { Console().line(line) }
         if options.role != configuration.savedRole {
             Console().line("Note: `martlet up` refuses to start until \(options.role.command) has set this machine up.")
         }

@@ -41,15 +41,7 @@ struct ControllerManagerCommand: AsyncParsableCommand {
             configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
         }
         configuration.features = try self.features.gates(logger: logger)
-        guard let ranges = try? [CIDR](flagText: self.clusterCidr), Set(ranges.map(\.family)).count == ranges.count,
-            ranges.allSatisfy({ $0 == $0.masked })
-        else {
-            throw BootstrapError(
-                .badOption,
-                "--cluster-cidr \(self.clusterCidr) is not a CIDR, or one of IPv4 and one of IPv6"
-            )
-        }
-        configuration.clusterCIDRs = ranges
+        configuration.clusterCIDRs = try [CIDR](networks: self.clusterCidr, flag: "--cluster-cidr")
         try self.settings.document.checked().controllers.apply(to: &configuration)
         if let path = self.clusterSigningCertFile {
             configuration.signingAuthority = try CertificateAuthority(

@@ -26,8 +26,8 @@ struct ServiceProxyCommand: AsyncParsableCommand {
         let files = CertificateFiles(logger)
         var configuration = ProxyConfiguration(
             nodeName: self.hostnameOverride ?? NodeAddress.hostName(),
-            podRanges: try Self.ranges(self.clusterCidr, flag: "--cluster-cidr"),
-            nodePodRanges: try Self.ranges(self.nodeCidr, flag: "--node-cidr")
+            podRanges: try [CIDR](networks: self.clusterCidr, flag: "--cluster-cidr"),
+            nodePodRanges: try [CIDR](networks: self.nodeCidr, flag: "--node-cidr")
         )
         configuration.healthPort = self.healthzPort == 0 ? nil : self.healthzPort
         configuration.metricsPort = self.metricsPort == 0 ? nil : self.metricsPort
@@ -41,14 +41,5 @@ struct ServiceProxyCommand: AsyncParsableCommand {
             logger: logger
         )
         try await ComponentRun.supervised("proxy", logger: logger, following: files) { try await proxy.run() }
-    }
-
-    private static func ranges(_ text: String, flag: String) throws -> [CIDR] {
-        let texts = text.split(separator: ",")
-        let ranges = texts.compactMap { CIDR(network: String($0)) }
-        guard !texts.isEmpty, Set(ranges.map(\.family)).count == texts.count else {
-            throw BootstrapError(.badOption, "\(flag): \(text) is not one CIDR range for each address family")
-        }
-        return ranges
     }
 }

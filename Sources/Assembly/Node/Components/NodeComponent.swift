@@ -17,11 +17,13 @@ package protocol NodeComponent: NodeBoundSection {
     var fileNames: [String] { get }
     /// The names of its leader election Leases in `kube-system`.
     var leases: [String] { get }
+    /// The client certificates that a control plane issues for it.
+    var certificates: [ClusterCertificate] { get }
 
     /// Returns the ports that its settings choose.
     func ports(_ options: ClusterOptions) -> [PortClaim]
-    /// Returns the ports that it serves to the world at the moment, which follow from API objects.
-    func publishedPorts(_ options: ClusterOptions) -> Set<Int>
+    /// Returns a function for the ports that it serves to the world, which follow from API objects.
+    func watchPublishedPorts(_ options: ClusterOptions) -> PortWatch
 
     /// Returns the API objects that the control planes keep for it.
     func desiredObjects(_ options: ClusterOptions) -> [DesiredObject]
@@ -44,6 +46,8 @@ package protocol NodeComponent: NodeBoundSection {
 
     /// Returns what `martlet status` is to report about it on a running node.
     func findings(_ options: ClusterOptions) -> [Finding]
+    /// Returns further such findings, for which it needs the API.
+    func findings(_ options: ClusterOptions, asking client: KubernetesClient) async throws -> [Finding]
     /// Removes the parts of it that outlive a node's processes.
     func removeFromHost(_ options: ClusterOptions) async throws
 }
@@ -51,10 +55,11 @@ package protocol NodeComponent: NodeBoundSection {
 extension NodeComponent {
     package var fileNames: [String] { [] }
     package var leases: [String] { [] }
+    package var certificates: [ClusterCertificate] { [] }
 
     package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {}
     package func ports(_ options: ClusterOptions) -> [PortClaim] { [] }
-    package func publishedPorts(_ options: ClusterOptions) -> Set<Int> { [] }
+    package func watchPublishedPorts(_ options: ClusterOptions) -> PortWatch { { [] } }
     package func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] { [] }
     package func install(with client: KubernetesClient, clock: any WallClock) async throws {}
     package func controllers(_ options: ClusterOptions) -> [any Controller] { [] }
@@ -64,14 +69,18 @@ extension NodeComponent {
     package func configure(_ proxy: inout ProxyConfiguration, on node: NodeContext) {}
     package func configure(_ policies: inout PolicyCompiler, on node: NodeContext) {}
     package func findings(_ options: ClusterOptions) -> [Finding] { [] }
+    package func findings(_ options: ClusterOptions, asking client: KubernetesClient) async throws -> [Finding] { [] }
     package func removeFromHost(_ options: ClusterOptions) async throws {}
 }
 
 /// Work that runs until it is cancelled. The node restarts it when it fails, and reports its health under its name.
 package typealias ComponentTask = (name: String, run: @Sendable () async throws -> Void)
 
+/// Tells some ports as they are at the moment. It is cheap enough to be called every few seconds.
+package typealias PortWatch = @Sendable () -> Set<Int>
+
 /// A port that a setting chooses.
-package struct PortClaim {
+package struct PortClaim: Sendable {
     /// The clients that a machine's firewall must let through.
     enum Clients {
         case none, pods, podsAndNodes
@@ -99,11 +108,17 @@ extension PortClaim {
 }
 
 extension NodeSettings {
-    /// All components, in the order of their sections.
+    /// All components, in the order of their sections. Each call searches; `ClusterOptions.components` does not.
     package var components: [any NodeComponent] { self.sections.compactMap { $0 as? any NodeComponent } }
 }
 
 extension ClusterOptions {
     /// The ports of all components.
-    var ports: [PortClaim] { self.settings.components.flatMap { $0.ports(self) } }
+    var ports: [PortClaim] { self.components.flatMap { $0.ports(self) } }
+
+    /// Returns a function for the ports that all components serve to the world.
+    package func watchPublishedPorts() -> PortWatch {
+        let watches = self.components.map { $0.watchPublishedPorts(self) }
+        return { Set(watches.flatMap { $0() }) }
+    }
 }

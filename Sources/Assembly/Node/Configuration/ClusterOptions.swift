@@ -11,8 +11,12 @@ package struct ClusterOptions: Sendable {
     /// Options are copied often, and the settings have some two hundred members.
     private final class SharedSettings: Sendable {
         let value: NodeSettings
+        let components: [any NodeComponent]
 
-        init(_ value: NodeSettings) { self.value = value }
+        init(_ value: NodeSettings) {
+            self.value = value
+            self.components = value.components
+        }
     }
 
     private var shared = SharedSettings(.defaults)
@@ -63,6 +67,9 @@ package struct ClusterOptions: Sendable {
         get { self.shared.value }
         set { self.shared = SharedSettings(newValue) }
     }
+
+    /// All components, in the order of their sections.
+    package var components: [any NodeComponent] { self.shared.components }
 
     /// One of the settings, or a section of them.
     package subscript<Value>(dynamicMember path: WritableKeyPath<NodeSettings, Value>) -> Value {

@@ -98,6 +98,9 @@ package enum SettingsFile {
         [Configuration](Configuration.md) says how the file works.
         `martlet config explain --markdown` prints this page.
 
+        A pasted KubeletConfiguration may also have `clusterDomain` and `featureGates`, which set `networking.dnsDomain`
+        and the top-level `featureGates`.
+
         """ + NodeSettings.schema.markdown
     }
 }

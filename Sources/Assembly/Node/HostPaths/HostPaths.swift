@@ -39,7 +39,7 @@ package struct HostPaths: Sendable {
     var isKubeletTaken: Bool {
         guard Files.kind(of: self.kubelet) != nil, !self.leadsToKubelet else { return false }
         if let target = Files.linkTarget(self.kubelet) {
-            // The link of an earlier version dangles once the data directory has been moved.
+            // The link that commit a4c1fb85 has made dangles once the data directory has been moved.
             return target != "\(NodeSettings.defaults.dataDirectory)/kubelet" || Files.exists(self.kubelet)
         }
         return (try? Files.names(in: self.kubelet))?.isEmpty != true

@@ -5,7 +5,7 @@ package struct SurveyedMember: Codable, Sendable {
     package var isLeader = false
     package var isLearner = false
     /// True if it is in touch with a leader, and so a part of a quorum.
-    package var knowsLeader = false
+    package var knowsLeader: Bool
     package var clusterID: UInt64?
     package var revision: Int64?
     package var alarms: [String] = []

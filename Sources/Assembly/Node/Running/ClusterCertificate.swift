@@ -1,59 +1,41 @@
 internal import Core
 package import Identity
 internal import KubernetesClient
+internal import Settings
 package import Transport
 
-/// A certificate that one of the cluster's CAs issues, with its subject.
-package enum ClusterCertificate: Int, Sendable, CaseIterable {
-    /// The API server's serving certificate.
-    case apiServer
-    /// The API server's client certificate for kubelets.
-    case kubeletClient
-    /// The API server's client certificate for aggregated API servers, to which it proxies users' requests.
-    case frontProxyClient
-    /// The store's serving certificate.
-    case store
-    /// The client certificate for the store.
-    case storeClient
-    /// The kubelet's serving certificate.
-    case kubeletServer
-    case administrator
-    case scheduler
-    case controllerManager
-    case kubelet
-    case proxy
-    case dns
-    case ingressController
-    /// The client certificate with which `martlet up` maintains the default objects. It lets the audit log distinguish
-    /// those requests from the administrator's.
-    case reconciler
-
-    /// The common name with which the API server proxies users' requests to aggregated API servers.
-    package static let frontProxyName = "front-proxy-client"
-    /// The common name with which the API server connects to kubelets.
-    static let kubeletClientName = "kube-apiserver-kubelet-client"
-    /// The user name of the ingress controller.
-    static let ingressControllerName = "system:martlet:ingress-controller"
+/// A certificate that one of the cluster's CAs issues, with its subject. A component can declare its own.
+package struct ClusterCertificate: Hashable, Sendable {
+    /// Stands for the node's name in a common name.
+    private static let node = "$NODE"
 
     /// The path of the certificate's files relative to `pki/`, without `.crt` or `.key`.
-    package var path: String {
-        switch self {
-        case .apiServer: "apiserver"
-        case .kubeletClient: "apiserver-kubelet-client"
-        case .frontProxyClient: "front-proxy-client"
-        case .store: "etcd/server"
-        case .storeClient: "etcd/client"
-        case .kubeletServer: "kubelet-server"
-        case .administrator: "admin"
-        case .controllerManager: "controller-manager"
-        case .ingressController: "ingress-controller"
-        case .reconciler: "upkeep"
-        case .scheduler, .kubelet, .proxy, .dns: "\(self)"
-        }
+    package let path: String
+    /// The common name, which the API server takes for the user's.
+    package let user: String
+    private let groups: [String]
+    private let usages: [CertificateProfile.Usage]
+    /// The processes to which that of the API server hands it.
+    fileprivate let holders: [ProcessRole]
+
+    init(
+        _ path: String,
+        user: String,
+        groups: [String] = [],
+        usages: [CertificateProfile.Usage] = [.client],
+        holders: [ProcessRole] = []
+    ) {
+        self.path = path
+        self.user = user
+        self.groups = groups
+        self.usages = usages
+        self.holders = holders
     }
 
+    /// Returns what the certificate says on a node.
     package func profile(_ options: ClusterOptions) -> CertificateProfile {
-        var profile = self.subject(nodeName: options.nodeName)
+        let name = self.user.replacing(Self.node, with: options.nodeName)
+        var profile = CertificateProfile(commonName: name, organizations: self.groups, usages: .init(self.usages))
         guard profile.usages.contains(.server) else { return profile }
         profile.dnsNames = [options.nodeName, "localhost"]
         profile.ipAddresses = ["127.0.0.1"] + options.nodeAddresses.map(\.description)
@@ -65,40 +47,50 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
         }
         return profile
     }
+}
 
-    private func subject(nodeName: String) -> CertificateProfile {
-        let node = "system:node:\(nodeName)"
-        return switch self {
-        case .apiServer: .init(commonName: "kube-apiserver", usages: [.server])
-        // It has no group, because a node reports its own address and could direct the API server to any server, even
-        // to the API server itself.
-        case .kubeletClient: .init(commonName: Self.kubeletClientName, usages: [.client])
-        case .frontProxyClient: .init(commonName: Self.frontProxyName, usages: [.client])
-        case .store: .init(commonName: nodeName, usages: [.server, .client])
-        case .storeClient: .init(commonName: "store-client", usages: [.client])
-        case .kubeletServer: .init(commonName: node, organizations: ["system:nodes"], usages: [.server])
-        case .administrator:
-            .init(commonName: "kubernetes-admin", organizations: ["system:masters"], usages: [.client])
-        case .scheduler: .init(commonName: "system:kube-scheduler", usages: [.client])
-        case .controllerManager: .init(commonName: "system:kube-controller-manager", usages: [.client])
-        case .kubelet: .init(commonName: node, organizations: ["system:nodes"], usages: [.client])
-        case .proxy: .init(commonName: "system:kube-proxy", usages: [.client])
-        case .dns: .init(commonName: "system:kube-dns", organizations: ["martlet:dns"], usages: [.client])
-        case .ingressController: .init(commonName: Self.ingressControllerName, usages: [.client])
-        case .reconciler: .init(commonName: "system:martlet", organizations: ["system:masters"], usages: [.client])
-        }
-    }
+extension ClusterCertificate {
+    /// The API server's serving certificate.
+    package static let apiServer = Self("apiserver", user: "kube-apiserver", usages: [.server])
+    /// The API server's client certificate for kubelets. It has no group, because a node reports its own address and
+    /// could direct the API server to any server, even to the API server itself.
+    package static let kubeletClient = Self("apiserver-kubelet-client", user: "kube-apiserver-kubelet-client")
+    /// The API server's client certificate for aggregated API servers, to which it proxies users' requests.
+    package static let frontProxyClient = Self("front-proxy-client", user: "front-proxy-client")
+    /// The store's serving certificate, and its client certificate.
+    package static let store = Self("etcd/server", user: Self.node, usages: [.server, .client])
+    package static let storeClient = Self("etcd/client", user: "store-client")
+    /// The kubelet's serving certificate.
+    package static let kubeletServer = Self(
+        "kubelet-server",
+        user: Self.kubelet.user,
+        groups: Self.kubelet.groups,
+        usages: [.server],
+        holders: [.controllers, .node]
+    )
+    package static let administrator = Self("admin", user: "kubernetes-admin", groups: ["system:masters"])
+    package static let scheduler = Self("scheduler", user: "system:kube-scheduler", holders: [.controllers])
+    package static let controllerManager =
+        Self("controller-manager", user: "system:kube-controller-manager", holders: [.controllers])
+    package static let kubelet =
+        Self("kubelet", user: "system:node:" + Self.node, groups: ["system:nodes"], holders: [.node])
+    package static let proxy = Self("proxy", user: "system:kube-proxy", holders: [.node])
+    /// The client certificate with which `martlet up` maintains the default objects. It lets the audit log distinguish
+    /// those requests from the administrator's.
+    package static let reconciler =
+        Self("upkeep", user: "system:martlet", groups: ["system:masters"], holders: [.controllers])
+
+    /// The certificates of a control plane, with those of all components.
+    package static let all: [Self] =
+        [
+            .apiServer, .kubeletClient, .frontProxyClient, .store, .storeClient, .kubeletServer, .administrator,
+            .scheduler, .controllerManager, .kubelet, .proxy,
+        ] + NodeSettings.defaults.components.flatMap(\.certificates) + [.reconciler]
 }
 
 extension ProcessRole {
     /// The certificates that the API server's process hands to this one.
-    package var certificates: [ClusterCertificate] {
-        switch self {
-        case .api: []
-        case .controllers: [.controllerManager, .scheduler, .ingressController, .kubeletServer, .reconciler]
-        case .node: [.kubelet, .kubeletServer, .proxy, .dns]
-        }
-    }
+    package var certificates: [ClusterCertificate] { ClusterCertificate.all.filter { $0.holders.contains(self) } }
 }
 
 extension ClientConfiguration {

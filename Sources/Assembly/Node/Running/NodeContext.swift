@@ -91,7 +91,7 @@ package struct NodeContext: Sendable {
         var node = self
         if !self.options.hasExternalNetwork { node.attachments = AttachedPods(clock: self.clock) }
         var tasks: [ComponentTask] = []
-        for component in self.options.settings.components { tasks += try await component.tasks(on: node) }
+        for component in self.options.components { tasks += try await component.tasks(on: node) }
         try await withThrowingTaskGroup(of: Void.self) { [readiness, tasks] group in
             for (name, run) in tasks {
                 group.addTask { try await self.supervisor.run(name, logger: self.logger.of(name), run) }

@@ -16,6 +16,7 @@ package struct NodeRegistration: Sendable {
     /// The annotation by which a worker asks for its Node to be deleted, which it may not do itself.
     package static let leavingAnnotation = "martlet.io/leaving"
     private static let attemptsMax = 20
+    private static let conflictBackoff = Backoff(first: .milliseconds(10), max: .milliseconds(160))
 
     let options: ClusterOptions
     let client: KubernetesClient
@@ -113,7 +114,7 @@ package struct NodeRegistration: Sendable {
                 return
             } catch let error as StatusError where error.isConflict && attempt < Self.attemptsMax {
                 // Several controllers write a Node that has just become ready, one right after the other.
-                try await self.clock.sleep(for: .milliseconds(10) * attempt)
+                try await self.clock.sleep(for: Self.conflictBackoff.delay(afterFailures: attempt))
             }
         }
     }

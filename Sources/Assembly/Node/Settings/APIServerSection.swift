@@ -153,6 +153,12 @@ package struct AdmissionSection: SettingsSection {
     package var configFile: String?
 
     package func validate(_ problems: inout SettingProblems) {
+        for setting in [self.$enable, self.$disable] {
+            for name in setting.wrappedValue.subtracting(AdmissionPlugins.order).sorted() {
+                let hint = SettingsSchema<NodeSettings>.nearest(to: name, among: AdmissionPlugins.order)
+                problems.add(setting, "is an unknown plugin\(hint.map { "; did you mean \($0)?" } ?? "")", item: name)
+            }
+        }
         guard let name = self.enable.intersection(self.disable).min() else { return }
         problems.add(self.$enable, "is also in \(self.$disable)", item: name)
     }

@@ -1,5 +1,4 @@
 package import Controllers
-internal import Scheduler
 package import Settings
 
 /// The settings of kube-controller-manager.
@@ -46,22 +45,5 @@ package struct ControllersSection: SettingsSection {
         configuration.nodeLifecycle.unhealthyZoneThreshold = self.unhealthyZoneThreshold
         configuration.nodeLifecycle.largeClusterSizeThreshold = self.largeClusterSizeThreshold
         configuration.autoscalerPeriod = self.autoscalerSyncPeriod
-    }
-}
-
-/// The settings of kube-scheduler.
-package struct SchedulerSection: SettingsSection {
-    @Setting(
-        "KubeSchedulerConfiguration file, with the scheduler's profiles and extenders.",
-        flag: "scheduler-config",
-        scope: .controlPlane,
-        traits: .file
-    )
-    package var configFile: String?
-
-    /// Reads the scheduler's configuration. Throws `BootstrapError` if it cannot be used.
-    func read() throws -> SchedulerSettings {
-        try self.$configFile.read { try SchedulerSettings(yaml: Array($0.utf8)) { try RequiredFile.read($0) } }
-            ?? SchedulerSettings()
     }
 }

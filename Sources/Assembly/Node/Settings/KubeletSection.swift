@@ -98,7 +98,10 @@ package struct KubeletSection: SettingsSection {
     @Setting(
         "Sysctls that pods may set beside the safe ones, as in kernel.msg* and net.core.somaxconn.",
         traits: .repeatable,
-        rule: SettingRule { Kubelet.Configuration.objection(toUnsafeSysctls: $0).map { "cannot be allowed: \($0)" } }
+        rule: SettingRule { patterns in
+            guard !patterns.joined().contains(",") else { return "has a comma in an item: make two items of it" }
+            return Kubelet.Configuration.objection(toUnsafeSysctls: patterns).map { "cannot be allowed: \($0)" }
+        }
     )
     var allowedUnsafeSysctls: [String] = []
     @Setting("The images on the node for which a pod needs credentials.", traits: .differsWhenSet)

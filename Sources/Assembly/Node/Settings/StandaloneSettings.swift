@@ -1,3 +1,4 @@
+internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import Linux
@@ -82,6 +83,19 @@ extension SettingsDocument {
         let (settings, problems) = self.decode()
         try problems.check()
         return settings
+    }
+}
+
+extension [CIDR] {
+    /// Reads a flag of a component that runs alone, which has one network for each IP family.
+    package init(networks text: String, flag: String) throws(BootstrapError) {
+        guard let ranges = try? [CIDR](flagText: text) else {
+            throw BootstrapError(.badOption, "\(flag) \(text) is not \(Self.form.summary)")
+        }
+        if let objection = SettingRule.networks({ _ in nil }).objection(ranges) {
+            throw BootstrapError(.badOption, "\(flag) \(text) \(objection)")
+        }
+        self = ranges
     }
 }
 

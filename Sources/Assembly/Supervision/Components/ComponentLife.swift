@@ -9,17 +9,17 @@ package struct ComponentLife {
     private(set) var lastFailure: String?
     private var backoff = Backoff(first: .milliseconds(500), max: .seconds(30))
 
-    init(startedAt: Instant? = nil, lastFailure: String? = nil) {
+    package init(startedAt: Instant? = nil, lastFailure: String? = nil) {
         self.startedAt = startedAt
         self.lastFailure = lastFailure
     }
 
-    mutating func started(now: Instant) {
+    package mutating func started(now: Instant) {
         self.startedAt = now
     }
 
     /// Records that the component has ended, and returns how long to wait before restarting it.
-    mutating func ended(_ cause: any Error, now: Instant) -> Duration {
+    package mutating func ended(_ cause: any Error, now: Instant) -> Duration {
         if self.isSteady(now: now) { self.backoff.reset() }
         self.startedAt = nil
         self.lastFailure = "\(cause)"

@@ -1,5 +1,5 @@
 internal import Blocking
-internal import Core
+package import Core
 
 /// The time after which a server counts as silent for `martlet status`.
 package let probeTimeLimit = Duration.seconds(4)
@@ -12,6 +12,24 @@ package func withTimeLimit<Result: Sendable>(
 ) async throws -> Result {
     let error = BootstrapError(.notReady, complaint ?? "no answer within \(limit.components.seconds) s")
     return try await SystemWallClock().withTimeout(limit, throwing: error, body)
+}
+
+/// Tests a condition until it holds, and at least once. Returns false if it still does not after the timeout.
+/// - Throws: the error of `condition`, or `CancellationError`.
+@discardableResult
+package func becomesTrue(
+    within timeout: Duration,
+    every interval: Duration,
+    clock: any WallClock = SystemWallClock(),
+    _ condition: () async throws -> Bool
+) async throws -> Bool {
+    struct TimedOut: Error {}
+    do {
+        try await clock.wait(every: interval, timeout: timeout, throwing: TimedOut(), until: condition)
+        return true
+    } catch is TimedOut {
+        return false
+    }
 }
 
 /// Runs a blocking call that may never return, as on a share whose server is away. A cancelled caller leaves it behind.

@@ -9,7 +9,7 @@ package struct TreeRemoval: Sendable {
     /// The mount points.
     package let mountPoints: Set<String>
     /// The paths that stay with all that lies below them.
-    var kept: Set<String> = []
+    var kept: Set<String>
 
     package init(mountPoints: Set<String>, kept: Set<String> = []) {
         self.mountPoints = mountPoints

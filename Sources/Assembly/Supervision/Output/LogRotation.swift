@@ -10,9 +10,9 @@ package struct LogRotation: Sendable {
 
     package let path: String
     /// The size at which the log is rotated, which is the kubelet's default for container logs.
-    package var sizeBytesMax: Int64 = 10 << 20
+    package var sizeBytesMax: Int64
     /// The descriptors through which the process writes its log.
-    package var outputs: [Int32] = [STDOUT_FILENO, STDERR_FILENO]
+    package var outputs: [Int32]
 
     package init(path: String, sizeBytesMax: Int64 = 10 << 20, outputs: [Int32] = [STDOUT_FILENO, STDERR_FILENO]) {
         self.path = path

@@ -45,15 +45,14 @@ package enum ControlGroups {
 
     private static func removeTree(_ directory: String) async throws {
         guard access(directory, F_OK) == 0 else { return }
-        let clock = SystemWallClock()
-        let deadline = clock.steady() + Self.emptyingTime
         for group in Self.groups(from: directory) {
-            while rmdir(group) != 0, errno != ENOENT {
-                guard errno == EBUSY, clock.steady() < deadline else {
-                    throw BootstrapError(.file, "remove \(group): \(String(cString: strerror(errno)))")
-                }
-                try await clock.sleep(for: .milliseconds(20))
+            var failure: Int32 = 0
+            try await becomesTrue(within: Self.emptyingTime, every: .milliseconds(20)) {
+                failure = rmdir(group) == 0 ? 0 : errno
+                return failure != EBUSY
             }
+            guard failure != 0, failure != ENOENT else { continue }
+            throw BootstrapError(.file, "remove \(group): \(ErrorNumber.text(failure))")
         }
     }
 }

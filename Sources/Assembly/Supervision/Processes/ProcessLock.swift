@@ -9,7 +9,7 @@ package import Linux
 /// from its first moment, also when the command is killed.
 package struct ProcessLock {
     /// The grace period for a holder to exit on its own: longer than its servers wait for their clients.
-    static let endTime = Duration.seconds(15)
+    package static let endTime = Duration.seconds(15)
 
     /// The open file. The lock lasts as long as any process has it.
     package let descriptor: Descriptor

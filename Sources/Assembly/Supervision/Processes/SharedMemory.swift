@@ -1,14 +1,14 @@
 internal import Glibc
-internal import Linux
+package import Linux
 internal import Synchronization
 
 /// Zeroed memory that a process shares with those that it forks afterwards. Pages cost nothing until they are used.
-final class SharedMemory: Sendable {
+package final class SharedMemory: Sendable {
     // SAFETY: The address is constant. Each user of the memory documents how it orders its accesses.
-    nonisolated(unsafe) let start: UnsafeMutableRawPointer
+    package nonisolated(unsafe) let start: UnsafeMutableRawPointer
     private let sizeBytes: Int
 
-    init(sizeBytes: Int) throws(SyscallError) {
+    package init(sizeBytes: Int) throws(SyscallError) {
         guard let start = mmap(nil, sizeBytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0),
             start != MAP_FAILED
         else { throw SyscallError(call: "mmap", errno: errno) }

@@ -8,7 +8,7 @@ package struct Watchdog {
     /// The time between two heartbeats, and the least time between two checks that count.
     package static let interval = Duration.seconds(5)
     /// The time without a heartbeat after which a process is killed.
-    static let timeoutSeconds = 120
+    package static let timeoutSeconds = 120
     private static let missesMax = Int(Duration.seconds(Self.timeoutSeconds) / Self.interval)
 
     private var heartbeat: [String] = []

@@ -1,9 +1,9 @@
 internal import KubernetesAPI
 
 /// The admission plugins by Kubernetes' names, in the order in which they see a write.
-struct AdmissionPlugins {
+package struct AdmissionPlugins {
     /// The plugins in their fixed order; the flags only turn them on and off.
-    private static let order = [
+    package static let order = [
         "AlwaysAdmit", "NamespaceAutoProvision", "NamespaceLifecycle", "NamespaceExists",
         "LimitPodHardAntiAffinityTopology", "LimitRanger", "ServiceAccount", "NodeRestriction",
         "TaintNodesByCondition", "AlwaysPullImages", "ImagePolicyWebhook", "PodSecurity", "PodNodeSelector",

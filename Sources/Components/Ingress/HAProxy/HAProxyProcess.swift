@@ -1,6 +1,7 @@
 internal import Core
 internal import Jail
 package import Linux
+internal import Synchronization
 
 /// HAProxy in master-worker mode, as a daemon that outlives this process and is found again by its directory.
 package struct HAProxyProcess: Sendable {
@@ -47,8 +48,20 @@ package struct HAProxyProcess: Sendable {
     /// The version of the installed configuration; nil if there is none.
     package var configurationVersion: FileVersion? { FileVersion(of: self.configurationPath) }
 
-    /// The TCP ports at which the installed configuration listens.
-    package var ports: Set<Int> {
+    /// Returns a function that tells the TCP ports at which the installed configuration listens. It reads that file,
+    /// which may be large, only when it has changed.
+    package func watchPorts() -> @Sendable () -> Set<Int> {
+        let known = Mutex<(version: FileVersion?, ports: Set<Int>)>((nil, []))
+        return {
+            let version = self.configurationVersion
+            return known.withLock { known in
+                if known.version != version { known = (version, self.ports) }
+                return known.ports
+            }
+        }
+    }
+
+    private var ports: Set<Int> {
         let prefix = "bind 0.0.0.0:"
         let lines = (Files.line(self.configurationPath) ?? "").split(separator: "\n").map { $0.drop { $0 == " " } }
         return Set(

@@ -144,6 +144,13 @@ extension KubernetesClient {
         )
     }
 
+    /// Creates an object, unless one has its name.
+    package func createIfMissing(_ object: some BuiltInObject) async throws {
+        do {
+            try await self.create(object)
+        } catch let error as StatusError where error.isAlreadyExists {}
+    }
+
     /// Creates or changes an object by server-side apply.
     ///
     /// Only the fields that are set are sent. To set a field of a built-in kind that is not optional to false, zero or

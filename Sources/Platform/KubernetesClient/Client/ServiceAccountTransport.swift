@@ -50,14 +50,8 @@ package final class ServiceAccountTransport: APITransport {
         do {
             text = try await self.requestToken()
         } catch let error as StatusError where error.isNotFound {
-            do {
-                try await self.issuer.create(
-                    CoreV1.ServiceAccount {
-                        $0.metadata.namespace = self.account.namespace
-                        $0.metadata.name = self.account.name
-                    }
-                )
-            } catch let error as StatusError where error.isAlreadyExists {}
+            let metadata = MetaV1.ObjectMeta(name: self.account.name, namespace: self.account.namespace)
+            try await self.issuer.createIfMissing(CoreV1.ServiceAccount(metadata: metadata))
             text = try await self.requestToken()
         }
         self.token.withLock { $0 = Token(text: text, renewAt: now + Self.lifetime * 4 / 5) }

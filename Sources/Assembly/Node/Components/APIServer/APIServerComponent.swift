@@ -18,7 +18,7 @@ extension APIServerSection: NodeComponent {
         let labels = ["rbac.authorization.k8s.io/aggregate-to-edit": "true"]
         let history = DesiredObject.role(RBACV1.ClusterRole.historyName, rules: [HistoryRight.rule], labels: labels)
         let requests = "system:certificates.k8s.io:certificatesigningrequests:"
-        let server = RBACV1.Subject(kind: "User", name: ClusterCertificate.kubeletClientName)
+        let server = RBACV1.Subject(kind: "User", name: ClusterCertificate.kubeletClient.user)
         return [
             history.keptByAll,
             // Joining machines, and nodes for themselves, request kubelet certificates and have them approved.

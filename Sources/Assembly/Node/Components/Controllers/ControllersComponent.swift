@@ -47,7 +47,7 @@ extension ControlPlaneClients {
         configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
         configuration.signingAuthority = try self.signingAuthority()
         self.options.apply(to: &configuration)
-        configuration.additionalControllers = self.options.settings.components.flatMap { $0.controllers(self.options) }
+        configuration.additionalControllers = self.options.components.flatMap { $0.controllers(self.options) }
         configuration.leaderElectionIdentity = self.candidate
         configuration.isOnlyCandidate = self.isOnlyControlPlane
         try await ComponentServer(

@@ -8,10 +8,13 @@ internal import Settings
 
 /// The cluster's DNS: each node answers its own pods, behind the Service `kube-dns`.
 package struct DNSComponent: NodeComponent {
+    static let certificate =
+        ClusterCertificate("dns", user: "system:kube-dns", groups: ["martlet:dns"], holders: [.node])
     /// Pods reach the server through its Service.
     @Setting("The DNS server's port.", key: "networking.dnsPort", rule: .port) package var port = 10053
 
     package var logNames: [String] { ["dns"] }
+    package var certificates: [ClusterCertificate] { [Self.certificate] }
 
     package func ports(_ options: ClusterOptions) -> [PortClaim] {
         [PortClaim(self.$port, at: options.nodeAddress, transports: [.tcp, .udp])]
@@ -56,7 +59,7 @@ package struct DNSComponent: NodeComponent {
         configuration.resolverPath = node.options.kubelet.resolvConf
         try await DNSServer(
             configuration: configuration,
-            client: try node.client(.dns),
+            client: try node.client(Self.certificate),
             clock: node.clock,
             seed: .random(in: 0...UInt64.max),
             logger: node.logger.of("dns")

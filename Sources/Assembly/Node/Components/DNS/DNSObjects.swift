@@ -9,8 +9,8 @@ struct DNSObjects: Sendable {
     /// Keeps both objects.
     var desired: DesiredObject {
         DesiredObject(name: "kube-dns") { keeper in
-            _ = try keeper.cache(of: self.service)
-            _ = try keeper.cache(of: self.slice)
+            _ = try keeper.cache(of: CoreV1.Service.self, ObjectKey(self.service.metadata))
+            _ = try keeper.cache(of: DiscoveryV1.EndpointSlice.self, ObjectKey(self.slice.metadata))
         } keep: {
             try await self.keep(with: $0)
         }

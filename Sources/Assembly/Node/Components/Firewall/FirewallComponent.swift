@@ -56,6 +56,8 @@ private struct FirewallPasses {
     let logger: Logger
     private let options: ClusterOptions
     private let added: AddedServiceRanges
+    private let ports: [PortClaim]
+    private let publishedPorts: PortWatch
     private var keeper: FirewallKeeper
     /// The firewalls as they were when the work that depends on nothing else was last done.
     private var handled: FirewallSurvey?
@@ -65,6 +67,8 @@ private struct FirewallPasses {
         self.options = node.options
         self.logger = node.logger.of("firewall")
         self.added = node.addedServiceRanges
+        self.ports = node.options.ports
+        self.publishedPorts = node.options.watchPublishedPorts()
         self.keeper = try FirewallKeeper(
             cluster: node.options.tableName,
             families: node.options.families,
@@ -120,13 +124,12 @@ private struct FirewallPasses {
         var traffic = FirewallTraffic(bridge: options.bridgeName, podRanges: options.podRanges)
         traffic.serviceRanges = options.serviceRanges + self.added.ranges
         if !options.hasExternalNetwork { traffic.nodePodRanges = options.nodePodRanges }
-        traffic.publishedPorts = Set(options.settings.components.flatMap { $0.publishedPorts(options) })
-        let ports = options.ports
-        traffic.podPorts = Set(ports.filter { $0.clients != .none }.map(\.port))
+        traffic.publishedPorts = self.publishedPorts()
+        traffic.podPorts = Set(self.ports.filter { $0.clients != .none }.map(\.port))
         guard options.isMultiNode else { return traffic }
         traffic.tunnel = options.tunnelName
         traffic.backend = options.networking.backend
-        traffic.nodePorts = Set(ports.filter { $0.clients == .podsAndNodes }.map(\.port))
+        traffic.nodePorts = Set(self.ports.filter { $0.clients == .podsAndNodes }.map(\.port))
         traffic.admit(nodes)
         return traffic
     }

@@ -1,4 +1,5 @@
 internal import Core
+internal import DNS
 internal import Ingress
 package import Kubelet
 internal import KubernetesAPI
@@ -6,7 +7,6 @@ internal import KubernetesClient
 internal import Linux
 package import Proxy
 package import Settings
-internal import Synchronization
 
 /// Ingresses and Gateways: a controller publishes a routing table, and HAProxy serves it on the nodes.
 package struct IngressComponent: NodeComponent {
@@ -17,9 +17,13 @@ package struct IngressComponent: NodeComponent {
         NodeTrust.controlPlaneLabel,
         "\(NodeTrust.label) in (\(NodeTrust.values.keys.sorted().joined(separator: ",")))",
     ].compactMap { try? LabelSelector($0) }
+    static let certificate = ClusterCertificate(
+        "ingress-controller",
+        user: "system:martlet:ingress-controller",
+        holders: [.controllers]
+    )
     private static let allNodes = "all"
-    /// The ports in the configuration of each node's HAProxy, by state directory. That file may be large.
-    private static let knownPorts = Mutex<[String: (version: FileVersion?, ports: Set<Int>)]>([:])
+    private static let sshPort = 22
 
     @Setting(
         "Serve Ingresses and Gateways by HAProxy on the nodes, once there are any.",
@@ -39,9 +43,11 @@ package struct IngressComponent: NodeComponent {
         Label selector for the nodes that serve ingress and get its TLS keys, such as node-role.kubernetes.io/ingress. \
         By default, control planes and trusted workers do; with `all`, every node does.
         """,
+        // Without it, the nodes that it has shut out could read the keys again.
+        traits: .survivesRestore,
         rule: SettingRule(Self.objection(toSelector:))
     )
-    package var nodeSelector: String?
+    var nodeSelector: String?
     @Setting("The Secret for hosts without a certificate, instead of a self-signed one.")
     var defaultCertificate: ObjectKey?
     @Setting(
@@ -105,17 +111,9 @@ package struct IngressComponent: NodeComponent {
     package var logNames: [String] { ["ingress-controller", "ingress-proxy"] }
     package var fileNames: [String] { ["ingress"] }
     package var leases: [String] { [IngressNames.lease] }
+    package var certificates: [ClusterCertificate] { [Self.certificate] }
 
-    package func publishedPorts(_ options: ClusterOptions) -> Set<Int> {
-        let haproxy = Self.haproxy(options)
-        let version = haproxy.configurationVersion
-        if let known = Self.knownPorts.withLock({ $0[options.stateDirectory] }), known.version == version {
-            return known.ports
-        }
-        let ports = haproxy.ports
-        Self.knownPorts.withLock { $0[options.stateDirectory] = (version, ports) }
-        return ports
-    }
+    package func watchPublishedPorts(_ options: ClusterOptions) -> PortWatch { Self.haproxy(options).watchPorts() }
 
     package func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] {
         self.enabled ? IngressObjects.all(for: self.routing) : []
@@ -153,7 +151,7 @@ package struct IngressComponent: NodeComponent {
         let logger = controlPlane.logger.of("ingress-controller")
         var controller = IngressController(
             settings: self.controllerSettings(controlPlane.options),
-            client: try controlPlane.client(.ingressController),
+            client: try controlPlane.client(Self.certificate),
             clock: controlPlane.clock,
             logger: logger
         )
@@ -205,7 +203,7 @@ package struct IngressComponent: NodeComponent {
         settings.domain = options.networking.dnsDomain
         if options.loadBalancers.pool != nil { settings.gatewayAddresses = .pool }
         if !options.loadBalancers.enabled || options.hasCloudProvider { settings.gatewayAddresses = .external }
-        let own = options.ports.map(\.port) + [22, MetricsSection.storePort, 9153]
+        let own = options.ports.map(\.port) + [Self.sshPort, MetricsSection.storePort, DNSConfiguration.metricsPort]
         settings.reservedPorts = own.map { $0...$0 } + [10_248...10_259, options.apiServer.nodePortRange.ports]
         return settings
     }

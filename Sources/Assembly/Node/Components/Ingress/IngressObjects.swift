@@ -12,12 +12,12 @@ enum IngressObjects {
 
     static func all(for settings: IngressSettings) -> [DesiredObject] {
         let namespace = PublishedTable.namespace
-        let controller = RBACV1.Subject(kind: "User", name: ClusterCertificate.ingressControllerName)
+        let controller = RBACV1.Subject(kind: "User", name: IngressComponent.certificate.user)
         let readers = DesiredObject(name: IngressNames.proxyRole) { keeper in
             try Self.readers([]).watch(keeper)
-            _ = try Self.nodeCaches(for: settings, keeper)
+            _ = try keeper.informers?.nodes(chosenBy: settings)
         } keep: { keeper in
-            try await Self.readers(Self.servingNodes(for: settings, keeper)).keep(keeper)
+            try await Self.readers(Self.users(of: settings, keeper)).keep(keeper)
         }
         let ingressClass = DesiredObject.unlessPresent(Self.className) { (others: [NetworkingV1.IngressClass]) in
             let hasDefault = others.contains { $0.metadata.annotations[IngressNames.defaultClassMark] == "true" }
@@ -59,27 +59,18 @@ enum IngressObjects {
         )
     }
 
-    /// Returns an informer for each selector of the nodes that serve ingress; nil at a start.
-    private static func nodeCaches(for settings: IngressSettings, _ keeper: ObjectKeeper) throws -> [Informer<
-        CoreV1.Node
-    >]? {
-        try keeper.informers.map { informers in
-            try settings.nodes.filter { !$0.isEverything }.map { try informers.informer(labelSelector: $0.description) }
-        }
-    }
-
-    /// Returns the nodes that may read the routing table, and that therefore serve it.
-    private static func servingNodes(for settings: IngressSettings, _ keeper: ObjectKeeper) async throws -> [RBACV1
-        .Subject]
-    {
+    /// Returns the users of the nodes that may read the routing table, and that therefore serve it.
+    private static func users(of settings: IngressSettings, _ keeper: ObjectKeeper) async throws -> [RBACV1.Subject] {
         guard settings.nodes != [.everything] else { return [.nodes] }
-        var nodes = try Self.nodeCaches(for: settings, keeper)?.flatMap { $0.list() }
-        // The caches do not have the new labels yet.
-        if settings.nodes == IngressComponent.defaultNodes, try await Self.trustFormerNodes(keeper) { nodes = nil }
-        if nodes == nil { nodes = try await keeper.client.list(CoreV1.Node.self).items.filter(settings.chooses) }
-        return Set((nodes ?? []).map(\.metadata.name)).sorted().map {
-            RBACV1.Subject(kind: "User", name: "system:node:\($0)")
-        }
+        let hasNewLabels =
+            settings.nodes == IngressComponent.defaultNodes ? try await Self.trustFormerNodes(keeper) : false
+        let nodes =
+            if let informers = keeper.informers, !hasNewLabels {
+                try informers.nodes(chosenBy: settings).flatMap { $0.list() }
+            } else {
+                try await keeper.client.list(CoreV1.Node.self).items.filter(settings.chooses)
+            }
+        return Set(nodes.map(\.metadata.name)).sorted().map { RBACV1.Subject(kind: "User", name: "system:node:\($0)") }
     }
 
     /// Trusts the workers with traffic if an earlier release has let them all serve, so that an upgrade takes no
@@ -92,7 +83,7 @@ enum IngressObjects {
             binding.subjects.contains(.nodes) && binding.metadata.annotations[Self.choiceAnnotation] == nil
                 && !DesiredObject.isTakenOver(binding)
         }
-        let cache = try keeper.informers?.informer(RBACV1.RoleBinding.self, namespace: key.namespace)
+        let cache = try keeper.cache(of: RBACV1.RoleBinding.self, key, scope: .namespace)
         guard cache?.get(key).map(isFormer) != false else { return false }
         do {
             guard isFormer(try await client.get(namespace: key.namespace, name: key.name)) else { return false }
@@ -103,5 +94,12 @@ enum IngressObjects {
             try await client.mark(node: node.metadata.name, labels: [NodeTrust.label: NodeTrust.trafficValue])
         }
         return true
+    }
+}
+
+extension SharedInformers {
+    /// Returns an informer for each selector of the nodes that serve ingress.
+    fileprivate func nodes(chosenBy settings: IngressSettings) throws -> [Informer<CoreV1.Node>] {
+        try settings.nodes.filter { !$0.isEverything }.map { try self.informer(labelSelector: $0.description) }
     }
 }

@@ -6,7 +6,8 @@ extension KubeletSection: NodeComponent {
     package var logNames: [String] { ["kubelet"] }
 
     package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
-        if self.port == 0 { problems.add(self.$port, "is not a port from 1 to 65535") }
+        // Only a kubelet that runs alone may leave the choice to the kernel.
+        if let objection = SettingRule.port.objection(self.port) { problems.add(self.$port, "\(objection)") }
     }
 
     package func ports(_ options: ClusterOptions) -> [PortClaim] {
@@ -26,7 +27,7 @@ extension NodeContext {
             configuration.imageServer = { try await server.answer($0, from: $1, to: $2) }
         }
         configuration.stuckPodsObserver = { try StuckPodRecord(self.layout).write($0) }
-        for component in self.options.settings.components { component.configure(&configuration, on: self) }
+        for component in self.options.components { component.configure(&configuration, on: self) }
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
     }
 }

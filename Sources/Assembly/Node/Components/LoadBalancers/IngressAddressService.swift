@@ -18,7 +18,7 @@ struct IngressAddressService {
     /// Creates, corrects or deletes the Service. Annotations that somebody has added, such as a sharing key, stay.
     var desired: DesiredObject {
         DesiredObject(name: Self.key.name) {
-            _ = try $0.informers?.informer(CoreV1.Service.self, named: Self.key)
+            _ = try $0.cache(of: CoreV1.Service.self, Self.key)
         } keep: {
             try await self.keep(with: $0)
         }
@@ -26,7 +26,7 @@ struct IngressAddressService {
 
     private func keep(with keeper: ObjectKeeper) async throws {
         // The start does not wait for this Service.
-        guard let cache = try keeper.informers?.informer(CoreV1.Service.self, named: Self.key) else { return }
+        guard let cache = try keeper.cache(of: CoreV1.Service.self, Self.key) else { return }
         guard let addresses = self.addresses else {
             guard cache.get(Self.key)?.metadata.labels[Self.proxyLabel] == Self.key.name else { return }
             try await keeper.client.delete(CoreV1.Service.self, namespace: Self.key.namespace, name: Self.key.name)

@@ -91,7 +91,7 @@ extension NodeContext {
             bridge: self.options.bridgeName
         )
         compiler.hasAdminPolicies = self.options.networking.adminNetworkPolicy
-        for component in self.options.settings.components { component.configure(&compiler, on: self) }
+        for component in self.options.components { component.configure(&compiler, on: self) }
         try await PolicyEnforcer(
             compiler: compiler,
             attachments: attachments,

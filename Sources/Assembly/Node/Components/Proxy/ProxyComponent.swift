@@ -50,7 +50,7 @@ extension NodeContext {
         configuration.nodeClient = try self.client(.kubelet)
         configuration.nodePortRanges = self.options.nodePortRanges
         configuration.unreachableNodes = self.unreachableNodes
-        for component in self.options.settings.components { component.configure(&configuration, on: self) }
+        for component in self.options.components { component.configure(&configuration, on: self) }
         try await ServiceProxy(
             configuration: configuration,
             client: try self.client(.proxy),

@@ -35,6 +35,10 @@ package struct VolumesComponent: NodeComponent {
         return [("local-volumes", { try await Self.runDriver(on: node) })]
     }
 
+    package func findings(_ options: ClusterOptions, asking client: KubernetesClient) async throws -> [Finding] {
+        try await MissingVolumes.findings(options, client: client)
+    }
+
     private static func runDriver(on node: NodeContext) async throws {
         let configuration = LocalVolumeDriver.Configuration(
             nodeName: node.options.nodeName,

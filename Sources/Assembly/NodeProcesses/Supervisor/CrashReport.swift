@@ -1,57 +1,39 @@
 internal import CCrash
 internal import Core
 internal import Glibc
-package import KubernetesClient
+internal import KubernetesClient
 
 /// The end of one of a node's processes by a signal.
-package struct CrashReport {
-    package var role: ProcessRole
+struct CrashReport {
+    var role: ProcessRole
     var pid: Int32
     var signal: Int32
-    package var time: Instant
+    var time: Instant
     /// Code addresses, the innermost first. They are valid in the supervisor, too, from which the process was forked.
-    package var frames: [UInt]
-    package var suspects: [CrashSuspect]
+    var frames: [UInt]
+    var suspects: [CrashSuspect]
     /// True if the supervisor killed the process because its `Watchdog` expired.
     var wasHung = false
 
-    package init(
-        role: ProcessRole,
-        pid: Int32,
-        signal: Int32,
-        time: Instant,
-        frames: [UInt],
-        suspects: [CrashSuspect],
-        wasHung: Bool = false
-    ) {
-        self.role = role
-        self.pid = pid
-        self.signal = signal
-        self.time = time
-        self.frames = frames
-        self.suspects = suspects
-        self.wasHung = wasHung
-    }
-
     /// The signal with its meaning: `signal 4 (Illegal instruction)`.
-    package var cause: String {
+    var cause: String {
         if self.wasHung { return "no heartbeat for \(Watchdog.timeoutSeconds) seconds" }
         return "signal \(self.signal) (\(String(cString: strsignal(self.signal))))"
     }
 
     /// One sentence for an event, without a full stop. It names no object, since events of nodes are in the
     /// namespace `default`, where others may read them.
-    package var summary: String { "The process \(self.role.processName) was restarted after \(self.cause)" }
+    var summary: String { "The process \(self.role.processName) was restarted after \(self.cause)" }
 
     /// The name of the report's file. Names sort by time.
-    package var fileName: String {
+    var fileName: String {
         let time = TimeText.encode(seconds: self.time.secondsSinceEpoch).utf8.filter { $0 != UInt8(ascii: ":") }
         return "\(String(decoding: time, as: UTF8.self))-\(self.role.rawValue)-\(self.pid).txt"
     }
 
     /// Returns the report as human-readable text.
     /// - Parameter describe: names a code address.
-    package func text(describe: (UInt) -> String) -> String {
+    func text(describe: (UInt) -> String) -> String {
         var lines = [
             "program: \(ProgramVersion.text)",
             "process: \(self.role.processName) (PID \(self.pid))",
@@ -75,11 +57,11 @@ package struct CrashReport {
 
     /// The function and the source position of an address. It leaves much memory allocated: call it in a process of
     /// its own.
-    package static func symbol(at address: UInt) -> String {
+    static func symbol(at address: UInt) -> String {
         guard let text = martlet_describe_address(address) else { return Self.number(of: address) }
         defer { free(text) }
         return String(cString: text)
     }
 
-    package static func number(of address: UInt) -> String { "0x" + String(address, radix: 16) }
+    static func number(of address: UInt) -> String { "0x" + String(address, radix: 16) }
 }

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+package import KubernetesAPI
 internal import KubernetesClient
 internal import LocalVolumes
 
@@ -7,9 +7,28 @@ enum MissingVolumes {
     /// The most claims that are looked at. Each takes two requests.
     private static let claimsMax = 20
 
+    /// Returns the finding about this node's volumes that have no data, if there are any.
+    static func findings(_ options: ClusterOptions, client: KubernetesClient) async throws -> [Finding] {
+        let claims = try await Self.claims(of: options, client: client)
+        guard !claims.isEmpty else { return [] }
+        let restore =
+            "run `\(RemedyStep.martlet("restore BACKUP", in: options.dataDirectory).command ?? "")` with the last "
+            + "backup that has them; `martlet backup verify` says what a backup holds"
+        let finding = Finding(
+            .volumeMissing,
+            "this node has no data for the claim\(claims.count == 1 ? "" : "s") \(OwnedDirectory.list(claims))",
+            cause: "their disk is not mounted, or their files were removed",
+            steps: [
+                RemedyStep(action: .restoreDisk, path: ClusterLayout(options).volumes),
+                RemedyStep.manual(restore).only(if: .dataLost),
+            ]
+        )
+        return [finding]
+    }
+
     /// Returns the claims, as `NAMESPACE/NAME`, for which this node's pods wait in vain. It starts at the pods, since a
     /// worker may read only their claims and volumes.
-    static func claims(of options: ClusterOptions, client: KubernetesClient) async throws -> [String] {
+    private static func claims(of options: ClusterOptions, client: KubernetesClient) async throws -> [String] {
         let own = ListOptions(fieldSelector: "spec.nodeName=\(options.nodeName)")
         let waiting = try await client.list(CoreV1.Pod.self, own).items.filter { pod in
             !pod.status.conditions.contains { $0.type == .ready && $0.status == .true }
@@ -36,5 +55,14 @@ enum MissingVolumes {
         // An earlier listing would lack a volume that has been made meanwhile.
         let present = try await abandonable { try VolumeDirectory(root: ClusterLayout(options).volumes).items() }
         return local.filter { !present.contains($0.handle) }.map(\.claim)
+    }
+}
+
+extension CoreV1.PersistentVolume {
+    /// The node that has the data of a local volume; nil for a volume of another driver.
+    package var localNode: String? {
+        guard self.spec.persistentVolumeSource.csi?.driver == LocalCSIDriver.name else { return nil }
+        let requirements = (self.spec.nodeAffinity?.required?.nodeSelectorTerms ?? []).flatMap(\.matchExpressions)
+        return requirements.first { $0.key == LocalCSIDriver.nodeKey }?.values.first ?? ""
     }
 }

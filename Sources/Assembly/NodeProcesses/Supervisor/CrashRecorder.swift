@@ -1,9 +1,9 @@
 internal import CCrash
 internal import Glibc
-package import KubernetesClient
+internal import KubernetesClient
 
 /// The memory in which one process leaves what its supervisor needs for a crash report.
-package struct CrashRecorder {
+struct CrashRecorder {
     /// The processor time after which work on one object is taken for an endless loop.
     private static var workSecondsMax: Int32 {
         #if DEBUG
@@ -16,13 +16,13 @@ package struct CrashRecorder {
     private let work: SharedMemory
 
     /// A recorder for the process that is forked next.
-    package init() throws {
+    init() throws {
         self.record = try SharedMemory(sizeBytes: MemoryLayout<martlet_crash>.size)
         self.work = try SharedMemory(sizeBytes: WorkSlots.sizeBytes)
     }
 
     /// Starts recording crashes, and skipping objects that have caused two. Call it in the forked process.
-    package func install(ledger: CrashLedger) {
+    func install(ledger: CrashLedger) {
         // The memory is in use until the process ends.
         for memory in [self.record, self.work] { _ = Unmanaged.passRetained(memory) }
         martlet_record_crash(self.record.start.assumingMemoryBound(to: martlet_crash.self))
@@ -36,7 +36,7 @@ package struct CrashRecorder {
     /// Returns the backtrace of the crashed thread, and the objects that it was working on. If no signal handler could
     /// run, as after SIGKILL or a stack overflow, there is no backtrace and the objects of all threads are returned.
     /// Call it in the supervisor, after the process has ended.
-    package func evidence() -> (frames: [UInt], suspects: [CrashSuspect]) {
+    func evidence() -> (frames: [UInt], suspects: [CrashSuspect]) {
         let crash = self.record.start.load(as: martlet_crash.self)
         let frames = withUnsafeBytes(of: crash.frames) {
             Array($0.assumingMemoryBound(to: UInt.self).prefix(max(0, Int(crash.frame_count))))

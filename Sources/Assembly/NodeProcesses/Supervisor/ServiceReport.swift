@@ -1,9 +1,9 @@
 internal import Core
 
 /// Decides what the supervisor tells systemd, in the assignments of sd_notify(3). It does no I/O.
-package struct ServiceReport {
+struct ServiceReport {
     /// The state of the node.
-    package enum State: Equatable {
+    enum State: Equatable {
         /// The processes with these names have not finished their start.
         case starting([String])
         case ready
@@ -20,14 +20,14 @@ package struct ServiceReport {
     private var state: State?
     private var hasSentReady = false
 
-    package init(watchdogTimeout: Duration?, now: Instant) {
+    init(watchdogTimeout: Duration?, now: Instant) {
         self.start = now
         self.lastPing = now
         self.watchdogTimeout = watchdogTimeout
     }
 
     /// Returns the assignments that are due.
-    package mutating func update(_ state: State, now: Instant) -> [String] {
+    mutating func update(_ state: State, now: Instant) -> [String] {
         var assignments = [String]()
         var isUp = true
         let status: [String]

@@ -1,0 +1,19 @@
+internal import Scheduler
+package import Settings
+
+/// The settings of kube-scheduler.
+package struct SchedulerSection: SettingsSection {
+    @Setting(
+        "KubeSchedulerConfiguration file, with the scheduler's profiles and extenders.",
+        flag: "scheduler-config",
+        scope: .controlPlane,
+        traits: .file
+    )
+    package var configFile: String?
+
+    /// Reads the scheduler's configuration. Throws `BootstrapError` if it cannot be used.
+    func read() throws -> SchedulerSettings {
+        try self.$configFile.read { try SchedulerSettings(yaml: Array($0.utf8)) { try RequiredFile.read($0) } }
+            ?? SchedulerSettings()
+    }
+}
