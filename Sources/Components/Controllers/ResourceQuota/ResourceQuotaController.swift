@@ -28,6 +28,8 @@ package struct ResourceQuotaController: Controller {
 
     package static let name = "resourcequota-controller"
     static let resyncInterval = Duration.seconds(300)
+    /// The time within which a new quota has normally been counted.
+    private static let firstCountSeconds: Int64 = 10
     /// Retry interval for counting objects that are not yet fully listed.
     private static let listingPeriod = Duration.milliseconds(100)
 
@@ -57,11 +59,13 @@ package struct ResourceQuotaController: Controller {
 
     private func work(_ kind: CountedKind, change: ObjectChange, in world: borrowing World) -> [Key] {
         let quotas = world.list(CoreV1.ResourceQuota.self, namespace: change.metadata.namespace)
-        guard change.old != nil else {
-            return quotas.filter { $0.spec.hard.keys.contains { QuotaUsage.concerns($0, kind.resource.groupResource) } }
+        guard let old = change.old else {
+            // Admission has charged for the objects that are younger than a quota's first count.
+            let created = change.metadata.creationTimestamp.seconds
+            return quotas.filter { created <= $0.metadata.creationTimestamp.seconds &+ Self.firstCountSeconds }
                 .map { .raise(ObjectKey($0.metadata)) }
         }
-        guard !quotas.isEmpty, kind.matters(change, now: self.clock.now()) else { return [] }
+        guard !quotas.isEmpty, kind.matters(from: old, to: change.new, now: self.clock.now()) else { return [] }
         return quotas.map { .recount(ObjectKey($0.metadata)) }
     }
 
@@ -153,9 +157,8 @@ extension ResourceQuotaController {
         }
 
         /// True if a change releases or consumes quota that admission did not account for.
-        func matters(_ change: ObjectChange, now: Instant) -> Bool {
-            guard let old = change.old else { return false }
-            guard let new = change.new, !QuotaScope.changes(from: old, to: new) else { return true }
+        func matters(from old: Message, to new: Message?, now: Instant) -> Bool {
+            guard let new, !QuotaScope.changes(from: old, to: new) else { return true }
             return QuotaUsage.of(old, self.resource.groupResource, now: now)
                 != QuotaUsage.of(new, self.resource.groupResource, now: now)
         }
