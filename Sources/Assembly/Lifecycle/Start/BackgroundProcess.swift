@@ -1,6 +1,7 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Logging
 
 /// Starts this program anew in a session of its own, with its output in the log, and follows it until it says that the
 /// cluster is ready.
@@ -42,6 +43,8 @@ package struct BackgroundProcess {
             for line in self.show(&follower) { progress.read(line, now: clock.steady()) }
             var status: Int32 = 0
             if waitpid(child, &status, WNOHANG) == child {
+                // Forks that have outlived it would keep the lock.
+                kill(-child, SIGKILL)
                 self.show(&follower)
                 throw BootstrapError(
                     .process,
@@ -85,11 +88,12 @@ package struct BackgroundProcess {
         var arguments = [self.program ?? CommandLine.arguments.first ?? "martlet"] + arguments
         arguments += ["--ready-descriptor", "\(ReadyReport.descriptor)"]
         _ = try LogRotation(path: self.layout.logFile).open()
-        let lock = try ProcessLock(path: self.layout.pidFile)
+        // Another program takes the lock itself. If it is broken, its children must not keep its predecessor out.
+        let lock = self.program == nil ? try ProcessLock(path: self.layout.pidFile) : nil
         // The copies get numbers above the target numbers, so that no dup2 overwrites one that is still needed.
         let handedOn = [
             (self.listener, Self.listenerDescriptor, "--listener-descriptor"),
-            (lock.descriptor, Self.lockDescriptor, "--lock-descriptor"),
+            (lock?.descriptor, Self.lockDescriptor, "--lock-descriptor"),
         ].compactMap { descriptor, number, flag in
             descriptor.map { (copy: fcntl($0.number, F_DUPFD_CLOEXEC, Self.lockDescriptor + 1), number, flag) }
         }
@@ -126,7 +130,16 @@ package struct BackgroundProcess {
         guard result == 0 else {
             throw SyscallError(call: "posix_spawn", object: self.program ?? own, errno: result)
         }
-        try lock.record(holder: child)
+        try lock?.record(holder: child)
         return child
+    }
+}
+
+extension ClusterOptions {
+    /// Starts a node that a command has set up, and hands it over to systemd where that is to run it.
+    func startInBackground(console: Console, logger: Logger) async throws {
+        let process = BackgroundProcess(layout: ClusterLayout(self), console: console)
+        try await process.start(self.upArguments(asVerboseAs: CommandLine.arguments))
+        try await ServiceUnit(self)?.takeOver(console: console, logger: logger)
     }
 }

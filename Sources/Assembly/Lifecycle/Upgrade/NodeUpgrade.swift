@@ -110,8 +110,6 @@ package struct NodeUpgrade {
         } catch {
             next.listener = nil
             console.line("The new program failed: \(error). Going back to \(former).")
-            // The forks of a process that was killed hold its lock a moment longer.
-            try await ProcessLock.endHolder(path: self.layout.pidFile)
             try await BackgroundProcess(layout: self.layout, console: console, program: former).start(arguments)
             throw BootstrapError(.process, "the upgrade was rolled back; the log is \(self.layout.logFile)")
         }
