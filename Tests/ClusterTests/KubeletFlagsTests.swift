@@ -66,6 +66,11 @@ struct KubeletFlagsTests {
         #expect(try Self.settings(["--eviction-hard", "nodefs.available<10%"]).imageCapacityMax == nil)
     }
 
+    @Test func zeroAndAHundredPercentSwitchAThresholdOff() throws {
+        let flag = "nodefs.available<0%,imagefs.available<100%,memory.available<1Mi"
+        #expect(try Self.settings(["--eviction-hard", flag]).evictionThresholds.map(\.signal) == [.memoryAvailable])
+    }
+
     @Test func theFileSaysWhatFlagsSay() throws {
         let configuration = try Self.settings([], file: Self.file)
         #expect(configuration.cgroupDriver == .systemd)

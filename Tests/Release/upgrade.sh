@@ -35,8 +35,7 @@ ask_ingresses() {
             'http://172.30.0.[11-14]/etc/hostname' > /dev/null
     done 2>&1
 }
-# A control plane that does not know the guard answers 503, and a node that does not know it 403.
-are_right_answers() { ! grep -vE '^(open 200|guarded (401|403|503)) ' "$1"; }
+are_right_answers() { ! grep -vE '^(open 200|guarded 401) ' "$1"; }
 # HAProxy has to restart when one of the two builds runs it as root and the other does not. Then, and only then, a node
 # may be silent once for at most three seconds.
 root_proxies() { pgrep -c -x -u root haproxy; }

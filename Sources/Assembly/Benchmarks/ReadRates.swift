@@ -18,33 +18,14 @@ struct ReadRates {
 
     /// - Throws: when any answer is not 200.
     func measure(_ path: String, accept: String) async throws -> Result {
-        let clock = ContinuousClock()
-        let end = clock.now + self.duration
-        let client = self.client
-        let parts = try await withThrowingTaskGroup(of: (Samples, Int).self) { group in
-            for _ in 0..<self.tasks {
-                group.addTask {
-                    var samples = Samples()
-                    var bytes = 0
-                    while clock.now < end {
-                        let start = clock.now
-                        bytes = try await Self.read(client, path: path, accept: accept)
-                        samples.append(clock.now - start)
-                    }
-                    return (samples, bytes)
-                }
-            }
-            var parts: [(Samples, Int)] = []
-            for try await part in group { parts.append(part) }
-            return parts
+        let bytes = try await Self.read(self.client, path: path, accept: accept)
+        let step: @Sendable (Int) async throws -> Void = { [client] _ in
+            _ = try await Self.read(client, path: path, accept: accept)
         }
-        var all = Samples()
-        for (samples, _) in parts { for value in samples.values { all.append(value) } }
-        return Result(
-            requestsPerSecond: Double(all.values.count) / self.duration.seconds,
-            latency: all,
-            bytesEach: parts.first?.1 ?? 0
-        )
+        let end = ContinuousClock.now + self.duration
+        let values = try await Samples.durations(of: Array(repeating: step, count: self.tasks)) { _, now in now < end }
+        let rate = Double(values.count) / self.duration.seconds
+        return Result(requestsPerSecond: rate, latency: Samples(values), bytesEach: bytes)
     }
 
     private static func read(_ client: HTTPClient, path: String, accept: String) async throws -> Int {

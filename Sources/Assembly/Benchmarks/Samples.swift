@@ -53,3 +53,31 @@ extension DefaultStringInterpolation {
         if decimals > 0 { self.appendLiteral(".\(String(scale + scaled % scale).dropFirst())") }
     }
 }
+
+extension Samples {
+    /// Repeats each step in a task of its own, and returns the durations of all repetitions.
+    /// - Parameters:
+    ///   - steps: each is given the number of its repetitions so far.
+    ///   - goesOn: is given that number and the time, before each repetition.
+    static func durations(
+        of steps: [@Sendable (Int) async throws -> Void],
+        while goesOn: @escaping @Sendable (Int, ContinuousClock.Instant) -> Bool
+    ) async throws -> [Duration] {
+        try await withThrowingTaskGroup(of: [Duration].self) { group in
+            for step in steps {
+                group.addTask {
+                    var values: [Duration] = []
+                    var began = ContinuousClock.now
+                    while goesOn(values.count, began) {
+                        try await step(values.count)
+                        let now = ContinuousClock.now
+                        values.append(now - began)
+                        began = now
+                    }
+                    return values
+                }
+            }
+            return try await group.reduce([], +)
+        }
+    }
+}

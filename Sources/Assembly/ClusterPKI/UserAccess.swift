@@ -87,34 +87,22 @@ package struct UserAccess: Sendable {
     private func bindingName(_ role: String) -> String { "martlet:user:\(self.name):\(role)" }
 
     private func bind(_ role: String, _ client: KubernetesClient) async throws {
-        let metadata = MetaV1.ObjectMeta {
-            $0.namespace = self.namespace ?? ""
-            $0.name = self.bindingName(role)
-        }
+        let metadata = MetaV1.ObjectMeta(name: self.bindingName(role), namespace: self.namespace ?? "")
         let reference = RBACV1.RoleRef(kind: "ClusterRole", name: role)
         let subjects = [RBACV1.Subject(kind: "User", name: self.name)]
         do {
             // A binding to a role that does not exist would be accepted, and give nothing.
             _ = try await client.get(RBACV1.ClusterRole.self, name: role)
+            // An earlier call may have made it, and this one renews the certificate.
             if self.namespace == nil {
-                try await client.create(
-                    RBACV1.ClusterRoleBinding {
-                        $0.metadata = metadata
-                        $0.roleRef = reference
-                        $0.subjects = subjects
-                    }
+                try await client.createIfMissing(
+                    RBACV1.ClusterRoleBinding(metadata: metadata, subjects: subjects, roleRef: reference)
                 )
             } else {
-                try await client.create(
-                    RBACV1.RoleBinding {
-                        $0.metadata = metadata
-                        $0.roleRef = reference
-                        $0.subjects = subjects
-                    }
+                try await client.createIfMissing(
+                    RBACV1.RoleBinding(metadata: metadata, subjects: subjects, roleRef: reference)
                 )
             }
-        } catch let error as StatusError where error.isAlreadyExists {
-            // An earlier call has made it, and this one renews the certificate.
         } catch let error as StatusError where error.isNotFound {
             throw BootstrapError(.badOption, "\(error.status.message): create it first, or check the spelling")
         }

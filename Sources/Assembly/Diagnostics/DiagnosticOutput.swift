@@ -32,13 +32,7 @@ extension LocalNode {
 
     /// The finding for a machine that gave no report.
     func silence(_ error: any Error) -> Finding {
-        guard self.holder != nil else {
-            return Finding(.machineOff, "\(self.name) is off", steps: [.run("martlet node start \(self.name)")])
-        }
-        return Finding(
-            .machineOff,
-            "\(self.name) gave no report: \(error)",
-            steps: [.run("martlet node start \(self.name)")]
-        )
+        let what = self.holder == nil ? "is off" : "gave no report: \(error)"
+        return Finding(.machineOff, "\(self.name) \(what)", steps: [.run("martlet node start \(self.name)")])
     }
 }

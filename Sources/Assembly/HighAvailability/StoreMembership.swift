@@ -62,14 +62,7 @@ package struct StoreMembership: Sendable {
         _ body: (EtcdStore) async throws -> Result
     ) async throws -> Result {
         let client = try self.client(of: urls)
-        do {
-            let result = try await body(client)
-            await client.shutdown()
-            return result
-        } catch {
-            await client.shutdown()
-            throw error
-        }
+        return try await withCleanup(client.shutdown) { try await body(client) }
     }
 
     /// Asks a member for its state.
@@ -100,15 +93,10 @@ package struct StoreMembership: Sendable {
 
     /// The number of the members at these URLs that answer as part of a quorum.
     package func healthyCount(of urls: [String]) async -> Int {
-        await withTaskGroup(of: Bool.self) { group in
-            for url in urls {
-                group.addTask {
-                    (try? await withTimeLimit { try await self.withClient(of: [url]) { try await $0.members() } })
-                        != nil
-                }
-            }
-            return await group.reduce(0) { $0 + ($1 ? 1 : 0) }
+        let answers = await urls.mapAtOnce { url in
+            try? await withTimeLimit { try await self.withClient(of: [url]) { try await $0.members() } }
         }
+        return answers.count { $0 != nil }
     }
 
     /// The names of the other members that run with a store CA which this control plane does not trust.

@@ -50,7 +50,7 @@ struct NodeLogsCommand: AsyncParsableCommand {
         let lines = self.lines ?? (self.since == nil ? 200 : LogQuery.linesMax)
         let query = try LogQuery(lines: lines, component: self.component, since: self.since)
         try HostRequirements.check()
-        let options = try (try? InstalledNode.options(in: self.cluster.dataDir)) ?? self.cluster.options()
+        let options = try InstalledNode.locate(in: self.cluster.dataDir) ?? self.cluster.options()
         let log = NodeLog(options)
         let console = Console()
         guard let name = self.setLevel else { return try await log.show(query, follows: self.follow, on: console) }

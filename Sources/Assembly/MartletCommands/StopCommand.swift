@@ -22,7 +22,7 @@ struct StopCommand: AsyncParsableCommand {
     var all = false
 
     func run() async throws {
-        let own = try (try? InstalledNode.options(in: self.cluster.dataDir)) ?? self.cluster.options()
+        let own = try InstalledNode.locate(in: self.cluster.dataDir) ?? self.cluster.options()
         // The file may already name the directory to which the data are about to be moved.
         let isFromFile = own.dataDirectory == SettingsFile.dataDirectory
         let options = (isFromFile ? InstalledNode.options(withState: own.stateDirectory) : nil) ?? own

@@ -3,6 +3,9 @@ package import DNSMessages
 
 /// The DNS server's configuration.
 package struct DNSConfiguration: Sendable {
+    /// CoreDNS' port for metrics.
+    package static let metricsPort = 9153
+
     /// The addresses to listen at, UDP and TCP.
     package var addresses: [IPAddress]
     /// The port to listen at.
@@ -17,8 +20,6 @@ package struct DNSConfiguration: Sendable {
     package var clients: [CIDR]
     /// The node that events name as their source.
     package var nodeName = ""
-    /// CoreDNS' port for metrics.
-    package static let metricsPort = 9153
 
     /// The address at whose `metricsPort` metrics are served unless the Corefile names a place; nil for none.
     package var metricsAddress: String?

@@ -81,10 +81,10 @@ package struct SettingTraits: OptionSet, Sendable {
     package static let nodeOnly = Self(rawValue: 1 << 10)
     /// The setting is part of a node's identity, so that messages do not suggest to forget it.
     package static let identity = Self(rawValue: 1 << 11).union(.neverEmpty)
-    /// A restore keeps the machine's value, although the setting is shared and the backup has one.
-    package static let survivesRestore = Self(rawValue: 1 << 13)
     /// Setting it has an effect even with the default value, so that lists of defaults leave it out.
     package static let differsWhenSet = Self(rawValue: 1 << 12)
+    /// A restore keeps the machine's value, although the setting is shared and the backup has one.
+    package static let survivesRestore = Self(rawValue: 1 << 13)
 }
 
 /// A limit on the values of a setting, beyond those of its type.

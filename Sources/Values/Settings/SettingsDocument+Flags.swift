@@ -50,8 +50,7 @@ extension SettingsDocument {
         }
         let isOneItem =
             setting.traits.contains(.oneItemPerFlag) && !text.isEmpty && SettingForm.container(in: text) == nil
-        let value =
-            isOneItem ? JSONValue.array([.string(text)]) : setting.flagValue(text, in: directory)
+        let value = isOneItem ? JSONValue.array([.string(text)]) : setting.flagValue(text, in: directory)
         self.add(value, to: setting, origin: .flag)
     }
 }

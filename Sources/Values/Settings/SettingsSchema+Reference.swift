@@ -5,7 +5,7 @@ extension SettingsSchema {
     /// Returns the settings at or below a key, or else the one whose flag has this name.
     package func settings(named name: String) -> [SettingDescriptor] {
         let found = self.settings.filter { $0.isAt(name) }
-        return found.isEmpty ? self.settings.filter { $0.shortFlag == "--" + name } : found
+        return found.isEmpty ? self.settings.filter { ([$0.shortFlag] + $0.aliases).contains("--" + name) } : found
     }
 
     /// The sections of the reference page, in Markdown.

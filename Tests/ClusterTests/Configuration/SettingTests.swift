@@ -108,6 +108,15 @@ struct SettingTests {
         #expect(try Self.read(settings.yaml { _ in "saved" }.joined(separator: "\n")) == settings)
     }
 
+    @Test func aNodeIsFoundAlthoughThisVersionRefusesOneOfItsSettings() throws {
+        let directory = NSTemporaryDirectory() + UUID().uuidString
+        try Files.makeDirectories(directory)
+        defer { try? Files.removeTree(directory) }
+        let flags = ["--data-dir": directory, "--state-dir": "/run/other", "--kubelet-arg=address": "localhost"]
+        try DirectoryMarker(wasMade: true, record: NodeRecord(flags: flags)).write(in: directory)
+        #expect(InstalledNode.locate(in: directory)?.stateDirectory == "/run/other")
+    }
+
     @Test func emptyItemsAndMapsSetNothing() throws {
         let file = try Self.read("featureGates: {}\nnode: {labels: {}}\napiServer: {extraSANs: [a, '']}")
         let saved = NodeRecord(text: "--apiserver-cert-extra-sans=,a,\n").settings
@@ -198,6 +207,9 @@ struct SettingTests {
         ("kubelet: {allowedUnsafeSysctls: [vm.swappiness]}", "not known to be namespaced"),
         ("kubelet: {allowedUnsafeSysctls: ['net.core.a,net.core.b']}", "make two items of it"),
         ("apiServer: {admission: {disable: [PodSecurty]}}", "unknown plugin; did you mean PodSecurity?"),
+        ("apiServer: {audit: {policyFile: /dev/null}}", "not of kind Policy"),
+        ("backups: {directory: 's3://bucket'}", "is a URL"),
+        ("ingress: {httpsPort: 6443}", "ingress.httpsPort 6443 is also apiServer.port"),
         ("runtime: {handlers: {gVisor: runsc}}", "no RuntimeClass can name"),
         ("scheduler: {configFile: missing.yaml}", "scheduler.configFile /etc/missing.yaml does not exist"),
     ])
@@ -272,7 +284,7 @@ struct SettingTests {
         ("--kubelet-arg maxpods=9", "the nearest known one is max-pods"), ("--pod-cidr=", "--pod-cidr is empty"),
         ("--kubelet-arg eviction-hard=memory.available", "is not a map"),
         ("--kubelet-arg eviction-hard=disk<1", "unknown signal disk"),
-        ("--kubelet-arg eviction-hard=memory.available<100%", "above 0% and below 100%"),
+        ("--kubelet-arg eviction-hard=memory.available<101%", "from 0% to 100%"),
         ("--kubelet-arg eviction-soft=pid.available<10", "needs a time above zero in --eviction-soft-grace-period"),
         ("--kubelet-arg shutdown-grace-period-by-pod-priority=0=1s,0=2s", "names a priority twice"),
         ("--kubelet-arg shutdown-grace-period-by-pod-priority=0=soon", "a priority and a duration"),

@@ -176,25 +176,9 @@ struct APILoad: Sendable {
         let meter = APIMeter(self.target)
         let clock = ContinuousClock()
         let end = clock.now + .seconds(self.sizes.seconds)
-        let parts = try await withThrowingTaskGroup(of: [Duration].self) { group in
-            for step in steps {
-                group.addTask {
-                    var values: [Duration] = []
-                    var began = clock.now
-                    while count.map({ values.count < $0 }) ?? (began < end || values.isEmpty) {
-                        try await step(values.count)
-                        let now = clock.now
-                        values.append(now - began)
-                        began = now
-                    }
-                    return values
-                }
-            }
-            var parts: [[Duration]] = []
-            for try await part in group { parts.append(part) }
-            return parts
+        let values = try await Samples.durations(of: steps) { done, now in
+            count.map { done < $0 } ?? (now < end || done == 0)
         }
-        let values = parts.flatMap(\.self)
         return meter.readings(operations: values.count, values)
     }
 }

@@ -162,25 +162,7 @@ struct StoreLoad: Sendable {
         let usedBefore = self.target.processorTime()
         let start = clock.now
         let end = start + self.duration
-        let parts = try await withThrowingTaskGroup(of: [Duration].self) { group in
-            for step in steps {
-                group.addTask {
-                    var values: [Duration] = []
-                    var began = clock.now
-                    while began < end, values.count < share {
-                        try await step(values.count)
-                        let now = clock.now
-                        values.append(now - began)
-                        began = now
-                    }
-                    return values
-                }
-            }
-            var parts: [[Duration]] = []
-            for try await part in group { parts.append(part) }
-            return parts
-        }
-        let values = parts.flatMap(\.self)
+        let values = try await Samples.durations(of: steps) { done, now in now < end && done < share }
         return self.result(row, operations: values.count, latencies: values, since: start, usedBefore: usedBefore)
     }
 

@@ -29,7 +29,7 @@ enum ManifestDownload {
         options.version = .http1
         let tls = url.isSecure ? TLSClientConfiguration(trust: .system) : nil
         let client = try HTTPClient(endpoint: url.endpoint, tls: tls, options: options, logger: Logger(label: "mctl"))
-        do {
+        return try await client.shuttingDown {
             var head = HTTPRequestHead(
                 method: "GET",
                 path: url.path.nonEmpty ?? "/",
@@ -38,11 +38,7 @@ enum ManifestDownload {
             head.authority = url.authority
             let response = try await client.execute(head, timeout: .seconds(300))
             let body = try await response.body.collect(upTo: Self.bytesMax)
-            await client.shutdown()
             return (response.status, response.headers.first("location"), Array(buffer: body))
-        } catch {
-            await client.shutdown()
-            throw error
         }
     }
 }

@@ -43,10 +43,11 @@ package struct SampleWorkload {
             try await SampleImage.ensure(in: store, scratch: self.options.stateDirectory)
         }
         let service = try await self.console.step("sample workload") {
-            try await Self.ensure(self.deployment, client)
-            try await Self.ensure(self.service, client)
+            let keeper = ObjectKeeper(client: client)
+            try await keeper.keep(self.deployment) { $0 }
+            let service = try await keeper.keep(self.service) { $0 }
             try await self.waitForReplicas(client)
-            return try await client.get(CoreV1.Service.self, namespace: "default", name: Self.name)
+            return service
         }
         try await self.console.step("pod network") { try await self.tryNetwork(service, client) }
         try await self.prove("ClusterIP", host: service.spec.clusterIP, port: 80)
@@ -132,14 +133,6 @@ package struct SampleWorkload {
         let text = response?.status == 200 ? try? await response?.body.collect(upTo: 1 << 16) : nil
         await http.shutdown()
         return text.map { String(String(buffer: $0).prefix { !$0.isNewline }) }
-    }
-
-    private static func ensure<T: BuiltInObject>(_ object: T, _ client: KubernetesClient) async throws {
-        do {
-            _ = try await client.get(T.self, namespace: "default", name: object.objectMeta.name)
-        } catch let error as StatusError where error.isNotFound {
-            try await client.create(object)
-        }
     }
 
     private var deployment: AppsV1.Deployment {

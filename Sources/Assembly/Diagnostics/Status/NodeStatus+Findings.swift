@@ -17,7 +17,7 @@ extension NodeStatus {
     /// All that needs attention, with causes before their effects.
     var findings: [Finding] {
         self.host.findings + self.unheardFindings + self.clockFindings + self.certificateFindings + self.diskFindings
-            + self.storeFindings + self.componentFindings + self.nodeFindings + (self.reportedFindings ?? [])
+            + self.storeFindings + self.componentFindings + self.nodeFindings
             + self.podFindings
             + self.recordFindings
     }

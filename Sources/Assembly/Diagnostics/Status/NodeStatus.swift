@@ -85,8 +85,6 @@ struct NodeStatus: Codable, Sendable {
     var pods: [Pod]?
     /// Nil if the node is stopped.
     var stuckPods: [StuckPod]?
-    /// The findings for which components have asked the API.
-    var reportedFindings: [Finding]?
     /// The facts that the commands in remedies are made of.
     var remedies = Remedies()
     var attention: [Finding] = []

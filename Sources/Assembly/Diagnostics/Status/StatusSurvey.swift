@@ -51,6 +51,7 @@ package struct StatusSurvey: Sendable {
             isRunning: isRunning
         )
         async let hungDirectory = self.hungDirectory()
+        async let ofComponents = isRunning ? self.componentFindings() : []
         status.host = await HostFacts.settled(self.options, isRunning: isRunning)
         status.certificates = NodeCertificates(self.options).validities
         status.awaitsServingCertificate =
@@ -74,8 +75,15 @@ package struct StatusSurvey: Sendable {
         // The remedy of an obstacle ends with a start, which by itself would only fail again.
         let hasRemedy = await !obstacles.isEmpty
         status.attention = refusals + status.findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
-        if isRunning { status.attention += self.options.components.flatMap { $0.findings(self.options) } }
+        status.attention += await ofComponents
         return status
+    }
+
+    private func componentFindings() async -> [Finding] {
+        let asked = try? await self.node.askAPI { [options] client in
+            await options.components.mapAtOnce { (try? await $0.findings(options, asking: client)) ?? [] }
+        }
+        return (asked ?? []).flatMap(\.self) + self.options.components.flatMap { $0.findings(self.options) }
     }
 
     /// Counts the objects of the manifests directory, and returns the findings about it.
@@ -133,9 +141,6 @@ package struct StatusSurvey: Sendable {
         async let nodes = self.nodes()
         async let sleeping =
             self.options.isWorker ? nil : try? self.node.askAPI { try await SleepController.sleepingWorkloads($0) }
-        async let reported = try? self.node.askAPI { [options] client in
-            await options.components.mapAtOnce { (try? await $0.findings(options, asking: client)) ?? [] }
-        }
         async let failure = self.apiFailure()
         async let history = try? self.node.askAPI {
             do {
@@ -146,7 +151,6 @@ package struct StatusSurvey: Sendable {
         }
         (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, (try? nodes.get()) ?? [])
         (status.apiFailure, status.sleeping) = await (failure, sleeping)
-        status.reportedFindings = await reported?.flatMap(\.self)
         if self.options.isWorker, case .failure(let error) = await nodes {
             status.isNodeDeleted = (error as? StatusError)?.isNotFound == true
             // A wrong clock makes a good certificate look bad, too.

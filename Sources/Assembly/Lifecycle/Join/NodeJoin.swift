@@ -95,10 +95,7 @@ package struct NodeJoin {
                     .bootstrap(at: endpoint, token: token, authorityPEM: info.authorityPEM)
             }
         }
-        try await BackgroundProcess(layout: layout, console: console).start(
-            options.upArguments(asVerboseAs: CommandLine.arguments)
-        )
-        try await ServiceUnit(options)?.takeOver(console: console, logger: logger)
+        try await options.startInBackground(console: console, logger: logger)
         guard options.isWorker else { return }
         console.line("To let this worker serve ingress and load balancers and supply images, run on a control plane:")
         console.line("  kubectl label node \(options.nodeName) \(NodeTrust.label)=")

@@ -19,9 +19,13 @@ package struct ServerGreeting: Sendable {
     package init(from endpoint: ControlPlaneEndpoint, logger: Logger) async throws {
         let configuration = endpoint.client(trust: .anyone)
         let http = try HTTPClient(endpoint: configuration.endpoint, tls: configuration.tls, logger: logger)
-        let response = try await http.execute(HTTPRequestHead(method: "GET", path: "/version"), timeout: .seconds(10))
-        let body = try await response.body.collect(upTo: 1 << 16)
-        await http.shutdown()
+        let (response, body) = try await http.shuttingDown {
+            let response = try await http.execute(
+                HTTPRequestHead(method: "GET", path: "/version"),
+                timeout: .seconds(10)
+            )
+            return (response, try await response.body.collect(upTo: 1 << 16))
+        }
         let version = try? YAMLReader.value(Array(body.readableBytesView))["gitVersion"]?.string
         self.minorVersion = version.flatMap(VersionSkew.minor)
         let time = response.headers.first("date").flatMap(TimeText.decode(httpDate:))

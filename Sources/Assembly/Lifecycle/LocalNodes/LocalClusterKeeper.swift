@@ -86,10 +86,8 @@ package struct LocalClusterKeeper {
         let ports = self.logger.of("published-ports")
         let firewall = self.logger.of("firewall")
         await ports.attempt { try self.followSettings() }
-        for node in self.cluster.nodes where self.publishedPorts[node.name] == nil {
-            self.publishedPorts[node.name] = node.options.watchPublishedPorts()
-        }
-        let entries = await self.publisher.publish(self.routes(), in: &relays)
+        let routes = self.routes()
+        let entries = await self.publisher.publish(routes, in: &relays)
         let record = PublicationRecord(flags: self.cluster.shapeSettings.flags, entries: entries)
         await firewall.attempt { try await self.keepNAT() }
         await firewall.attempt { try await self.keepFirewalls(opening: record.open) }
@@ -108,10 +106,13 @@ package struct LocalClusterKeeper {
     }
 
     /// Returns the ports to publish, each with the running nodes that may serve it.
-    private func routes() -> [PortPublisher.Route] {
+    private mutating func routes() -> [PortPublisher.Route] {
         let options = self.cluster.options
         let links = try? HostLinks()
         let running = self.cluster.nodes.filter { $0.state(links) == .running }
+        for node in running where self.publishedPorts[node.name] == nil {
+            self.publishedPorts[node.name] = node.options.watchPublishedPorts()
+        }
         let served = Set(running.flatMap { self.publishedPorts[$0.name]?() ?? [] } + [options.apiServer.port])
         return self.cluster.shape.publication.ports(served: served).map { port in
             let nodes = port.nodePort == options.apiServer.port ? running.filter(\.isControlPlane) : running

@@ -7,21 +7,11 @@ package struct PublicationRecord: Codable, Equatable, Sendable {
         package var mapping: PublishedPort
         /// The reason why the host does not listen there; nil if it does.
         package var failure: String?
-
-        package init(mapping: PublishedPort, failure: String? = nil) {
-            self.mapping = mapping
-            self.failure = failure
-        }
     }
 
     /// The `LocalCluster.shapeSettings` that the keeper follows.
     package var flags: [String: String]
     package var entries: [Entry]
-
-    package init(flags: [String: String], entries: [Entry]) {
-        self.flags = flags
-        self.entries = entries
-    }
 
     /// Returns the record of the keeper that runs; nil if there is none.
     package static func read(_ layout: ClusterLayout) -> PublicationRecord? {

@@ -43,7 +43,10 @@ package struct NodeLog: Sendable {
     package func setLevel(_ level: Logger.Level, for query: LogQuery) throws {
         try self.checkHasComponent(of: query)
         guard ProcessLock.holder(path: self.layout.pidFile) != nil, Files.exists(self.layout.logLevel) else {
-            throw BootstrapError(.notReady, "the node is not running: `martlet up -vv` starts it at the level debug")
+            throw BootstrapError(
+                .notReady,
+                "the node is not running, or has no level file: `martlet up -vv` starts it at the level debug"
+            )
         }
         try LogLevelFile(path: self.layout.logLevel, isNew: false).set(level, for: query.component)
     }

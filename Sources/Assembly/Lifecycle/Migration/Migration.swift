@@ -77,10 +77,7 @@ package struct Migration {
         configuration.adopt(options.record, insteadOf: options.document)
         configuration.record.hasStore = true
         try await self.install(snapshot, keys: shared, report: report, configuration: configuration, as: options)
-        try await BackgroundProcess(layout: ClusterLayout(options), console: self.console).start(
-            options.upArguments(asVerboseAs: CommandLine.arguments)
-        )
-        try await ServiceUnit(options)?.takeOver(console: self.console, logger: self.logger)
+        try await options.startInBackground(console: self.console, logger: self.logger)
         if let advice = try? HostFirewall.examine(options).advice { self.console.line("\n\(advice)") }
     }
 
@@ -263,13 +260,6 @@ package struct Migration {
         var logger = self.logger
         logger.logLevel = max(logger.logLevel, .warning)
         let member = try await StoreMember.open(dataDirectory: directory, logger: logger)
-        do {
-            let value = try await body(member)
-            await member.shutdown()
-            return value
-        } catch {
-            await member.shutdown()
-            throw error
-        }
+        return try await withCleanup(member.shutdown) { try await body(member) }
     }
 }

@@ -106,10 +106,7 @@ package struct NodeRestore {
             console: console,
             logger: logger
         ).run(as: options)
-        try await BackgroundProcess(layout: ClusterLayout(options), console: console).start(
-            options.upArguments(asVerboseAs: CommandLine.arguments)
-        )
-        try await ServiceUnit(options)?.takeOver(console: console, logger: logger)
+        try await options.startInBackground(console: console, logger: logger)
         try await Self.report(plan, options, console: console, logger: logger)
     }
 

@@ -72,10 +72,7 @@ struct WorkerRestore {
             )
         }
         guard let nodeToStop, wasRunning else { return }
-        try await BackgroundProcess(layout: ClusterLayout(nodeToStop), console: self.console).start(
-            nodeToStop.upArguments
-        )
-        try await ServiceUnit(nodeToStop)?.takeOver(console: self.console, logger: self.logger)
+        try await nodeToStop.startInBackground(console: self.console, logger: self.logger)
     }
 
     private static func stopWarning(for node: String) -> String {

@@ -52,14 +52,7 @@ package struct NodeQuestions: Sendable {
     {
         let socket = self.options.externalRuntime?.socket ?? self.layout.runtimeSocket
         let http = try HTTPClient(endpoint: .unix(path: socket), logger: self.logger)
-        do {
-            let answer = try await withTimeLimit { try await body(GRPCClient(http: http)) }
-            await http.shutdown()
-            return answer
-        } catch {
-            await http.shutdown()
-            throw error
-        }
+        return try await http.shuttingDown { try await withTimeLimit { try await body(GRPCClient(http: http)) } }
     }
 
     package func inventory() async throws -> RuntimeInventory {

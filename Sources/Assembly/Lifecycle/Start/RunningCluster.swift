@@ -84,9 +84,8 @@ package struct RunningCluster {
             let configuration = try ClientConfiguration(connection, userAgent: "martlet-up")
             if let problem = try await self.failedCheck(configuration) { return problem }
             let client = try KubernetesClient(configuration, logger: self.logger)
-            let node = await Self.result { try await client.get(CoreV1.Node.self, name: self.options.nodeName) }
-            await client.shutdown()
-            let ready = try node.get().readyCondition
+            let node = try await client.shutdown { try await client.get(CoreV1.Node.self, name: self.options.nodeName) }
+            let ready = node.readyCondition
             if ready?.status == .true || ready != nil && self.options.hasExternalNetwork { return nil }
             return Problem(text: "its node is not ready: \(ready?.message ?? "nothing is known of it")")
         } catch {
@@ -104,7 +103,7 @@ package struct RunningCluster {
         -> Problem?
     {
         let http = try HTTPClient(endpoint: configuration.endpoint, tls: configuration.tls, logger: self.logger)
-        let problem = await Self.result { () -> Problem? in
+        return try await http.shuttingDown { () -> Problem? in
             let report = try await Self.get("/readyz", http)
             guard report.status != 200 else { return nil }
             let all = report.text.split(separator: "\n").filter { $0.hasPrefix("[-]") }
@@ -120,16 +119,6 @@ package struct RunningCluster {
                 ? "its check \(name) fails" : details.text.trimmingPrefix("internal server error: ")
             // The store does not come back by itself in a moment.
             return Problem(text: String(reason), mayPass: !name.hasPrefix("etcd"))
-        }
-        await http.shutdown()
-        return try problem.get()
-    }
-
-    private static func result<Value>(_ body: () async throws -> Value) async -> Result<Value, any Error> {
-        do {
-            return .success(try await body())
-        } catch {
-            return .failure(error)
         }
     }
 

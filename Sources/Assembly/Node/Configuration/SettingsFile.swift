@@ -49,7 +49,7 @@ package enum SettingsFile {
         let usual = NodeSettings.defaults[keyPath: setting]
         let given = ((try? Self.files(at: path)) ?? []).reversed().lazy.compactMap { file in
             let documents = try? YAMLReader.documents(Files.read(file, upTo: Self.bytesMax))
-            return documents?.compactMap { $0[usual.descriptor.key]?.string }.first
+            return documents?.compactMap { $0[usual.descriptor.key]?.string?.nonEmpty }.first
         }
         return given.first ?? usual.wrappedValue
     }

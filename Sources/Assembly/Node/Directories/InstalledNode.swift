@@ -24,8 +24,17 @@ package enum InstalledNode {
         return try ClusterOptions(last)
     }
 
+    /// Returns the options with which a node can be found and stopped, even if this version refuses one of its
+    /// settings; nil if the directory holds no cluster.
+    package static func locate(in directory: String) -> ClusterOptions? {
+        if let options = try? Self.options(in: directory) { return options }
+        guard let last = DirectoryMarker.read(in: directory)?.record, !last.isEmpty else { return nil }
+        var ignored = SettingProblems()
+        return ClusterOptions(last, preferring: nil, problems: &ignored)
+    }
+
     /// Returns the options of the node that has last used a state directory, wherever its data are; nil for none.
     package static func options(withState directory: String) -> ClusterOptions? {
-        DirectoryMarker.read(in: directory)?.settings[\.$dataDirectory].flatMap { try? Self.options(in: $0) }
+        DirectoryMarker.read(in: directory)?.settings[\.$dataDirectory].flatMap(Self.locate)
     }
 }

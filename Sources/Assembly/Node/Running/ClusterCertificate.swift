@@ -6,12 +6,11 @@ package import Transport
 
 /// A certificate that one of the cluster's CAs issues, with its subject. A component can declare its own.
 package struct ClusterCertificate: Hashable, Sendable {
-    /// Stands for the node's name in a common name.
     private static let node = "$NODE"
 
     /// The path of the certificate's files relative to `pki/`, without `.crt` or `.key`.
     package let path: String
-    /// The common name, which the API server takes for the user's.
+    /// The common name, which the API server takes for the user's. `$NODE` in it stands for the node's name.
     package let user: String
     private let groups: [String]
     private let usages: [CertificateProfile.Usage]
@@ -57,8 +56,9 @@ extension ClusterCertificate {
     package static let kubeletClient = Self("apiserver-kubelet-client", user: "kube-apiserver-kubelet-client")
     /// The API server's client certificate for aggregated API servers, to which it proxies users' requests.
     package static let frontProxyClient = Self("front-proxy-client", user: "front-proxy-client")
-    /// The store's serving certificate, and its client certificate.
+    /// The store's serving certificate.
     package static let store = Self("etcd/server", user: Self.node, usages: [.server, .client])
+    /// The client certificate for the store.
     package static let storeClient = Self("etcd/client", user: "store-client")
     /// The kubelet's serving certificate.
     package static let kubeletServer = Self(

@@ -224,9 +224,12 @@ struct AuditSection: SettingsSection {
 
     /// - Parameter defaults: the values that apply unless a setting overrides them; nil if auditing is off by default.
     func configuration(defaults: APIServer.AuditConfiguration?) throws -> APIServer.AuditConfiguration? {
-        guard let path = self.path(default: defaults?.path),
-            let policy = try self.$policyFile.read() ?? defaults?.policy
-        else { return nil }
+        guard let path = self.path(default: defaults?.path) else { return nil }
+        let given = try self.$policyFile.read { text in
+            try APIServer.AuditConfiguration.check(policy: text)
+            return text
+        }
+        guard let policy = given ?? defaults?.policy else { return nil }
         var audit = defaults ?? APIServer.AuditConfiguration(policy: policy, path: path)
         audit.policy = policy
         audit.path = path

@@ -77,7 +77,9 @@ struct OIDCSection: SettingsSection {
         flag: "oidc-required-claim",
         traits: .oneItemPerFlag,
         rule: SettingRule {
-            $0.allSatisfy { $0.split(separator: "=", maxSplits: 1).count == 2 } ? nil : "is not key=value"
+            $0.first { $0.split(separator: "=", maxSplits: 1).count != 2 }.map {
+                "has the item \($0), which is not key=value; an item with a comma needs quotes"
+            }
         }
     )
     var requiredClaims: [String] = []

@@ -5,7 +5,9 @@ package struct BackupsSection: SettingsSection {
     @Setting(
         "Directory for scheduled backups of this node; by default none are made.",
         flag: "backup-dir",
-        traits: .path
+        traits: .path,
+        // It has been made absolute by now.
+        rule: SettingRule { $0.contains("://") ? "is a URL: use a directory, and backups.command to upload" : nil }
     )
     package var directory: String?
     @Setting("Time between scheduled backups.", flag: "backup-interval")

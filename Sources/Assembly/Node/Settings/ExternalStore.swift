@@ -67,16 +67,11 @@ package struct ExternalStore: SettingsSection {
         _ body: (any KeyValueStore, EtcdStore) async throws -> Void
     ) async throws {
         let etcd = try self.client(files, logger: logger)
-        var failure: (any Error)?
-        do {
+        try await withCleanup(etcd.shutdown) {
             try await prepare(etcd)
             let store = CachedStore(etcd, start: APIServer.keys.start, end: APIServer.keys.end, logger: logger)
             try await store.run { try await body(store, etcd) }
-        } catch {
-            failure = error
         }
-        await etcd.shutdown()
-        if let failure { throw failure }
     }
 
     /// Returns the error for an etcd that was restored under a running cluster, whose caches are then wrong.

@@ -190,7 +190,9 @@ extension KubeletSection {
             thresholds(self.evictionHard, grace: [:])
             + thresholds(self.evictionSoft, grace: self.evictionSoftGracePeriod)
         let keepsDefaults = self.evictionHard == nil || self.mergeDefaultEvictionSettings
-        configuration.evictionThresholds = keepsDefaults ? EvictionThreshold.addingDefaults(to: given) : given
+        let all = keepsDefaults ? EvictionThreshold.addingDefaults(to: given) : given
+        // As in Kubernetes, these two percentages switch a threshold off.
+        configuration.evictionThresholds = all.filter { $0.value != .share(0) && $0.value != .share(1) }
         configuration.evictionPressureTransitionPeriod = self.evictionPressureTransitionPeriod
         configuration.evictionMaxPodGraceSeconds = self.evictionMaxPodGracePeriod
         configuration.imageHighThresholdPercent = self.imageGCHighThresholdPercent
@@ -213,8 +215,8 @@ extension EvictionThreshold.Value: SettingValue {
             self = .amount(try Self.required(try? Quantity(json: json)))
             return
         }
-        guard let percent = Double(text.dropLast()), percent > 0, percent < 100 else {
-            throw InvalidSetting("must be a percentage above 0% and below 100%")
+        guard let percent = Double(text.dropLast()), (0...100).contains(percent) else {
+            throw InvalidSetting("must be a percentage from 0% to 100%")
         }
         self = .share(percent / 100)
     }

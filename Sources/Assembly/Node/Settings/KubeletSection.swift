@@ -100,6 +100,7 @@ package struct KubeletSection: SettingsSection {
         traits: .repeatable,
         rule: SettingRule { patterns in
             guard !patterns.joined().contains(",") else { return "has a comma in an item: make two items of it" }
+            guard !patterns.joined().contains("=") else { return "has a value: only pods give one" }
             return Kubelet.Configuration.objection(toUnsafeSysctls: patterns).map { "cannot be allowed: \($0)" }
         }
     )
@@ -161,7 +162,7 @@ package struct KubeletSection: SettingsSection {
 
     // MARK: Eviction and image garbage collection
 
-    @Setting("Thresholds that evict pods at once, by signal. The flag takes them as memory.available<100Mi.")
+    @Setting("Thresholds that evict pods at once, by signal; 0% switches one off. The flag has memory.available<100Mi.")
     var evictionHard: Thresholds?
     @Setting("Keep the default hard thresholds of the signals that are not given one.")
     var mergeDefaultEvictionSettings = false

@@ -10,7 +10,7 @@ package struct CrashDirectory {
 
     package let path: String
     /// The build whose crashes the ledger counts. Another build may have fixed them, so it retries all objects.
-    var build = "\(ProgramVersion.text), \((try? Descriptor(path: "/proc/self/exe", .readOnly).size()) ?? 0) bytes"
+    let build: String
 
     package init(
         path: String,

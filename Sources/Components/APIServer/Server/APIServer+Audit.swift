@@ -4,6 +4,9 @@ internal import Logging
 extension APIServer {
     /// The audit policy and the audit log's settings.
     package struct AuditConfiguration: Hashable, Sendable {
+        /// Throws unless a text is a valid `policy`.
+        package static func check(policy: String) throws { _ = try AuditPolicy(yaml: policy) }
+
         /// The policy, as YAML of kind `Policy` of `audit.k8s.io/v1`.
         package var policy: String
         /// Path of the audit log, one event per line; "-" for standard output.

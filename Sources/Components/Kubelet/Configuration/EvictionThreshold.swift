@@ -23,7 +23,7 @@ package struct EvictionThreshold: Hashable, Sendable {
 
     /// The resource that may run out.
     package let signal: EvictionSignal
-    let value: Value
+    package let value: Value
     /// The grace period for which the threshold must stay met; zero for a hard threshold.
     let grace: Duration
     /// The minimum reclaim: the amount to free beyond the threshold once it is met.

@@ -101,10 +101,13 @@ package struct IngressComponent: NodeComponent {
     }
 
     package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
-        for claim in options.ports where self.enabled && !claim.isVital && claim.setting.isSet {
-            if [self.httpPort, self.httpsPort].contains(claim.port) {
-                problems.add(claim.setting, "is a port of the ingress")
+        for claim in options.ports where self.enabled {
+            guard let own = [self.$httpPort, self.$httpsPort].first(where: { $0.wrappedValue == claim.port }) else {
+                continue
             }
+            // The API server may take port 443 from an ingress that nobody has configured.
+            if claim.isVital, own.isChanged { problems.add(own, "is also \(claim.setting)") }
+            if !claim.isVital, claim.setting.isSet { problems.add(claim.setting, "is a port of the ingress") }
         }
     }
 

@@ -64,6 +64,7 @@ enum IngressObjects {
         guard settings.nodes != [.everything] else { return [.nodes] }
         let hasNewLabels =
             settings.nodes == IngressComponent.defaultNodes ? try await Self.trustFormerNodes(keeper) : false
+        // The caches would not have those labels yet.
         let nodes =
             if let informers = keeper.informers, !hasNewLabels {
                 try informers.nodes(chosenBy: settings).flatMap { $0.list() }
