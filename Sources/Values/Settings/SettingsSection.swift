@@ -17,7 +17,9 @@ extension SettingsSection {
 
     /// The sections that lie directly in this one.
     package var sections: [any SettingsSection] {
-        Mirror(reflecting: self).children.compactMap { $0.value as? any SettingsSection }
+        Mirror(reflecting: self).children.compactMap {
+            Self.isWrapped($0.label) ? nil : $0.value as? any SettingsSection
+        }
     }
 
     /// The settings of this section and of those in it, in the order of their declarations.
@@ -31,12 +33,15 @@ extension SettingsSection {
             if outer.keys.count < 2 { place.section = Self.self }
             place.scope = Self.scope ?? outer.scope
             place.passedBy = Self.passedBy ?? outer.passedBy
-            // A wrapped property is stored under its name with an underscore.
             place.keys.append(String((label ?? "").trimmingPrefix("_")))
-            if let setting = member as? any ReflectedSetting { return [(place: place, setting: setting)] }
-            return (member as? any SettingsSection)?.settings(at: place) ?? []
+            guard Self.isWrapped(label) else { return (member as? any SettingsSection)?.settings(at: place) ?? [] }
+            return (member as? any ReflectedSetting).map { [(place: place, setting: $0)] } ?? []
         }
     }
+
+    /// A wrapped property is stored under its name with an underscore. Telling by that spares casts that would fail,
+    /// each of which searches all of the program's conformances.
+    private static func isWrapped(_ label: String?) -> Bool { label?.hasPrefix("_") == true }
 
     func validateAll(_ problems: inout SettingProblems) {
         self.validate(&problems)
