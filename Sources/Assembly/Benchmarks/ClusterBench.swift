@@ -13,15 +13,8 @@ struct ClusterBench {
     var writes: IdleWrites
 
     /// - Parameter report: takes one line of results at a time.
-    func run(_ report: @Sendable (String) -> Void) async throws {
-        let cluster = try BenchCluster()
-        do {
-            try await self.measure(cluster, report)
-        } catch {
-            try await cluster.remove()
-            throw error
-        }
-        try await cluster.remove()
+    func run(_ report: @escaping @Sendable (String) -> Void) async throws {
+        try await BenchCluster.run { try await self.measure($0, report) }
         report(try await CgroupDriverBench(pods: self.pods).run())
     }
 
