@@ -57,8 +57,17 @@ func library(_ layer: Layer, _ name: String, _ dependencies: [Target.Dependency]
     let settings = strict + (layer == .assembly || optimizedForSize.contains(name) ? [size] : [])
     let path = "Sources/\(layer.rawValue)/\(name)"
     let excluded = readme(name) + embedded[name, default: []]
-    return .target(name: name, dependencies: dependencies, path: path, exclude: excluded, swiftSettings: settings)
+    // SwiftPM recompiles a target only when one of its direct dependencies has changed. The one just below is listed.
+    let passedOn = nodeTargets.prefix(nodeTargets.firstIndex(of: name) ?? 0).dropLast()
+    let all = dependencies + passedOn.map { Target.Dependency.target(name: $0) }
+    return .target(name: name, dependencies: all, path: path, exclude: excluded, swiftSettings: settings)
 }
+
+/// The targets of a node, from the lowest. Each re-exports the one below it, and so uses the types of all of them.
+let nodeTargets = [
+    "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses", "Lifecycle",
+    "Diagnostics",
+]
 
 /// Like the assembly, these spend their time waiting for the API server, the kernel or other programs. Less inlining
 /// makes them smaller and quicker to build.
