@@ -57,9 +57,10 @@ func library(_ layer: Layer, _ name: String, _ dependencies: [Target.Dependency]
     let settings = strict + (layer == .assembly || optimizedForSize.contains(name) ? [size] : [])
     let path = "Sources/\(layer.rawValue)/\(name)"
     let excluded = readme(name) + embedded[name, default: []]
-    // SwiftPM recompiles a target only when one of its direct dependencies has changed. The one just below is listed.
-    let passedOn = nodeTargets.prefix(nodeTargets.firstIndex(of: name) ?? 0).dropLast()
-    let all = dependencies + passedOn.map { Target.Dependency.target(name: $0) }
+    // SwiftPM recompiles a target only when one of its direct dependencies has changed.
+    let isOnNode = nodeTargets.contains(name) || ["MartletCommands", "Benchmarks"].contains(name)
+    let below = isOnNode ? Array(nodeTargets.prefix { $0 != name }) : []
+    let all = dependencies + below.map { Target.Dependency.target(name: $0) }
     return .target(name: name, dependencies: all, path: path, exclude: excluded, swiftSettings: settings)
 }
 
@@ -115,7 +116,7 @@ func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String
 
 /// A target's own README.md, where it has one, is not a source file.
 func readme(_ target: String) -> [String] {
-    documented.contains(target) ? ["README.md"] : []
+    documented.contains(target) || nodeTargets.contains(target) ? ["README.md"] : []
 }
 let documented: Set<String> = [
     "Core", "Documents", "Settings", "APIRules", "DNS",
@@ -123,8 +124,6 @@ let documented: Set<String> = [
     "APIServer", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "ControllerRuntime", "Scheduler", "Store", "Transport",
     "Proxy", "Dashboard",
-    "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses", "Lifecycle",
-    "Diagnostics",
 ]
 
 let package = Package(
@@ -357,7 +356,7 @@ let package = Package(
             "DesiredObjects",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Logs", "Identity", "KubernetesClient",
-                "Kubelet", "Runtime", "Supervision", logging,
+                "Kubelet", "Runtime", logging,
             ]
         ),
         library(
@@ -367,7 +366,7 @@ let package = Package(
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Logs", "Systemd",
                 "Identity", "Transport", "RPC", "Store", "KubernetesClient", "ControllerRuntime", "APIServer",
                 "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Balancer", "Ingress", "LocalVolumes",
-                "Dashboard", "DesiredObjects", logging,
+                "Dashboard", logging,
             ]
         ),
         library(
@@ -375,7 +374,7 @@ let package = Package(
             "ClusterPKI",
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Identity", "Transport", "Store",
-                "KubernetesClient", "APIServer", "Controllers", "Kubelet", "Node", logging,
+                "KubernetesClient", "APIServer", "Controllers", "Kubelet", logging,
             ]
         ),
         library(
@@ -383,7 +382,7 @@ let package = Package(
             "HighAvailability",
             [
                 "Core", "KubernetesAPI", "Linux", "Blocking", "Logs", "Identity", "Transport", "Store",
-                "KubernetesClient", "APIServer", "Runtime", "ClusterPKI", logging,
+                "KubernetesClient", "APIServer", "Runtime", logging,
             ]
         ),
         library(
@@ -391,7 +390,7 @@ let package = Package(
             "Backup",
             [
                 "Core", "Settings", "Linux", "Blocking", "Logs", "Identity", "Archives", "Store", "APIServer",
-                "LocalVolumes", "HighAvailability", crypto, cryptoExtras, logging,
+                "LocalVolumes", crypto, cryptoExtras, logging,
             ]
         ),
         library(
@@ -400,7 +399,7 @@ let package = Package(
             [
                 "CCrash", "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Logs", "Systemd", "Jail",
                 "Identity", "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Dashboard", "Backup", logging,
+                "Kubelet", "Dashboard", logging,
             ]
         ),
         library(
@@ -409,7 +408,7 @@ let package = Package(
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Blocking", "Logs", "Systemd", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Runtime", "Proxy", "LocalVolumes", "NodeProcesses", nio, logging,
+                "Kubelet", "Runtime", "Proxy", "LocalVolumes", nio, logging,
             ]
         ),
         library(
@@ -418,7 +417,7 @@ let package = Package(
             [
                 "Core", "Documents", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Signals", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers", "Runtime",
-                "Proxy", "Lifecycle", nio, logging,
+                "Proxy", nio, logging,
             ]
         ),
         library(
@@ -427,8 +426,8 @@ let package = Package(
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Logs", "Systemd", "Identity",
                 "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
-                "Proxy", "DNS", "CloudProvider", "Supervision", "Node", "ClusterPKI", "Backup", "Lifecycle",
-                "Diagnostics", arguments, logging,
+                "Proxy", "DNS", "CloudProvider",
+                arguments, logging,
             ]
         ),
         library(
@@ -436,7 +435,7 @@ let package = Package(
             "Benchmarks",
             [
                 "Core", "Documents", "RPCMessages", "KubernetesAPI", "Linux", "Systemd", "Identity", "Transport", "RPC",
-                "KubernetesClient", "Runtime", "Supervision", "Node", "ClusterPKI", "Lifecycle", "Diagnostics", nio,
+                "KubernetesClient", "Runtime", nio,
                 arguments, logging,
             ]
         ),

@@ -56,14 +56,8 @@ final class BenchCluster {
         let result = Mutex<Result?>(nil)
         try await ComponentRun.untilDone {
             let cluster = try BenchCluster(program: program)
-            do {
-                let value = try await body(cluster)
-                result.withLock { $0 = value }
-            } catch {
-                try await cluster.remove()
-                throw error
-            }
-            try await cluster.remove()
+            let value = try await withCleanup(cluster.remove) { try await body(cluster) }
+            result.withLock { $0 = value }
         }
         // Shells use this status for a program that was interrupted.
         guard let value = result.withLock({ $0 }) else { throw ExitCode(130) }

@@ -14,8 +14,7 @@ struct SettingFlags<Root: SettingsRoot>: ParsableArguments, CustomReflectable {
     private(set) var document = SettingsDocument<Root>()
 
     private static var groups: [(heading: String, section: any SettingsSection.Type)] {
-        var seen: Set<String> = []
-        return Root.flagSettings.filter { seen.insert($0.heading).inserted }.map { ($0.heading, $0.section) }
+        Root.schema.headingFlags.map { ($0.heading, $0.section) }
     }
 
     init() {}
@@ -47,12 +46,6 @@ struct SettingFlags<Root: SettingsRoot>: ParsableArguments, CustomReflectable {
     }
 }
 
-extension SettingsRoot {
-    fileprivate static var flagSettings: [SettingDescriptor] {
-        Self.schema.settings.filter { $0.passedBy == nil && !$0.traits.contains(.fileOnly) }
-    }
-}
-
 private struct FlagKey: CodingKey {
     let stringValue: String
     var intValue: Int? { nil }
@@ -66,7 +59,9 @@ private struct SectionFlags<Root: SettingsRoot, Section: SettingsSection>: Parsa
     /// The flags that were given, each with its value.
     private(set) var texts: [(flag: String, text: String)] = []
 
-    private static var settings: [SettingDescriptor] { Root.flagSettings.filter { $0.section == Section.self } }
+    private static var settings: [SettingDescriptor] {
+        Root.schema.flagsBySection[ObjectIdentifier(Section.self)] ?? []
+    }
 
     init() {}
 

@@ -35,12 +35,13 @@ extension WallClock {
         throwing error: any Error,
         for look: () async throws -> Value?
     ) async throws -> Value {
-        let deadline = self.steady() + timeout
-        while true {
-            if let value = try await look() { return value }
-            guard self.steady() < deadline else { throw error }
-            try await self.sleep(for: interval)
+        var found: Value?
+        try await becomesTrue(within: timeout, every: interval, clock: self) {
+            found = try await look()
+            return found != nil
         }
+        guard let found else { throw error }
+        return found
     }
 
     /// Polls as `poll(every:timeout:throwing:for:)` does, until a condition holds.
@@ -50,6 +51,23 @@ extension WallClock {
         throwing error: any Error,
         until condition: () async throws -> Bool
     ) async throws {
-        try await self.poll(every: interval, timeout: timeout, throwing: error) { try await condition() ? () : nil }
+        guard try await becomesTrue(within: timeout, every: interval, clock: self, condition) else { throw error }
     }
+}
+
+/// Tests a condition until it holds, and at least once. Returns false if it still does not after the timeout.
+/// - Throws: the error of `condition`, or `CancellationError`.
+@discardableResult
+package func becomesTrue(
+    within timeout: Duration,
+    every interval: Duration,
+    clock: any WallClock = SystemWallClock(),
+    _ condition: () async throws -> Bool
+) async throws -> Bool {
+    let deadline = clock.steady() + timeout
+    while try await !condition() {
+        guard clock.steady() < deadline else { return false }
+        try await clock.sleep(for: interval)
+    }
+    return true
 }

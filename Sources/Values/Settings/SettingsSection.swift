@@ -82,6 +82,10 @@ extension SettingsRoot {
 package struct SettingsSchema<Root: SettingsRoot>: Sendable {
     /// The settings that users can set, in the order of their declarations.
     package let settings: [SettingDescriptor]
+    /// The settings that have a flag of their own, by the type of their section.
+    package let flagsBySection: [ObjectIdentifier: [SettingDescriptor]]
+    /// The first of those settings under each heading.
+    package let headingFlags: [SettingDescriptor]
     let defaults: Root
     /// Those, and the settings that only the other kind of root has.
     let all: [SettingDescriptor]
@@ -99,6 +103,10 @@ package struct SettingsSchema<Root: SettingsRoot>: Sendable {
             return descriptor
         }
         self.settings = self.all.filter { !$0.traits.contains(Root.isStandalone ? .nodeOnly : .standaloneOnly) }
+        let flags = self.settings.filter { $0.passedBy == nil && !$0.traits.contains(.fileOnly) }
+        self.flagsBySection = Dictionary(grouping: flags) { ObjectIdentifier($0.section) }
+        var headings: Set<String> = []
+        self.headingFlags = flags.filter { headings.insert($0.heading).inserted }
         self.byKey = Dictionary(uniqueKeysWithValues: self.all.map { ($0.key, $0) })
         let spellings = self.settings.flatMap { setting in
             Set([setting.flag, setting.componentFlag ?? setting.flag] + setting.aliases).map { ($0, setting) }
@@ -113,18 +121,7 @@ package struct SettingsSchema<Root: SettingsRoot>: Sendable {
 
     /// Returns the end of an error message, which suggests the key or flag that is most like `word`.
     package static func hint(_ word: String, among candidates: [String]) -> String {
-        Self.nearest(to: word, among: candidates).map { "; the nearest known one is \($0)" }
+        Spelling.nearest(to: word, among: candidates).map { "; the nearest known one is \($0)" }
             ?? "; `martlet config explain` lists all"
-    }
-
-    /// Returns the candidate that is most like `word`; nil if none is much like it.
-    package static func nearest(to word: String, among candidates: [String]) -> String? {
-        let wanted = Array(word.lowercased().utf8.prefix(200))
-        let distances = candidates.sorted().map { candidate in
-            (name: candidate, distance: Array(candidate.lowercased().utf8).difference(from: wanted).count)
-        }
-        // A guess that shares little with the last part of the word would mislead.
-        let last = wanted.reversed().prefix { $0 != UInt8(ascii: ".") }.count
-        return distances.filter { $0.distance <= max(4, last / 2) }.min { $0.distance < $1.distance }?.name
     }
 }

@@ -17,7 +17,7 @@ struct FindingTests {
         status.startedAt = Self.now - Self.day
         status.host.uplink = "eth0"
         change(&status)
-        return status.findings.map(\.what)
+        return status.findings().map(\.what)
     }
 
     @Test func faultsOfTheHostAreNamed() {
@@ -49,7 +49,7 @@ struct FindingTests {
             status.process = 7
             status.host.uplink = "eth0"
             status.store = (0..<members).map { .init(name: "\($0)", failure: $0 == 1 ? "no answer" : nil) }
-            return status.findings.first?.remedy ?? ""
+            return status.findings().first?.remedy ?? ""
         }
         #expect(remedy(members: 2).hasSuffix("run `martlet recover`, then run `kubectl delete node 1`"))
         #expect(remedy(members: 3).hasSuffix("if that is not possible, run `kubectl delete node 1`"))
@@ -111,12 +111,12 @@ struct FindingTests {
         status.process = 7
         status.clockSkewSeconds = -7200
         #expect(
-            status.findings.filter { $0.kind == .clockWrong }.map { RemedyStep.sentence($0.steps) }
+            status.findings().filter { $0.kind == .clockWrong }.map { RemedyStep.sentence($0.steps) }
                 == ["run `timedatectl set-ntp true` here, then do the same on the control planes"]
         )
         let failure = "x509: certificate has expired or is not yet valid"
         status.store = ["one", "two", "three"].map { .init(name: $0, failure: failure) }
-        #expect(status.findings.first { $0.kind == .quorumLost }?.steps.first?.action == .setClock)
+        #expect(status.findings().first { $0.kind == .quorumLost }?.steps.first?.action == .setClock)
     }
 
     @Test func onlyLateCertificatesAndBackupsNeedAttention() {

@@ -14,11 +14,11 @@ extension NodeStatus {
     private static let nodeGraceSeconds: Int64 = 60
     private static let setClock = "timedatectl set-ntp true"
 
-    /// All that needs attention, with causes before their effects.
-    var findings: [Finding] {
+    /// Returns all that needs attention, with causes before their effects.
+    /// - Parameter reported: the components' own findings, which may explain why pods are stuck.
+    func findings(including reported: [Finding] = []) -> [Finding] {
         self.host.findings + self.unheardFindings + self.clockFindings + self.certificateFindings + self.diskFindings
-            + self.storeFindings + self.componentFindings + self.nodeFindings
-            + self.podFindings
+            + self.storeFindings + self.componentFindings + self.nodeFindings + reported + self.podFindings
             + self.recordFindings
     }
 

@@ -74,8 +74,8 @@ package struct StatusSurvey: Sendable {
         let refusals = await preflight + obstacles
         // The remedy of an obstacle ends with a start, which by itself would only fail again.
         let hasRemedy = await !obstacles.isEmpty
-        status.attention = refusals + status.findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
-        status.attention += await ofComponents
+        let findings = status.findings(including: await ofComponents)
+        status.attention = refusals + findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
         return status
     }
 

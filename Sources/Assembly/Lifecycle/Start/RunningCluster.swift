@@ -61,18 +61,16 @@ package struct RunningCluster {
                     + "\nTo apply yours, \(Self.restart)"
             )
         }
-        let clock = SystemWallClock()
-        let deadline = clock.steady() + self.timeout
-        while let problem = await self.problem() {
-            let layout = ClusterLayout(self.options)
-            guard ProcessLock.holder(path: layout.pidFile) != nil else { return false }
-            guard problem.mayPass, clock.steady() < deadline else {
-                let state = "the cluster is running (process \(self.process)), but is not ready: \(problem.text)"
-                throw BootstrapError(.notReady, "\(state); \(StartProgress.whereToLook)")
-            }
-            try await clock.sleep(for: Self.pollInterval)
+        let pidFile = ClusterLayout(self.options).pidFile
+        var problem: Problem?
+        try await becomesTrue(within: self.timeout, every: Self.pollInterval) {
+            problem = await self.problem()
+            return problem?.mayPass != true || ProcessLock.holder(path: pidFile) == nil
         }
-        return true
+        guard let problem else { return true }
+        guard ProcessLock.holder(path: pidFile) != nil else { return false }
+        let state = "the cluster is running (process \(self.process)), but is not ready: \(problem.text)"
+        throw BootstrapError(.notReady, "\(state); \(StartProgress.whereToLook)")
     }
 
     /// The reason the cluster is not ready, according to its API server.

@@ -41,7 +41,8 @@ struct ControllerManagerCommand: AsyncParsableCommand {
             configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
         }
         configuration.features = try self.features.gates(logger: logger)
-        configuration.clusterCIDRs = try [CIDR](networks: self.clusterCidr, flag: "--cluster-cidr")
+        configuration.clusterCIDRs =
+            self.clusterCidr.isEmpty ? [] : try [CIDR](networks: self.clusterCidr, flag: "--cluster-cidr")
         try self.settings.document.checked().controllers.apply(to: &configuration)
         if let path = self.clusterSigningCertFile {
             configuration.signingAuthority = try CertificateAuthority(

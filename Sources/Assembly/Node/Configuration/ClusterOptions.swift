@@ -1,6 +1,7 @@
 package import Core
 internal import Proxy
 internal import Settings
+internal import Synchronization
 
 /// A node as one value: its settings, what the machine has decided where those leave a choice, and its recorded state.
 /// The settings read as if they were its own properties, as in `options.ingress.httpPort`.
@@ -11,11 +12,17 @@ package struct ClusterOptions: Sendable {
     /// Options are copied often, and the settings have some two hundred members.
     private final class SharedSettings: Sendable {
         let value: NodeSettings
-        let components: [any NodeComponent]
+        private let found = Mutex<[any NodeComponent]?>(nil)
 
-        init(_ value: NodeSettings) {
-            self.value = value
-            self.components = value.components
+        init(_ value: NodeSettings) { self.value = value }
+
+        /// The search is slow, and most commands need no component.
+        var components: [any NodeComponent] {
+            self.found.withLock { found in
+                let components = found ?? self.value.components
+                found = components
+                return components
+            }
         }
     }
 

@@ -16,7 +16,7 @@ package struct NodeRegistration: Sendable {
     /// The annotation by which a worker asks for its Node to be deleted, which it may not do itself.
     package static let leavingAnnotation = "martlet.io/leaving"
     private static let attemptsMax = 20
-    private static let conflictBackoff = Backoff(first: .milliseconds(10), max: .milliseconds(160))
+    private static let conflictBackoff = Backoff(first: .milliseconds(10), max: .milliseconds(120))
 
     let options: ClusterOptions
     let client: KubernetesClient

@@ -155,7 +155,7 @@ package struct AdmissionSection: SettingsSection {
     package func validate(_ problems: inout SettingProblems) {
         for setting in [self.$enable, self.$disable] {
             for name in setting.wrappedValue.subtracting(AdmissionPlugins.order).sorted() {
-                let hint = SettingsSchema<NodeSettings>.nearest(to: name, among: AdmissionPlugins.order)
+                let hint = Spelling.nearest(to: name, among: AdmissionPlugins.order)
                 problems.add(setting, "is an unknown plugin\(hint.map { "; did you mean \($0)?" } ?? "")", item: name)
             }
         }

@@ -99,9 +99,7 @@ package struct KubeletSection: SettingsSection {
         "Sysctls that pods may set beside the safe ones, as in kernel.msg* and net.core.somaxconn.",
         traits: .repeatable,
         rule: SettingRule { patterns in
-            guard !patterns.joined().contains(",") else { return "has a comma in an item: make two items of it" }
-            guard !patterns.joined().contains("=") else { return "has a value: only pods give one" }
-            return Kubelet.Configuration.objection(toUnsafeSysctls: patterns).map { "cannot be allowed: \($0)" }
+            Kubelet.Configuration.objection(toUnsafeSysctls: patterns).map { "cannot be allowed: \($0)" }
         }
     )
     var allowedUnsafeSysctls: [String] = []

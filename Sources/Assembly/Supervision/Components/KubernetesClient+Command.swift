@@ -4,20 +4,6 @@ package import KubernetesClient
 internal import Linux
 package import Logging
 
-/// Runs `body`, and then `cleanup`, however `body` has ended. A `defer` cannot await.
-package func withCleanup<Result>(_ cleanup: () async -> Void, after body: () async throws -> Result) async throws
-    -> Result
-{
-    do {
-        let result = try await body()
-        await cleanup()
-        return result
-    } catch {
-        await cleanup()
-        throw error
-    }
-}
-
 extension KubernetesClient {
     /// Runs `body`, and shuts the client down however that ends.
     package func shutdown<Result>(after body: () async throws -> Result) async throws -> Result {

@@ -14,24 +14,6 @@ package func withTimeLimit<Result: Sendable>(
     return try await SystemWallClock().withTimeout(limit, throwing: error, body)
 }
 
-/// Tests a condition until it holds, and at least once. Returns false if it still does not after the timeout.
-/// - Throws: the error of `condition`, or `CancellationError`.
-@discardableResult
-package func becomesTrue(
-    within timeout: Duration,
-    every interval: Duration,
-    clock: any WallClock = SystemWallClock(),
-    _ condition: () async throws -> Bool
-) async throws -> Bool {
-    struct TimedOut: Error {}
-    do {
-        try await clock.wait(every: interval, timeout: timeout, throwing: TimedOut(), until: condition)
-        return true
-    } catch is TimedOut {
-        return false
-    }
-}
-
 /// Runs a blocking call that may never return, as on a share whose server is away. A cancelled caller leaves it behind.
 package func abandonable<Value: Sendable>(_ body: @escaping @Sendable () throws -> Value) async throws -> Value {
     let (answers, answer) = AsyncThrowingStream.makeStream(of: Value.self)

@@ -6,7 +6,7 @@ internal import Systemd
 /// Removes cgroups from all of the machine's cgroup hierarchies.
 package enum ControlGroups {
     private static let root = "/sys/fs/cgroup"
-    /// Timeout for exiting processes to leave a cgroup.
+    /// Timeout for exiting processes to leave a cgroup and all those below it.
     private static let emptyingTime = Duration.seconds(5)
 
     /// Removes the group, with the groups below it, from every hierarchy.
@@ -45,9 +45,11 @@ package enum ControlGroups {
 
     private static func removeTree(_ directory: String) async throws {
         guard access(directory, F_OK) == 0 else { return }
+        let clock = SystemWallClock()
+        let deadline = clock.steady() + Self.emptyingTime
         for group in Self.groups(from: directory) {
             var failure: Int32 = 0
-            try await becomesTrue(within: Self.emptyingTime, every: .milliseconds(20)) {
+            try await becomesTrue(within: deadline - clock.steady(), every: .milliseconds(20)) {
                 failure = rmdir(group) == 0 ? 0 : errno
                 return failure != EBUSY
             }

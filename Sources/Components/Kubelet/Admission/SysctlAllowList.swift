@@ -35,11 +35,14 @@ struct SysctlAllowList: Sendable {
     init() {}
 
     /// - Parameter unsafe: the sysctls to allow in addition to the safe ones, such as `kernel.msgmax` and `net.core.*`.
-    /// - Throws: if one of them is not known to be namespaced.
+    /// - Throws: if one of them is malformed, or not known to be namespaced.
     init(unsafe: [String]) throws(OperationError) {
         for pattern in unsafe.map(NamespacePin.Parameter.dotted) {
             let isPrefix = pattern.hasSuffix("*")
             let name = isPrefix ? String(pattern.dropLast()) : pattern
+            guard !name.contains(where: { ",=* ".contains($0) }) else {
+                throw OperationError("\"\(pattern)\" is not one name or prefix, such as kernel.msgmax or net.core.*")
+            }
             guard Namespace(of: name) != nil else {
                 throw OperationError("the sysctls \"\(name)\" are not known to be namespaced")
             }

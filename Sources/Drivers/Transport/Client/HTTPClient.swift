@@ -48,14 +48,7 @@ package final class HTTPClient: Sendable {
 
     /// Runs `body`, and then shuts the client down, also if `body` throws.
     package func shuttingDown<Value>(after body: () async throws -> Value) async rethrows -> Value {
-        do {
-            let value = try await body()
-            await self.shutdown()
-            return value
-        } catch {
-            await self.shutdown()
-            throw error
-        }
+        try await withCleanup({ await self.shutdown() }, after: body)
     }
 
     /// Closes all connections and fails what is in flight.
