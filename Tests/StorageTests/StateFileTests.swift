@@ -68,6 +68,30 @@ import Testing
         #expect(try self.open(self.path, trustsMemory: false).view().numbers.applied.index == LogIndex(99))
     }
 
+    /// A member gets such a file as the snapshot of a leader with another page size.
+    @Test(arguments: [4096, 16384]) func aFileWithAnyPageSizeSurvivesAPowerCut(pageSize: Int) throws {
+        defer { try? FileManager.default.removeItem(atPath: self.path) }
+        // The meta page of an empty LMDB file, as words by their offsets.
+        let words: [Int: UInt64] = [
+            8: 8 << 16, 16: 0x1_BEEF_C0DE, 32: 1 << 20, 40: 0x4008 << 32 | UInt64(pageSize), 80: .max, 128: .max,
+            136: 1,
+        ]
+        let page = stride(from: 0, to: pageSize, by: 8).flatMap { withUnsafeBytes(of: words[$0] ?? 0, Array.init) }
+        var random = SeededGenerator(seed: 4)
+        do {
+            let disk = try PosixDisk(path: self.path)
+            try disk.open("state.mdb").write(page + page, at: 0)
+            let state = try StateFile(disk: disk, trustsFile: true)
+            try self.write(state, 1..<10, &random)
+            let checkpoint = try state.makeCheckpoint()
+            try checkpoint.persist()
+            for index in 10..<14 { try self.write(state, index..<index + 1, &random) }
+            withExtendedLifetime(checkpoint) {}
+        }
+        #expect(StateFile.peekRevision(in: self.path) == 14)
+        #expect(try self.open(self.path, trustsMemory: false).view().numbers.applied.index == LogIndex(9))
+    }
+
     @Test func aViewDoesNotMove() throws {
         defer { try? FileManager.default.removeItem(atPath: self.path) }
         var random = SeededGenerator(seed: 2)

@@ -31,7 +31,7 @@ struct LMDBMeta {
     private static let metaFlag: UInt16 = 8
     /// Kept with the file: MDB_INTEGERKEY of the free pages' tree, and MDB_NOSUBDIR.
     private static let flags: UInt16 = 0x4008
-    private static let pageSizes = (9...16).map { 1 << $0 }
+    static let pageSizes = (9...16).map { 1 << $0 }
     /// The maximum number of pages. Martlet never writes a larger file.
     private static let pagesMax: UInt64 = 1 << 28
 
@@ -45,6 +45,15 @@ struct LMDBMeta {
     static func begins(_ file: any DiskFile) throws(StorageError) -> Bool {
         let bytes = try file.read(at: 0, count: Self.size)
         return bytes.count == Self.size && bytes.span.littleEndian32(at: 16) == Self.magic
+    }
+
+    /// Returns the bytes of both meta pages. They have the page size of the machine that has made the file, which need
+    /// not be this one's: a Raspberry Pi 5 has 16 KiB, and most other machines 4.
+    static func pages(of file: any DiskFile, path: String) throws(StorageError) -> [UInt8] {
+        let count = 2 * (try LMDBMeta(file, at: 0, path).pageSize)
+        let pages = try file.read(at: 0, count: count)
+        guard pages.count == count else { throw .corrupt(path, at: pages.count, "the file is truncated") }
+        return pages
     }
 
     /// Reads a file's newer meta page. Throws `.corrupt` unless both are valid and from consecutive transactions.

@@ -17,8 +17,6 @@ package final class Checkpoint {
     private static let bootBytes = 36
     /// The bytes that go to the disk at a time, and thus the most that a sync of the log has to wait for.
     private static let stepBytes = 64 << 10
-    /// LMDB's page size, which is the machine's.
-    static let pageSize = Int(sysconf(Int32(_SC_PAGESIZE)))
 
     /// The last log entry that it contains.
     package let applied: (index: LogIndex, term: Term)
@@ -43,8 +41,7 @@ package final class Checkpoint {
         self.applied = view.numbers.applied
         self.disk = disk
         self.size = try environment.size()
-        let file = try disk.open(StateFile.dataName)
-        self.pages = try file.read(at: 0, count: 2 * Self.pageSize)
+        self.pages = try LMDBMeta.pages(of: try disk.open(StateFile.dataName), path: environment.path)
     }
 
     /// Makes the checkpoint durable, blocking on the disk. After it returns, the file can be rolled back to this state
@@ -87,6 +84,8 @@ package final class Checkpoint {
         bytes.append(contentsOf: pages)
         bytes.append(bigEndian: Checksum.of(bytes[...]))
         for name in Self.names {
+            // What a crash has left may be longer, if its pages were of another size.
+            unlink("\(disk.path)/\(name).new")
             let file = try disk.open(name + ".new")
             try file.write(bytes, at: 0)
             try file.sync()
@@ -97,8 +96,8 @@ package final class Checkpoint {
 
     /// Stores a checkpoint of a state file as it is. Nobody may have the file open.
     static func vouch(forStateIn disk: PosixDisk) throws(StorageError) {
-        let pages = try disk.open(StateFile.dataName).read(at: 0, count: 2 * Self.pageSize)
-        guard pages.count == 2 * Self.pageSize else { throw Self.cutOff(disk, at: pages.count) }
+        let path = "\(disk.path)/\(StateFile.dataName)"
+        let pages = try LMDBMeta.pages(of: try disk.open(StateFile.dataName), path: path)
         try Self.store(pages, in: disk)
     }
 
@@ -160,12 +159,12 @@ package final class Checkpoint {
     /// Reads one copy of the checkpoint; nil if it is missing or damaged.
     static func read(at path: String) -> (boot: [UInt8], pages: [UInt8])? {
         let head = 8 + Self.bootBytes
-        let pageBytes = 2 * Self.pageSize
-        guard let bytes = try? ForeignFile.open(path).read(at: 0, count: head + pageBytes + 4),
-            bytes.count == head + pageBytes + 4, bytes.span.bigEndian64(at: 0) == Self.magic,
-            Checksum.of(bytes.dropLast(4)) == bytes.span.bigEndian32(at: head + pageBytes)
+        let sizes = LMDBMeta.pageSizes.map { head + 2 * $0 + 4 }
+        guard let bytes = try? ForeignFile.open(path).read(at: 0, count: sizes.last ?? 0),
+            sizes.contains(bytes.count), bytes.span.bigEndian64(at: 0) == Self.magic,
+            Checksum.of(bytes.dropLast(4)) == bytes.span.bigEndian32(at: bytes.count - 4)
         else { return nil }
-        return (Array(bytes[8..<head]), Array(bytes[head..<head + pageBytes]))
+        return (Array(bytes[8..<head]), Array(bytes[head...].dropLast(4)))
     }
 
     /// Returns the kernel's boot ID, which changes with every reboot.
