@@ -5,9 +5,18 @@
 #include <linux/fs.h>
 #include <sys/ioctl.h>
 #include <sys/quota.h>
+#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
+
+/* Copies some bytes to the same offset, which it advances. Only sendfile works between file systems. */
+static ssize_t copy_range(int from, int to, off_t *offset, size_t size) {
+    off_t there = *offset;
+    ssize_t count = copy_file_range(from, offset, to, &there, size, 0);
+    if (count >= 0 || (errno != EXDEV && errno != EINVAL && errno != EOPNOTSUPP && errno != ENOSYS)) return count;
+    return lseek(to, *offset, SEEK_SET) < 0 ? -1 : sendfile(to, from, offset, size);
+}
 
 int martlet_copy_content(int from, int to) {
     if (ioctl(to, FICLONE, from) == 0) return 0;
@@ -20,8 +29,7 @@ int martlet_copy_content(int from, int to) {
         if (end < 0) return errno == ENXIO ? 0 : -errno;
         if (end > status.st_size) end = status.st_size;
         while (here < end) {
-            off_t there = here;
-            ssize_t count = copy_file_range(from, &here, to, &there, (size_t)(end - here), 0);
+            ssize_t count = copy_range(from, to, &here, (size_t)(end - here));
             if (count == 0) return 0;
             if (count < 0 && errno != EINTR) return -errno;
         }
