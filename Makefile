@@ -1,7 +1,8 @@
-# What each target does is said by `make help`. A fresh Debian 12 with Swift 6.3.1 at /opt/swift is all it needs.
+# What each target does is said by `make help`. A fresh Debian 12 or 13 with Swift 6.3.1 is all it needs.
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DELETE_ON_ERROR:
+# The Swift that is on the PATH is used, unless /opt/swift has one.
 export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 
 # What building and running take, and what the tests and benchmarks try Martlet against.
@@ -9,12 +10,13 @@ RUN_PACKAGES := crun runc containernetworking-plugins nftables iptables iproute2
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
     libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 busybox-static $(RUN_PACKAGES)
 PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
-    openssl python3-venv shellcheck lua-check dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs
+    openssl python3-venv shellcheck lua-check dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs \
+    binutils patchelf zstd xz-utils slirp4netns uidmap
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
-# sudo would drop the variables of Tests/run.py.
-TEST_AS_ROOT := $(SUDO) env $(foreach name,JOBS LOGS PATIENCE,$(if $($(name)),$(name)='$($(name))'))
+# sudo would drop the variables of Tests/run.py, and the way to the compilers.
+TEST_AS_ROOT = $(SUDO) env PATH='$(TOOLCHAIN)/bin:$(PATH)' $(foreach name,JOBS LOGS PATIENCE,$(if $($(name)),$(name)='$($(name))'))
 FORMATTED := Package.swift Sources Tests
 # All clones of a user share what has been compiled and linted.
 MARTLET_CACHE ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/martlet
@@ -25,11 +27,12 @@ TOOLCHAIN = $(eval TOOLCHAIN := $(find_toolchain))$(TOOLCHAIN)
 SWIFT_VERSION := $(file < .swift-version)
 # The package manager calls the compilers through Sources/Packaging/Compilers/launcher.py.
 LAUNCHERS := $(CURDIR)/.build/toolchain/bin
+COMPILERS = $(TOOLCHAIN)/bin
 # The compiler spends an eighth of its time in glibc's allocator, and little in this one. The programs do not link it.
 ALLOCATOR := LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always,metadata_thp:always
 # The package manager evaluates all manifests again when the environment changes, as make's own variables do.
 SWIFT = env -u MAKEFLAGS -u MAKELEVEL -u MFLAGS -u SHLVL $(ALLOCATOR) \
-    MARTLET_CACHE='$(MARTLET_CACHE)' MARTLET_TOOLCHAIN='$(TOOLCHAIN)/bin' \
+    MARTLET_CACHE='$(MARTLET_CACHE)' MARTLET_TOOLCHAIN='$(COMPILERS)' \
     SWIFT_EXEC='$(LAUNCHERS)/swiftc' CC='$(LAUNCHERS)/clang' SWIFT_EXEC_MANIFEST='$(TOOLCHAIN)/bin/swiftc' swift
 COMMON_FLAGS := --force-resolved-versions -Xcc '-I$(CURDIR)/.build/headers'
 # Of what debuggers can know, the lines are enough. The package manager puts its own -g after any -Xcc flag, so that
@@ -43,10 +46,11 @@ precompiled = -Xcxx -include-pch -Xcxx '$(CURDIR)/.build/headers/$(1).pch'
 DEBUG_FLAGS := $(COMMON_FLAGS) $(call precompiled,O0) --disable-index-store \
     -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
 # The Swift runtime is linked in, so that the programs run where there is no toolchain.
-RELEASE_FLAGS := -c release --static-swift-stdlib $(COMMON_FLAGS) $(call precompiled,O2)
+OPTIMIZED_FLAGS := -c release --static-swift-stdlib $(COMMON_FLAGS)
 # With a section for each function the linker drops the unused ones, and puts those that every cluster runs side by side.
 HOT_SYMBOLS := Sources/Packaging/hot-symbols.gz
-RELEASE_FLAGS += -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcxx -ffunction-sections \
+OPTIMIZED_FLAGS += -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcxx -ffunction-sections
+RELEASE_FLAGS := $(OPTIMIZED_FLAGS) $(call precompiled,O2) \
     -Xlinker '--symbol-ordering-file=$(CURDIR)/.build/hot-symbols' -Xlinker --no-warn-symbol-ordering \
     -Xlinker '--script=$(CURDIR)/Sources/Packaging/unnamed-functions.ld'
 UP_FLAGS ?=
@@ -60,7 +64,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -88,8 +92,14 @@ test-deps: peers $(TOOLS) ## The same, and put kubectl and the Python clients in
 	$(@D)/bin/python -m pip install --quiet --disable-pip-version-check --use-pep517 --requirement $<
 	cp $< $@
 
+# Other systems have other names for the packages, and their users say when they have installed them.
 define install
-	@missing=(); for p in $(1); do \
+	@[ -z '$(INSTALLED)' ] || exit 0; \
+	grep -qsxE 'ID=(debian|raspbian)' /etc/os-release || { \
+	    echo "Only on Debian does make install what it needs. Install your system's equivalents of these packages:"; \
+	    printf '  %s\n' $(sort $(1) $(if $(filter test%,$(MAKECMDGOALS)),$(PEERS))); \
+	    echo "Then run: make $(MAKECMDGOALS) INSTALLED=1"; exit 2; } >&2; \
+	missing=(); for p in $(1); do \
 	    [ "$$(dpkg-query -W -f '$${db:Status-Status}' $$p 2>/dev/null)" = installed ] || missing+=($$p); done; \
 	if [ $${#missing[@]} -gt 0 ]; then \
 	    echo "installing $${missing[*]}"; \
@@ -99,6 +109,7 @@ endef
 
 # What every build needs first: the launchers, the dependencies' versions, and the commit for `martlet version`.
 prepare: deps
+	@command -v swiftc > /dev/null || { echo 'Install Swift $(SWIFT_VERSION), and put it on the PATH or into /opt/swift.' >&2; exit 2; }
 	@mkdir -p '$(LAUNCHERS)' .build/headers && ln -sfn '$(TOOLCHAIN)/lib' .build/toolchain/lib
 	@for name in swiftc clang; do printf '#!/bin/sh\nexec "%s" %s "$$@"\n' '$(CURDIR)/Sources/Packaging/Compilers/launcher.py' $$name | \
 	    install /dev/stdin '$(LAUNCHERS)'/$$name; done
@@ -109,7 +120,7 @@ prepare: deps
 
 # Made at each build, in a second, as the headers of a new libstdc++ may have old dates.
 .build/headers/%.pch: prepare
-	@clang -x c++-header -std=c++17 -$* -fPIC -fblocks -fpch-instantiate-templates \
+	@'$(TOOLCHAIN)/bin/clang' -x c++-header -std=c++17 -$* -fPIC -fblocks -fpch-instantiate-templates \
 	    -Xclang -fno-pch-timestamp '$(CURDIR)/Sources/Packaging/precompiled.h' -o $@
 
 # The package manager does not know that the program's layout depends on these.
@@ -134,10 +145,29 @@ release: deps ## Build the optimized programs.
 release-bench: release ## Also build the optimized martlet-bench, which measures the martlet beside it and is not packaged.
 	$(SWIFT) build $(RELEASE_FLAGS) --product martlet-bench
 
-package: release ## Make a Debian package and an archive for /usr/local in .build/package.
-	$(call install,dpkg-dev jq)
-	rm -rf .build/package
-	Sources/Packaging/package.sh .build/release .build/package $(RUN_PACKAGES)
+DISTRIBUTION := Sources/Packaging/Distribution
+DIST_PACKAGES := debian-archive-keyring binutils patchelf zstd xz-utils jq
+# Debian's names for this machine's architecture and the other one.
+NATIVE := $(if $(filter aarch64,$(shell uname -m)),arm64,amd64)
+FOREIGN := $(filter-out $(NATIVE),amd64 arm64)
+ARCHITECTURES ?= amd64 arm64
+CROSS := $(CURDIR)/.build/cross
+CROSS_TRIPLE := $(if $(filter arm64,$(FOREIGN)),aarch64,x86_64)-unknown-linux-gnu
+
+release-cross: COMPILERS = $(CROSS)/bin
+release-cross: prepare ## Compile the optimized programs for the other architecture, with the Swift of Debian unstable.
+	$(call install,$(DIST_PACKAGES))
+	MARTLET_TOOLCHAIN='$(TOOLCHAIN)/bin' $(DISTRIBUTION)/toolchain.py $(FOREIGN)
+	for product in $(PRODUCTS); do PKG_CONFIG_SYSROOT_DIR='$(CROSS)/sysroot' $(SWIFT) build $(OPTIMIZED_FLAGS) \
+	    --scratch-path '$(CROSS)' --triple $(CROSS_TRIPLE) --sdk '$(CROSS)/sysroot' --product $$product; done
+
+dist: release $(if $(filter $(FOREIGN),$(ARCHITECTURES)),release-cross) ## Make all files of a release in .build/dist; ARCHITECTURES="amd64 arm64", RELEASE_URL=address for install.sh.
+	$(call install,$(DIST_PACKAGES) rpm)
+	MARTLET_TOOLCHAIN='$(TOOLCHAIN)/bin' RELEASE_URL='$(RELEASE_URL)' $(DISTRIBUTION)/dist.py .build/dist $(ARCHITECTURES)
+
+package: release ## Make only this machine's Debian package, in .build/package.
+	$(call install,$(DIST_PACKAGES))
+	MARTLET_TOOLCHAIN='$(TOOLCHAIN)/bin' $(DISTRIBUTION)/dist.py --only-deb .build/package $(NATIVE)
 
 install: package ## Install that package: martlet, mctl, their manual pages and the systemd unit.
 	$(SUDO) apt-get install -y -q --no-install-recommends --reinstall --allow-downgrades ./.build/package/martlet_*.deb
@@ -181,9 +211,13 @@ test-long: test-deps lint test-build ## Like make test, with the tests and seeds
 test-release: test-deps test-build release-bench ## Run the cluster tests, or those of PARTS, on the optimized programs.
 	$(TEST_AS_ROOT) MARTLET_PROGRAM='$(CURDIR)/.build/release/martlet' Tests/run.py --long $(or $(PARTS),Transcripts)
 
-test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtual Debian machines with systemd; PARTS="node cluster firewalls".
-	$(call install,qemu-system-x86 qemu-utils debootstrap openssh-client e2fsprogs)
-	$(SUDO) env ACCELERATOR=$(ACCELERATOR) Tests/Machines/run.sh $(or $(DEB),.build/package/martlet_*.deb) $(PARTS)
+ON_MACHINES = $(SUDO) env ACCELERATOR=$(ACCELERATOR) Tests/Machines
+EVERYTHING = $(if $(SYSTEMS)$(PARTS),,yes)
+
+test-vm: $(if $(DIST),,dist) ## Try the files of make dist, or those in DIST, on virtual machines; SYSTEMS="busybox user …", PARTS="node cluster firewalls".
+	$(call install,qemu-system-x86 qemu-system-arm qemu-utils debootstrap openssh-client e2fsprogs kmod openssl curl)
+	$(if $(SYSTEMS)$(EVERYTHING),$(ON_MACHINES)/systems.sh $(or $(DIST),.build/dist) $(SYSTEMS))
+	$(if $(PARTS)$(EVERYTHING),$(ON_MACHINES)/run.sh $(or $(DIST),.build/dist)/martlet_*_amd64.deb $(PARTS))
 
 test-upgrade: test-deps build ## Take a busy cluster of four nodes from the martlet FORMER to this one, and back.
 	@[ -x "$(FORMER)" ] || { echo "name the martlet of an earlier build with FORMER=FILE" >&2; exit 2; }

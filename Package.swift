@@ -67,7 +67,7 @@ func library(_ layer: Layer, _ name: String, _ dependencies: [Target.Dependency]
 /// The targets of a node, from the lowest. Each re-exports the one below it, and so uses the types of all of them.
 let nodeTargets = [
     "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses", "Lifecycle",
-    "Diagnostics",
+    "Hosting", "Diagnostics",
 ]
 
 /// Like the assembly, these spend their time waiting for the API server, the kernel or other programs. Less inlining
@@ -413,6 +413,11 @@ let package = Package(
         ),
         library(
             .assembly,
+            "Hosting",
+            ["CCrash", "Core", "Settings", "Linux", "Systemd", "Archives", "Runtime", logging]
+        ),
+        library(
+            .assembly,
             "Diagnostics",
             [
                 "Core", "Documents", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Signals", "Identity",
@@ -449,7 +454,10 @@ let package = Package(
             ]
         ),
         // Layer 7: programs
-        program("martlet", ["CCommit", "Jail", "Runtime", "Supervision", "MartletCommands", "CommandLineTool"]),
+        program(
+            "martlet",
+            ["CCommit", "Jail", "Runtime", "Supervision", "Hosting", "MartletCommands", "CommandLineTool"]
+        ),
         program("martlet-bench", ["Benchmarks", arguments]),
         example("LeaderElection", ["KubernetesClient", logging, lifecycle], exclude: ["reporter.yaml"]),
         example("WatchPods", ["KubernetesClient"]),
@@ -631,7 +639,8 @@ let package = Package(
                 "Core", "Documents", "Settings", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "Archives",
                 "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "Runtime", "LocalVolumes",
                 "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses",
-                "Lifecycle", "Diagnostics", "MartletCommands", "Benchmarks", "CommandLineTool", "TestSupport", nio,
+                "Lifecycle", "Hosting", "Diagnostics", "MartletCommands", "Benchmarks", "CommandLineTool",
+                "TestSupport", nio,
                 arguments, logging,
             ],
             exclude: [

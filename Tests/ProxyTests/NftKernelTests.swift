@@ -216,7 +216,7 @@ struct NftKernelTests {
                 nodePodRanges: [ranges[0]],
                 bridge: "br0"
             )
-            compiler.ingress = IngressPeer(userName: "", podRanges: [ranges[1]])
+            compiler.ingress = IngressPeer(podRanges: [ranges[1]]) { (0, 0) }
             compiler.ingress?.account = .init(user: 0, group: 77)
             return "nft -f - <<'RULES' || exit 1\n\(compiler.table(for: inputs).replacementScript())\nRULES"
         }

@@ -154,7 +154,7 @@ package struct BackupScheduler: Sendable {
         let (newest, last) = try await BlockingWork.run(Self.threads) { (self.series.entries.last?.name, record.lines) }
         guard let newest, last != [newest] else { return }
         let seconds = self.secondsMax
-        let shell = ["/bin/sh", "-c", "exec > /dev/null; \(command)", "sh", "\(self.schedule.directory)/\(newest)"]
+        let shell = [Program.shell, "-c", "exec > /dev/null; \(command)", "sh", "\(self.schedule.directory)/\(newest)"]
         // timeout(1) ends the command's children, too. BusyBox's has only the short option.
         let outcome = try await Program.required("timeout").outcome(["-k", "10", "\(seconds)"] + shell)
         guard outcome.status == 0 else {

@@ -12,7 +12,7 @@ internal import Settings
 /// user's permissions, which preserves its owner. The data directory lists the edited files for `martlet reset`.
 package struct UserKubeconfig: Equatable, Sendable {
     /// The name of the context, of its cluster and of its user.
-    package static let contextName = "martlet-local"
+    package static let contextName = RootlessNetwork.isInUse ? "martlet-rootless" : "martlet-local"
     private static let lists = ["clusters", "contexts", "users"]
 
     package var path: String
@@ -22,15 +22,29 @@ package struct UserKubeconfig: Equatable, Sendable {
     /// The file that kubectl reads for the user who runs this program, also through sudo; nil for a service, which has
     /// no home directory.
     package static var invoking: UserKubeconfig? {
-        let sudoer = CurrentProcess.environment("SUDO_UID").flatMap { uid_t($0) }.flatMap { getpwuid($0)?.pointee }
-        let home = sudoer.map { String(cString: $0.pw_dir) } ?? CurrentProcess.environment("HOME")?.nonEmpty
+        let sudoer = CurrentProcess.environment("SUDO_UID").flatMap { uid_t($0) }.flatMap(Self.account)
+        let home = sudoer?.home ?? CurrentProcess.environment("HOME")?.nonEmpty
         let named = CurrentProcess.environment("KUBECONFIG")?.split(separator: ":").first.map(String.init)
         guard let path = named ?? home.map({ "\($0)/.kube/config" }) else { return nil }
+        // A container gets the directory from its host, whose user must be able to read the file.
+        let mounted = CurrentProcess.environment("container") == nil ? nil : try? FileStatus(Files.parent(path))
         return UserKubeconfig(
             path: Files.absolute(path),
-            user: sudoer?.pw_uid ?? getuid(),
-            group: sudoer?.pw_gid ?? getgid()
+            user: sudoer?.user ?? mounted?.user ?? getuid(),
+            group: sudoer?.group ?? mounted?.group ?? getgid()
         )
+    }
+
+    /// Looks a user up. A static program reads only /etc/passwd, and asks getent(1) for the users of LDAP and the like.
+    private static func account(_ user: uid_t) -> (user: uid_t, group: gid_t, home: String)? {
+        if let entry = getpwuid(user)?.pointee { return (user, entry.pw_gid, String(cString: entry.pw_dir)) }
+        let outcome = try? Program("getent")?.child(["passwd", "\(user)"]).run(silenceMilliseconds: 10_000)
+        let fields = String(decoding: outcome?.output ?? [], as: UTF8.self).split(
+            separator: ":",
+            omittingEmptySubsequences: false
+        )
+        guard fields.count == 7, let group = gid_t(fields[3]) else { return nil }
+        return (user, group, String(fields[5]))
     }
 
     /// The files that have the context of the cluster with this layout.

@@ -1,4 +1,5 @@
 package import ArgumentParser
+internal import Hosting
 internal import Logging
 internal import Logs
 internal import Supervision
@@ -21,7 +22,7 @@ package struct MartletCommand: AsyncParsableCommand {
                 name: "Cluster",
                 subcommands: [
                     UpCommand.self, StopCommand.self, ResetCommand.self, ConfigCommand.self, KubeconfigCommand.self,
-                    ImageCommand.self,
+                    ImageCommand.self, InstallCommand.self, UninstallCommand.self,
                 ]
             ),
             CommandGroup(
@@ -59,6 +60,11 @@ package struct MartletCommand: AsyncParsableCommand {
     /// Runs the command line and exits. `martlet up` starts before the process has a second thread.
     package static func start() -> Never {
         LoggingSystem.bootstrap { LogSink().logger(component: $0).handler }
+        do {
+            if let purpose = Self.rootlessPurpose { try RootlessCluster(for: purpose)?.enter() }
+        } catch {
+            Self.fail(error)
+        }
         guard CommandLine.arguments.dropFirst().first == UpCommand.configuration.commandName else {
             AsyncMain.run {
                 do {
@@ -80,6 +86,22 @@ package struct MartletCommand: AsyncParsableCommand {
             Self.fail(error)
         }
         Self.exit()
+    }
+
+    /// The effect of the command line on the cluster of an ordinary user; nil if it has nothing to do with that.
+    private static var rootlessPurpose: RootlessCluster.Purpose? {
+        let words = CommandLine.arguments.dropFirst()
+        guard !words.contains(where: ["-h", "--help"].contains) else { return nil }
+        let commands: [RootlessCluster.Purpose: [any ParsableCommand.Type]] = [
+            .create: [UpCommand.self], .restore: [RestoreCommand.self], .stop: [StopCommand.self],
+            .remove: [ResetCommand.self],
+            .use: [
+                ConfigCommand.self, KubeconfigCommand.self, ImageCommand.self, StatusCommand.self, CheckCommand.self,
+                NodeLogsCommand.self, SupportBundleCommand.self, UpgradeCommand.self, BackupCommand.self,
+                CertsCommand.self, SecretsCommand.self,
+            ],
+        ]
+        return commands.first { $0.value.contains { $0.configuration.commandName == words.first } }?.key
     }
 
     private static func fail(_ error: any Error) -> Never {

@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Glibc
 internal import Lifecycle
 internal import Linux
 internal import Supervision
@@ -127,12 +126,8 @@ struct NodeCommand: AsyncParsableCommand {
             []
 
         func run() async throws {
-            let arguments = ["nsenter"] + (try self.choice.find().node.entering(self.command))
-            // This thread's signals are blocked, and the command would inherit that.
-            var none = sigset_t()
-            pthread_sigmask(SIG_SETMASK, &none, nil)
-            execvp("nsenter", arguments.map { strdup($0) } + [nil])
-            throw SyscallError(call: "exec", object: "nsenter", errno: errno)
+            let arguments = try self.choice.find().node.entering(self.command)
+            try UserProgram(Program.required("nsenter").path)?.replaceProcess(arguments)
         }
     }
 }

@@ -20,6 +20,8 @@ struct StopCommand: AsyncParsableCommand {
 
     @Flag(help: "Stop the pods too, and remove their mounts, links and rules.")
     var all = false
+    @Flag(help: "Like --all, but as at a shutdown: pods leave their Services, and run their preStop hooks.")
+    var shutdown = false
 
     func run() async throws {
         let own = try InstalledNode.locate(in: self.cluster.dataDir) ?? self.cluster.options()
@@ -32,6 +34,7 @@ struct StopCommand: AsyncParsableCommand {
         if plan.isEmpty, isFromFile { try SettingsFile.checkDefault() }
         guard !plan.isEmpty else { return console.line("There is no cluster in \(options.dataDirectory).") }
         let teardown = ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger())
+        if self.shutdown { return try await teardown.shutDown() }
         try await teardown.stop(includingPods: self.all)
     }
 }

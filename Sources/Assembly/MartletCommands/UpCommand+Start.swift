@@ -1,11 +1,13 @@
 internal import ClusterPKI
 internal import Core
 internal import Diagnostics
+internal import Hosting
 internal import KubernetesAPI
 internal import Lifecycle
 internal import Linux
 internal import Logging
 internal import Node
+internal import Settings
 internal import Supervision
 internal import Systemd
 
@@ -21,7 +23,16 @@ extension UpCommand {
         options.forcesNewCluster = self.forceNewCluster
         try self.check(options)
         ProcessFlags.current = ProcessFlags(arguments: configuration.record.flags.map { "\($0.key)=\($0.value)" })
-        try self.start(options, configuration, logger: logger)
+        BundledFiles.prefersHostPrograms = options.preferHostPrograms
+        guard ContainerInit.isNeeded, self.readyDescriptor == nil else {
+            return try self.start(options, configuration, logger: logger)
+        }
+        try ContainerInit.run(options) {
+            try self.start(options, configuration, logger: logger)
+        } shutDown: { [options] in
+            let plan = try ResetPlan(options)
+            try await ClusterTeardown(options: options, plan: plan, console: Console(), logger: logger).shutDown()
+        }
     }
 
     private func check(_ options: ClusterOptions) throws {

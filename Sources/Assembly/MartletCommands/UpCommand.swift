@@ -10,7 +10,8 @@ struct UpCommand: ParsableCommand {
         discussion: """
             Stays in the foreground until interrupted, or with --detach until the cluster is ready. After `martlet \
             init` or `martlet join` it starts that node. Settings come from the configuration file and from flags, \
-            and stay as they were set until they are changed: see `martlet config`.
+            and stay as they were set until they are changed: see `martlet config`. Without root, the cluster runs in \
+            namespaces of its own, and keeps its files in your home directory.
 
             Examples:
 

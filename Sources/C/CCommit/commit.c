@@ -8,3 +8,6 @@
 #endif
 
 const char *martlet_commit(void) { return MARTLET_COMMIT; }
+
+// Sources/Packaging/Distribution/static.c replaces this.
+__attribute__((weak)) int martlet_is_released(void) { return 0; }

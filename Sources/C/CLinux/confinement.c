@@ -14,7 +14,15 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-int martlet_unshare_processes(void) { return unshare(CLONE_NEWPID) == 0 ? 0 : -errno; }
+int martlet_unshare(int flags) { return unshare(flags) == 0 ? 0 : -errno; }
+
+int martlet_enter_namespaces(int descriptor, int flags) { return setns(descriptor, flags) == 0 ? 0 : -errno; }
+
+int martlet_change_root(const char *directory) {
+    /* With the same directory twice the old root comes to lie on top of the new one, from where it is taken off. */
+    if (chdir(directory) != 0 || syscall(SYS_pivot_root, ".", ".") != 0) return -errno;
+    return umount2(".", MNT_DETACH) == 0 && chdir("/") == 0 ? 0 : -errno;
+}
 
 int martlet_join_namespace(const char *path) {
     int handle = open(path, O_RDONLY | O_CLOEXEC);
@@ -57,9 +65,7 @@ int martlet_confine(const char *directory) {
     enum { nobody = 65535 };
     const unsigned long flags = MS_NOSUID | MS_NODEV | MS_NOEXEC | MS_RDONLY;
     if (mount("tmpfs", directory, "tmpfs", flags, "size=4k,nr_inodes=2,mode=555") != 0) return -errno;
-    /* With the same directory twice the old root comes to lie on top of the new one, from where it is taken off. */
-    if (chdir(directory) != 0 || syscall(SYS_pivot_root, ".", ".") != 0) return -errno;
-    if (umount2(".", MNT_DETACH) != 0 || chdir("/") != 0) return -errno;
+    if (martlet_change_root(directory) != 0) return -errno;
     /* In a user namespace it may still be somebody from outside. */
     if (setresgid(0, 0, 0) != 0 || setresuid(0, 0, 0) != 0) return -errno;
     if (setgroups(0, NULL) != 0 || setresgid(nobody, nobody, nobody) != 0) return -errno;

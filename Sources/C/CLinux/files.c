@@ -92,13 +92,12 @@ int martlet_set_link_attribute(const char *path, const char *name, const void *v
     return lsetxattr(path, name, value, size, 0) == 0 ? 0 : -errno;
 }
 
-int martlet_copy_attributes(int from, int to) {
+int martlet_copy_attributes(int from, int to, const char *overlay_prefix) {
     char names[XATTR_LIST_MAX], value[XATTR_SIZE_MAX];
-    static const char overlay[] = "trusted.overlay.";
     ssize_t length = flistxattr(from, names, sizeof names);
     if (length < 0) return errno == EOPNOTSUPP ? 0 : -errno;
     for (const char *name = names; name < names + length; name += strlen(name) + 1) {
-        if (strncmp(name, overlay, sizeof overlay - 1) == 0) continue;
+        if (strncmp(name, overlay_prefix, strlen(overlay_prefix)) == 0) continue;
         ssize_t size = fgetxattr(from, name, value, sizeof value);
         if (size < 0 && errno == ENODATA) continue;
         if (size < 0 || fsetxattr(to, name, value, (size_t)size, 0) != 0) return -errno;

@@ -189,8 +189,7 @@ final class KubeletSession: Sendable {
         )
         group.addPart("eviction") { await eviction.run() }
         group.addPart("stuck pods") { await StuckPodReporter(context: self.context).run() }
-        if let delay = self.shutdownDelay {
-            let source = LogindSource(delay: delay, logger: self.context.logger)
+        for source in self.shutdownSources {
             group.addPart("shutdown manager") {
                 await ShutdownManager(
                     context: self.context,
@@ -236,10 +235,11 @@ final class KubeletSession: Sendable {
         }
     }
 
-    /// The time for which node shutdown is inhibited; nil if it is not.
-    private var shutdownDelay: Duration? {
-        let periods = self.context.configuration.shutdownPeriods
-        return periods.isEmpty ? nil : periods.reduce(ShutdownManager.reportTimeout) { $0 + $1.duration }
+    private var shutdownSources: [any ShutdownSource] {
+        guard let delay = self.context.configuration.shutdownDelay else { return [] }
+        let logind = LogindSource(delay: delay, logger: self.context.logger)
+        guard let path = self.context.configuration.shutdownSocket else { return [logind] }
+        return [logind, ShutdownSocket(path: path)]
     }
 
     /// Starts everything that talks to the API server.

@@ -8,12 +8,7 @@ package struct NftClient: Sendable {
     private var timeout = Duration.seconds(120)
 
     /// Finds `nft`.
-    package init() throws {
-        guard let program = Program("nft") else {
-            throw ProxyError(.programMissing, "nft is not installed (Debian: nftables)")
-        }
-        self.program = program
-    }
+    package init() throws { self.program = try Program.required("nft") }
 
     /// Creates a client that runs another program instead of `nft`.
     init(_ program: Program, timeout: Duration) {

@@ -64,9 +64,8 @@ package struct OtherServiceProxy: Hashable, Sendable {
 
     /// Returns what a program prints; nothing if it is not installed or fails.
     private static func output(_ program: String, _ arguments: [String]) -> String {
-        guard let path = Program(program)?.path,
-            let outcome = try? Child(path: path, arguments: arguments)
-                .run(silenceMilliseconds: 10_000, outputBytesMax: 64 << 20)
+        guard let child = Program(program)?.child(arguments),
+            let outcome = try? child.run(silenceMilliseconds: 10_000, outputBytesMax: 64 << 20)
         else { return "" }
         return String(decoding: outcome.output, as: UTF8.self)
     }

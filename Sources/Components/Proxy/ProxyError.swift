@@ -2,8 +2,6 @@
 package struct ProxyError: Error, Sendable, CustomStringConvertible {
     /// The kind of failure.
     package enum Code: String, Sendable, CaseIterable {
-        /// A program is not installed.
-        case programMissing
         /// A program did not end in time.
         case programFailed
         /// A kernel setting could not be made.

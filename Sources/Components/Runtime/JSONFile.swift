@@ -5,7 +5,9 @@ internal import Linux
 /// own records.
 package enum JSONFile {
     /// Decodes a value from JSON; throws `corrupt` if that fails.
-    static func decode<Value: Decodable>(_ type: Value.Type, from bytes: [UInt8], _ what: String) throws -> Value {
+    package static func decode<Value: Decodable>(_ type: Value.Type, from bytes: [UInt8], _ what: String) throws
+        -> Value
+    {
         do {
             return try JSONDecoder().decode(type, from: Data(bytes))
         } catch {
@@ -14,7 +16,7 @@ package enum JSONFile {
     }
 
     /// JSON with sorted keys, so that equal values have equal bytes.
-    static func encode(_ value: some Encodable) throws -> [UInt8] {
+    package static func encode(_ value: some Encodable) throws -> [UInt8] {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         return Array(try encoder.encode(value))

@@ -11,7 +11,7 @@ struct OCIRuntimeChoice: Equatable, Sendable {
     /// - Throws: if none is installed.
     init(
         _ configuration: RuntimeConfiguration,
-        kernel: (Int, Int) = RuntimeContext.kernelRelease,
+        kernel: (Int, Int) = KernelRelease.current,
         find: (String) -> String? = { Program($0)?.path }
     ) throws {
         if let given = configuration.ociRuntime {

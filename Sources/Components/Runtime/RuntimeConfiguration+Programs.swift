@@ -5,26 +5,26 @@ extension RuntimeConfiguration {
     package func missingPrograms() -> [String] {
         var missing: [String] = []
         let choice = try? OCIRuntimeChoice(self)
-        if choice == nil { missing.append("neither runc nor crun is installed (Debian: runc)") }
+        if choice == nil { missing.append("neither runc nor crun is installed: \(MissingProgram("runc").remedy)") }
         if let given = self.ociRuntime, let choice, !Files.exists(choice.usual) {
             missing.append("the OCI runtime \(given) is not installed: install it, or change runtime.ociRuntime")
         }
-        if BundledShim() == nil, (try? self.findShim()) == nil {
+        if (try? self.findShim()) == nil {
             missing.append("the shim \(Self.shimName) is missing: it belongs beside martlet, or into /usr/local/bin")
         }
         let plugins = NetworkTemplate.plugins.filter { name in
-            !self.cniBinDirs.contains { Files.exists("\($0)/\(name)") }
+            !self.pluginDirectories.contains { Files.exists("\($0)/\(name)") }
         }
         if !plugins.isEmpty {
             let names = plugins.joined(separator: ", ")
             missing.append(
-                "no CNI plugin \(names) in \(self.cniBinDirs.joined(separator: " or ")) "
-                    + "(Debian: containernetworking-plugins)"
+                "no CNI plugin \(names) in \(self.pluginDirectories.joined(separator: " or ")): "
+                    + MissingProgram("portmap").remedy
             )
         }
         // The CNI portmap plugin calls iptables.
         if Program("iptables") == nil {
-            missing.append("iptables is not installed (Debian: iptables)")
+            missing.append(MissingProgram("iptables").description)
         }
         return missing
     }

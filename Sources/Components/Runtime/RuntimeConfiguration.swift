@@ -19,7 +19,7 @@ package struct RuntimeConfiguration: Sendable {
     package var handlers: [String: String]
     /// The CNI configuration directory; the first file by name is used.
     package var cniConfDir: String
-    /// The directories of CNI plugin binaries.
+    /// The directories of CNI plugin binaries, which come before `packagedPluginDirectories`.
     package var cniBinDirs: [String]
     /// The plugins whose CNI configurations are passed over, if they come first in their chain.
     package var ignoredNetworkPlugins: Set<String> = []
@@ -46,7 +46,7 @@ package struct RuntimeConfiguration: Sendable {
         ociRuntime: String? = nil,
         handlers: [String: String] = [:],
         cniConfDir: String = "/etc/cni/net.d",
-        cniBinDirs: [String] = ["/opt/cni/bin", "/usr/lib/cni"],
+        cniBinDirs: [String] = ["/opt/cni/bin"],
         cgroupParent: String = "/martlet",
         registryConfigPath: String = "/etc/martlet/certs.d"
     ) {
@@ -73,11 +73,19 @@ extension RuntimeConfiguration {
 
     package static let shimName = "containerd-shim-martlet-v1"
 
+    /// The directories in which the bundle and the distributions have the CNI plugins.
+    package static var packagedPluginDirectories: [String] {
+        BundledFiles.searchPath(.networkPlugins, host: ["/usr/lib/cni", "/usr/libexec/cni"])
+    }
+
+    /// The search path for CNI plugins.
+    var pluginDirectories: [String] { (self.cniBinDirs + Self.packagedPluginDirectories).distinct }
+
     /// Finds the program of Martlet's shim.
     func findShim() throws -> String {
         if let given = self.shimPath { return given }
-        if let bundled = BundledShim() { return try bundled.install(in: "\(self.root)/shim") }
         let name = Self.shimName
+        if let bundled = BundledFiles.path(.programs) { return "\(bundled)/\(name)" }
         if let own = Files.linkTarget("/proc/self/exe") {
             let beside = Files.parent(own) + "/" + name
             if Files.exists(beside) { return beside }

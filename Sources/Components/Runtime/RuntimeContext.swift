@@ -31,20 +31,13 @@ final class RuntimeContext: Sendable {
         self.host = SpecificationBuilder.Host(
             cgroups: cgroups,
             capabilities: CapabilityNames.held(),
-            hasHugePageLimits: cgroups.has(controller: "hugetlb"),
+            missingControllers: ["hugetlb", "memory", "cpu"].filter { !cgroups.has(controller: $0) },
+            isInUserNamespace: UserNamespace.current != nil,
             hasAppArmor: AppArmorDefault.isSupported,
             oomScoreMin: OOMScore.lowest(),
             openFilesMax: UInt64(DescriptorLimit.current)
         )
     }
-
-    /// The kernel's major and minor version.
-    static let kernelRelease: (Int, Int) = {
-        let parts = (Files.line("/proc/sys/kernel/osrelease") ?? "").split(separator: ".").prefix(2).map {
-            Int($0.prefix(while: \.isNumber)) ?? 0
-        }
-        return parts.count == 2 ? (parts[0], parts[1]) : (0, 0)
-    }()
 
     /// Nanoseconds since the Unix epoch.
     var now: Int64 { self.clock.now().nanosecondsSinceEpoch }

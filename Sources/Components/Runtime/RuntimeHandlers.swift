@@ -45,7 +45,7 @@ final class RuntimeHandlers: Sendable {
     func status() -> [CRI.RuntimeHandler] {
         self.features.withLock { known in
             if let known { return known }
-            let release = RuntimeContext.kernelRelease
+            let release = KernelRelease.current
             // Recursive read-only mounts need Linux 5.12.
             let able =
                 release >= (5, 12) ? Set(self.names.map { self.program($0) }).filter(Self.hasRecursiveReadOnly) : []
@@ -55,7 +55,7 @@ final class RuntimeHandlers: Sendable {
                     $0.features = CRI.RuntimeHandlerFeatures {
                         $0.recursiveReadOnlyMounts = able.contains(self.program(name))
                         // User namespaces need Linux 6.3, which added ID-mapped mounts of tmpfs volumes.
-                        $0.userNamespaces = release >= (6, 3)
+                        $0.userNamespaces = release >= (6, 3) && UserNamespace.current == nil
                     }
                 }
             }

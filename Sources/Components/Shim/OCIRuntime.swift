@@ -15,6 +15,10 @@ struct OCIRuntime: Equatable {
     static let recordName = "runtime"
     private static let hybridControllers = "/sys/fs/cgroup/unified/cgroup.controllers"
 
+    /// True on a node without root to which no cgroup is delegated. Unlike runc, crun has to be told.
+    private static let lacksCgroups =
+        UserNamespace.current != nil && (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init)?.isEmpty == true
+
     /// Finds the program; a name without a slash is looked up in the usual directories.
     init(_ options: ShimOptions, namespace: String) throws(TaskError) {
         let directory = options.root.isEmpty ? "/run/containerd/runc" : options.root
@@ -56,6 +60,7 @@ struct OCIRuntime: Equatable {
             directory: bundle
         )
         guard Crun.matches(self.program) else { return child }
+        if Self.lacksCgroups { child.arguments.insert("--cgroup-manager=disabled", at: 0) }
         // crun would make such a mount itself, against CVE-2019-5736, and then start a second time.
         child.sealsProgram = true
         // crun 1.8 gives the standard streams to the container's user, even if they are the host's /dev/null.

@@ -39,7 +39,7 @@ enum ProcessHolder {
     private static func make(_ program: String, among others: String) -> Int32 {
         do throws(SyscallError) {
             for path in others.split(separator: ":") { try CurrentProcess.join(namespaceAt: String(path)) }
-            try CurrentProcess.unshareProcesses()
+            try CurrentProcess.unshare(.processes)
             guard let pid = try CurrentProcess.fork() else {
                 // Containers can see this command line.
                 try CurrentProcess.execute(sealed: program, arguments: ["held"])

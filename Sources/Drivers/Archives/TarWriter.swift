@@ -29,14 +29,15 @@ package final class TarWriter {
     /// Hands the stream to `write`, which takes all of the bytes or throws.
     package convenience init(write: @escaping (UnsafeRawBufferPointer) throws -> Void) throws(ArchiveError) {
         // Long names and large sizes are kept, and names are bytes, whatever the locale.
-        try self.init(format: "gnutar", options: "", isBuffered: true, write: write)
+        try self.init(format: archive_write_set_format_gnutar, options: "", isBuffered: true, write: write)
     }
 
     /// - Parameters:
+    ///   - format: sets the format. Choosing it by name would link all formats, and libxml2 with them.
     ///   - options: those of the format, as archive_write_set_options(3) takes them.
     ///   - isBuffered: false to hand each header on as soon as it is written, which `begin(sparse:)` needs.
     init(
-        format: String,
+        format: (OpaquePointer?) -> Int32,
         options: String,
         isBuffered: Bool,
         write: @escaping (UnsafeRawBufferPointer) throws -> Void
@@ -44,9 +45,9 @@ package final class TarWriter {
         guard let raw = archive_write_new() else { throw ArchiveError("libarchive is out of memory") }
         self.raw = raw
         self.sink = Sink(write)
-        guard archive_write_set_format_by_name(raw, format) == ARCHIVE_OK,
+        guard format(raw) == ARCHIVE_OK,
             archive_write_set_options(raw, options) == ARCHIVE_OK
-        else { throw ArchiveError(raw, "choose the format \(format)") }
+        else { throw ArchiveError(raw, "choose an archive's format") }
         if !isBuffered { archive_write_set_bytes_per_block(raw, 0) }
         let opened = archive_write_open(
             raw,

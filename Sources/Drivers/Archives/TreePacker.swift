@@ -66,7 +66,12 @@ package final class TreePacker {
     package init(write: @escaping (UnsafeRawBufferPointer) throws -> Void) throws {
         // GNU tar reads only this spelling of extended attributes.
         let options = "hdrcharset=BINARY,xattrheader=SCHILY"
-        self.tar = try TarWriter(format: "pax", options: options, isBuffered: false, write: write)
+        self.tar = try TarWriter(
+            format: archive_write_set_format_pax,
+            options: options,
+            isBuffered: false,
+            write: write
+        )
         let start = mmap(nil, Self.zeroBytes, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0)
         guard start != MAP_FAILED else { throw SyscallError(call: "mmap", object: "zeros", errno: errno) }
         self.zeros = UnsafeMutableRawBufferPointer(start: start, count: Self.zeroBytes)

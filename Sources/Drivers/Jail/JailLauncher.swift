@@ -16,8 +16,8 @@ package enum JailLauncher {
     }
 
     /// Returns the command line that runs another one as a user who may write in one directory and bind low ports.
-    package static func command(_ words: [String], as user: String, in directory: String) -> [String] {
-        [Self.ownProgram, Self.argument, user, directory] + words
+    package static func command(_ words: [String], as user: ServiceUser, in directory: String) -> [String] {
+        [Self.ownProgram, Self.argument, "\(user.id):\(user.group)", directory] + words
     }
 
     /// Becomes the jailed program, if the command line asks for that. The process must have a single thread.
@@ -25,10 +25,11 @@ package enum JailLauncher {
         Self.isPartOfThisProgram.store(true, ordering: .relaxed)
         guard words.count >= 5, words[1] == Self.argument else { return }
         do {
-            guard let user = ServiceUser(named: words[2]), let program = UserProgram(words[4]) else {
+            let ids = words[2].parts(":").compactMap { UInt32($0) }
+            guard ids.count == 2, let program = UserProgram(words[4]) else {
                 throw SyscallError(call: "find", object: "\(words[4]) or its user", errno: ErrorNumber.noEntry)
             }
-            var jail = ServerJail(user: user, directories: [words[3]])
+            var jail = ServerJail(user: ServiceUser(id: ids[0], group: ids[1]), directories: [words[3]])
             jail.bindsLowPorts = true
             jail.resolvesNames = false
             jail.program = program.path

@@ -58,7 +58,9 @@ package struct ServerJail {
             CurrentProcess.environment($0)?.parts(":") ?? []
         }
         let programs = self.program.map(Self.files(of:)) ?? []
-        for path in [Self.systemPaths, Self.authorities, resolver, certificates, programs].joined() {
+        // The bundles of all versions, since a server may execute its successor.
+        let bundles = (try? BundledFiles.directory()).map { [Files.parent($0)] } ?? []
+        for path in [Self.systemPaths, Self.authorities, resolver, certificates, programs, bundles].joined() {
             martlet_jail_allow(rules, path, false, self.program != nil)
         }
         for path in self.directories + ["/dev/null"] { martlet_jail_allow(rules, path, true, false) }

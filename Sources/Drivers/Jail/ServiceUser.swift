@@ -5,6 +5,11 @@ package struct ServiceUser: Hashable, Sendable {
     package let id: UInt32
     package let group: UInt32
 
+    package init(id: UInt32, group: UInt32) {
+        self.id = id
+        self.group = group
+    }
+
     /// Looks an account up; nil if the machine has none of this name.
     package init?(named name: String) {
         var entry = passwd()

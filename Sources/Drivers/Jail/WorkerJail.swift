@@ -20,6 +20,8 @@ package struct WorkerJail {
     package init(directory: String?, time: Duration) throws {
         self.root = directory
         OOMAdjustment.current = 1000
+        // This reads /proc, which is out of reach later.
+        _ = UserNamespace.current
         try require("setrlimit", martlet_jail_limit(Self.memoryBytesMax, UInt64(time.components.seconds)))
         if let directory, self.gaps.attempt("a separate root (Linux 5.12)", martlet_jail_enter(directory)) {
             self.root = MARTLET_JAIL_TREE

@@ -30,8 +30,10 @@ package struct CgroupLayout: Hashable, Sendable {
         ]
         var unified: String?
         var controllers: [String: String] = [:]
-        for entry in mounts.entries where entry.type == "cgroup2" { unified = unified ?? entry.target }
-        for entry in mounts.entries where entry.type == "cgroup" {
+        // A node without root that has no delegated cgroup can only look at them.
+        let entries = mounts.entries.filter { UserNamespace.current == nil || !$0.options.contains("ro") }
+        for entry in entries where entry.type == "cgroup2" { unified = unified ?? entry.target }
+        for entry in entries where entry.type == "cgroup" {
             for option in entry.superOptions where known.contains(option) || option.hasPrefix("name=") {
                 controllers[option] = controllers[option] ?? entry.target
             }
@@ -43,6 +45,9 @@ package struct CgroupLayout: Hashable, Sendable {
 
     /// True if the controllers are in the unified (cgroup v2) hierarchy.
     package var isUnified: Bool { self.mode == .unified }
+
+    /// True if there is no hierarchy that this process could use.
+    package var isEmpty: Bool { self.unified == nil && self.controllers.isEmpty }
 
     /// True if the controller is available.
     package func has(controller: String) -> Bool {

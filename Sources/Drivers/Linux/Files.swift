@@ -229,6 +229,11 @@ package enum Files {
         path.hasPrefix("/") ? path : "\(CurrentProcess.directory ?? "")/\(path)"
     }
 
+    /// Returns an absolute path if it exists, and else the nearest directory above it that does.
+    package static func nearestExisting(_ path: String) -> String {
+        Self.exists(path) || path == Self.parent(path) ? path : Self.nearestExisting(Self.parent(path))
+    }
+
     /// Everything before the last slash.
     package static func parent(_ path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return "." }

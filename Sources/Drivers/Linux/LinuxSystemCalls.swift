@@ -16,7 +16,8 @@ package struct LinuxSystemCalls: SystemCalls {
             try Self.call(mount, flags: isBind ? first.intersection([.bind, .recursive]) : first)
         }
         if isBind, !mount.flags.isDisjoint(with: later) {
-            let flags = mount.flags.intersection(later).union([.bind, .remount])
+            let locked = UserNamespace.current == nil ? [] : (try? MountFlags.locked(on: mount.target)) ?? []
+            let flags = mount.flags.intersection(later).union([.bind, .remount, locked])
             try self.undoing(mount) { () throws(SyscallError) in try Self.call(mount, flags: flags) }
         }
         if !propagation.isEmpty {

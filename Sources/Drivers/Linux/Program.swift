@@ -10,7 +10,9 @@ package struct Program: Sendable {
     package typealias Runner = @Sendable (@escaping @Sendable () throws -> Child.Outcome) async throws -> Child.Outcome
 
     /// The search path that systemd gives to services (systemd.exec(5)).
-    private static let directories = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"]
+    private static let systemDirectories = [
+        "/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin",
+    ]
     private static let lineBytesMax = 128 << 10
     private static let graceMilliseconds: Int32 = 5000
 
@@ -24,7 +26,50 @@ package struct Program: Sendable {
         }
     }
 
-    /// Finds the program in the standard system directories; nil if it is not installed.
+    /// The system's directories, and those of `PATH`. Root may have inherited a user's, and takes only its own of them.
+    private static let hostDirectories = {
+        let others = UserProgram.directories.filter { !Self.systemDirectories.contains($0) }
+        guard getuid() == 0, UserNamespace.current == nil else { return Self.systemDirectories + others }
+        return Self.systemDirectories + others.compactMap(Files.realPath).filter { Self.belongsToRoot($0) }
+    }()
+
+    /// True if only root can put a program at this path. Others may write to a sticky directory above it.
+    private static func belongsToRoot(_ path: String, isAbove: Bool = false) -> Bool {
+        guard let status = try? FileStatus(path), status.user == 0,
+            status.permissions & 0o022 == 0 || isAbove && status.permissions & 0o1000 != 0
+        else { return false }
+        return path == "/" || Self.belongsToRoot(Files.parent(path), isAbove: true)
+    }
+
+    /// The directories in which programs are searched.
+    private static var directories: [String] {
+        BundledFiles.searchPath(.fallbackPrograms, host: BundledFiles.searchPath(.programs, host: Self.hostDirectories))
+    }
+
+    /// The variables with which a child finds the same programs as this process, each as `NAME=value`.
+    package static var searchEnvironment: [String] {
+        ["PATH=" + Self.directories.joined(separator: ":")] + (Program("iptables")?.ownEnvironment ?? [])
+    }
+
+    /// The path of a POSIX shell.
+    package static var shell: String { Program("sh")?.path ?? "/bin/sh" }
+
+    /// The variables without which a bundled iptables would look for its extensions on the host.
+    private var ownEnvironment: [String] {
+        guard BundledFiles.contains(self.path), let directory = BundledFiles.path(.iptablesExtensions) else {
+            return []
+        }
+        return ["XTABLES_LIBDIR=\(directory)"]
+    }
+
+    /// Finds a program.
+    /// - Throws: an error that says how to install it.
+    package static func required(_ name: String) throws(MissingProgram) -> Program {
+        guard let program = Program(name) else { throw MissingProgram(name) }
+        return program
+    }
+
+    /// Finds the program; nil if it is neither bundled nor installed.
     package init?(_ name: String) {
         guard let directory = Self.directories.first(where: { access("\($0)/\(name)", X_OK) == 0 }) else { return nil }
         self.name = name
@@ -69,8 +114,9 @@ package struct Program: Sendable {
         try self.check(await self.complete(run))
     }
 
-    private func child(_ arguments: [String]) -> Child {
-        Child(path: self.path, arguments: arguments, environment: CurrentProcess.environment)
+    /// Describes a run of the program, for a caller that starts it itself.
+    package func child(_ arguments: [String]) -> Child {
+        Child(path: self.path, arguments: arguments, environment: self.ownEnvironment + CurrentProcess.environment)
     }
 
     private func check(_ outcome: Child.Outcome) throws {

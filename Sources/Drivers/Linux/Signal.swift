@@ -14,6 +14,12 @@ package enum Signal {
     /// Ignores SIGPIPE, so that a write to a pipe or socket without a reader fails instead of ending the process.
     package static func ignoreBrokenPipes() { Self.ignore([SIGPIPE]) }
 
+    /// Unblocks all signals for the calling thread.
+    package static func unblockAll() {
+        var none = sigset_t()
+        pthread_sigmask(SIG_SETMASK, &none, nil)
+    }
+
     /// Ignores signals from now on.
     package static func ignore(_ numbers: [Int32]) { for number in numbers { _ = Glibc.signal(number, SIG_IGN) } }
 

@@ -7,4 +7,11 @@ package enum SystemAuthorities {
     ]
     /// The directories with one file for each CA.
     package static let directories = ["/etc/ssl/certs", "/etc/pki/tls/certs"]
+
+    /// The bundle that counts. A machine that has no CAs at all gets those that this program carries.
+    package static var bundle: String? {
+        if let path = Self.bundles.first(where: Files.exists) { return path }
+        let hasOwn = Self.directories.contains { (try? Files.names(in: $0))?.isEmpty == false }
+        return hasOwn ? nil : BundledFiles.path(.authorities)
+    }
 }

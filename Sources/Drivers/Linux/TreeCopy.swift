@@ -101,7 +101,8 @@ package struct TreeCopy {
         guard fstat(source.number, &status) == 0, fchown(copy.number, status.st_uid, status.st_gid) == 0,
             fchmod(copy.number, status.st_mode & 0o7777) == 0
         else { throw SyscallError(call: "fchown", errno: Glibc.errno) }
-        try checked(martlet_copy_attributes(source.number, copy.number), call: "fsetxattr")
+        let result = martlet_copy_attributes(source.number, copy.number, UserNamespace.overlayAttributePrefix)
+        try checked(result, call: "fsetxattr")
         guard futimens(copy.number, [status.st_atim, status.st_mtim]) == 0 else {
             throw SyscallError(call: "futimens", errno: Glibc.errno)
         }

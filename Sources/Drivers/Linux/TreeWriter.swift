@@ -106,11 +106,10 @@ package struct TreeWriter {
     ) throws(SyscallError) {
         guard let (parent, name) = try self.place(path) else { return }
         try Files.removeTree(named: name, in: parent)
-        try checked(
-            martlet_make_node(parent.number, name, mode, device.major, device.minor),
-            call: "mknodat",
-            object: path
-        )
+        let result = martlet_make_node(parent.number, name, mode, device.major, device.minor)
+        // No device can be made in a user namespace. containerd leaves them out, too.
+        if result == -EPERM, UserNamespace.current != nil { return }
+        try checked(result, call: "mknodat", object: path)
         try self.apply(attributes, toName: name, in: parent, path, changesMode: true)
     }
 
@@ -135,7 +134,7 @@ package struct TreeWriter {
 
     private func makeOpaque(_ directory: Descriptor, _ path: String) throws(SyscallError) {
         try checked(
-            martlet_set_attribute(directory.number, "trusted.overlay.opaque", "y", 1),
+            martlet_set_attribute(directory.number, UserNamespace.overlayAttributePrefix + "opaque", "y", 1),
             call: "fsetxattr",
             object: path
         )
@@ -259,7 +258,12 @@ package struct TreeWriter {
             let status = try FileStatus(of: original)
             guard fchown(directory.number, status.user, status.group) == 0 else { throw Self.error("fchown", path) }
             guard fchmod(directory.number, status.permissions) == 0 else { throw Self.error("fchmod", path) }
-            try checked(martlet_copy_attributes(original.number, directory.number), call: "fsetxattr", object: path)
+            let result = martlet_copy_attributes(
+                original.number,
+                directory.number,
+                UserNamespace.overlayAttributePrefix
+            )
+            try checked(result, call: "fsetxattr", object: path)
             guard futimens(directory.number, Self.times((status.modifiedSeconds, 0))) == 0 else {
                 throw Self.error("futimens", path)
             }
@@ -285,11 +289,14 @@ package struct TreeWriter {
 
     private func apply(_ attributes: Attributes, to file: Descriptor) throws(SyscallError) {
         // In this order: a change of owner clears set-id bits and file capabilities.
-        guard fchown(file.number, attributes.user, attributes.group) == 0 else { throw Self.error("fchown", "") }
+        guard fchown(file.number, attributes.user, attributes.group) == 0 else {
+            throw Self.error("fchown", "to \(attributes.user):\(attributes.group)")
+        }
         guard fchmod(file.number, attributes.mode) == 0 else { throw Self.error("fchmod", "") }
         for (name, value) in attributes.extended {
             let result = martlet_set_attribute(file.number, name, value, value.count)
-            if result != -EOPNOTSUPP { try checked(result, call: "fsetxattr", object: name) }
+            let isUnsupported = result == -EOPNOTSUPP || result == -EPERM && UserNamespace.current != nil
+            if !isUnsupported { try checked(result, call: "fsetxattr", object: name) }
         }
     }
 

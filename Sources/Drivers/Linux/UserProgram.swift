@@ -34,8 +34,7 @@ package struct UserProgram: Sendable {
     /// Replaces this process with the program, which thereby gets its signals.
     package func replaceProcess(_ arguments: [String]) throws -> Never {
         // The threads of the cooperative pool block signals, and the program would inherit that.
-        var none = sigset_t()
-        pthread_sigmask(SIG_SETMASK, &none, nil)
+        Signal.unblockAll()
         execv(self.path, ([self.path] + arguments).map { strdup($0) } + [nil])
         throw SyscallError(call: "exec", object: self.path, errno: errno)
     }

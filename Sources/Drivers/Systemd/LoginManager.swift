@@ -57,3 +57,9 @@ package struct LoginManager: Sendable {
         }
     }
 }
+
+extension LoginManager {
+    /// The kubelet's settings for logind, which replace the installed file of the same name. The last name wins, and
+    /// other packages have such files.
+    package static let overridePath = "/run/systemd/logind.conf.d/zz-martlet.conf"
+}

@@ -15,6 +15,12 @@ package struct UnitManager: Sendable {
         sd_booted() > 0 && Files.line("/proc/1/comm") == "systemd" ? UnitManager() : nil
     }
 
+    /// Returns the systemd of a user's session; nil if none runs.
+    package static func of(user: UInt32) -> UnitManager? {
+        let socket = "/run/user/\(user)/systemd/private"
+        return Files.exists(socket) ? UnitManager(socket: socket) : nil
+    }
+
     var socket = "/run/systemd/private"
 
     /// Returns the cgroup of a slice, whose name repeats those of the slices above it: `/a.slice/a-b.slice`.
@@ -67,7 +73,15 @@ package struct UnitManager: Sendable {
     package func setEnabled(_ isEnabled: Bool, _ unit: String) async throws {
         let arguments: [BusValue] = [.strings([unit]), .bool(false)] + (isEnabled ? [.bool(false)] : [])
         try await self.call(isEnabled ? "EnableUnitFiles" : "DisableUnitFiles", arguments)
-        try await self.call("Reload", [])
+        try await self.reload()
+    }
+
+    /// Has systemd read the units' files again.
+    package func reload() async throws { try await self.call("Reload", []) }
+
+    /// Begins to reload a service's configuration. It fails unless the service runs.
+    package func reload(_ unit: String) async throws {
+        try await self.call("ReloadUnit", [.string(unit), .string("replace")])
     }
 
     private func call(_ method: String, _ arguments: [BusValue]) async throws {

@@ -62,7 +62,7 @@ class SwiftModule:
         self.folder = os.path.dirname(command.value("-output-file-map"))
         self.file_map = json.loads(read(command.value("-output-file-map")))
         self.sources = [path for path in self.file_map if path]
-        self.is_dependency = self.sources[0].startswith(f"{ROOT}/.build/checkouts/")
+        self.is_dependency = self.sources[0].startswith((f"{ROOT}/.build/checkouts/", f"{ROOT}/.build/cross/checkouts/"))
         is_for_plugins = self.folder.endswith("-tool.build")
         self.is_optimized_here = self.name in OPTIMIZED_MODULES and "-Onone" in command and not is_for_plugins
         # This file is not linked. In it, ByteWiseTextTests finds the calls that the optimizer has inlined.

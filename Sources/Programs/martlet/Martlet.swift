@@ -1,5 +1,6 @@
 internal import CCommit
 internal import CommandLineTool
+internal import Hosting
 internal import Jail
 internal import MartletCommands
 internal import Runtime
@@ -11,8 +12,9 @@ internal import Supervision
 struct Martlet {
     static func main() {
         let words = CommandLine.arguments
-        JailLauncher.runIfAsked(by: words)
         WorkerProgram.runIfAsked(by: words)
+        BundleStore.offerOwnBundle(isExpected: martlet_is_released() != 0)
+        JailLauncher.runIfAsked(by: words)
         ProgramVersion.record(commit: String(cString: martlet_commit()))
         if MctlCommand.names.contains(String(words.first?.split(separator: "/").last ?? "")) {
             AsyncMain.run { await MctlCommand.run(commandLine: words) }

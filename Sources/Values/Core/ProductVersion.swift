@@ -3,10 +3,12 @@ package enum ProductVersion {
     /// The Kubernetes version that every component reports, with the vendor after the plus sign.
     package static let kubernetes = "v1.36.2+martlet"
 
-    // The operating system and the architecture have Go's names.
+    /// The operating system and the architecture, by Go's names.
+    package static let platform = "linux/" + Self.architecture
+
     #if arch(arm64)
-        package static let platform = "linux/arm64"
+        package static let architecture = "arm64"
     #else
-        package static let platform = "linux/amd64"
+        package static let architecture = "amd64"
     #endif
 }

@@ -3,16 +3,22 @@ internal import Synchronization
 
 /// The system's time zone database (tzdata), taken as a constant table: each zone is read once, when it is first named.
 extension TimeZoneRules {
-    private static let directory = "/usr/share/zoneinfo"
+    /// The places of the database, in the order in which they are searched. The second is that of NixOS.
+    private static let directories = Mutex(["/usr/share/zoneinfo", "/etc/zoneinfo"])
     /// The largest zone has 4 KiB.
     private static let fileBytesMax = 64 << 10
     /// Bounded by the database, since a file has only one valid spelling and unknown names are not kept.
     private static let loaded = Mutex<TextMap<TimeZoneRules>>(["UTC": .utc])
 
+    /// Adds a database for the zones that the system's lacks.
+    package static func addDatabase(at directory: String) { Self.directories.withLock { $0.append(directory) } }
+
     /// Returns the zone with an IANA name such as `Europe/Berlin`; nil if there is none. The name may be untrusted.
     package static func named(_ name: String) -> TimeZoneRules? {
         if let zone = Self.loaded.withLock({ $0[name] }) { return zone }
-        guard Self.isName(name), let file = fopen("\(Self.directory)/\(name)", "re") else { return nil }
+        guard Self.isName(name) else { return nil }
+        let paths = Self.directories.withLock { $0 }.map { "\($0)/\(name)" }
+        guard let path = paths.first(where: { access($0, R_OK) == 0 }), let file = fopen(path, "re") else { return nil }
         defer { fclose(file) }
         var bytes = [UInt8](repeating: 0, count: Self.fileBytesMax)
         let count = fread(&bytes, 1, Self.fileBytesMax, file)

@@ -76,6 +76,7 @@ struct ComponentConfigurationTests {
             "registersNode", "restoresDeletedNode", "areNodeIPsDetected", "hasOtherNodes", "sharesPodManifestPath",
             // Connections to other components.
             "isOnlyControlPlane", "imageServer", "ingressLogPath", "ingressMetrics", "stuckPodsObserver",
+            "shutdownSocket",
         ]
         // `refusesCgroupV1` can only be set on a machine with cgroup v2.
         let kubelets = all.compactMap { try? $0.kubeletConfiguration() }

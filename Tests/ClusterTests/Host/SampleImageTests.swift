@@ -8,6 +8,6 @@ struct SampleImageTests {
     @Test func aProgramThatNeedsSharedLibrariesIsRefused() throws {
         #expect(try !SampleImage.staticProgram(at: "/bin/busybox").isEmpty)
         let error = #expect(throws: BootstrapError.self) { try SampleImage.staticProgram(at: "/bin/ls") }
-        #expect(error?.message.hasSuffix("(Debian: busybox-static)") == true)
+        #expect(error?.message.hasSuffix("run `apt install busybox-static`") == true)
     }
 }

@@ -22,7 +22,7 @@ struct MigrationTests {
 
     private func settings(
         _ objects: [Message],
-        of distribution: Distribution,
+        of distribution: KubernetesDistribution,
         names: [String] = [],
         ranges: [String: String] = [:]
     ) throws -> FormerSettings {
@@ -100,8 +100,8 @@ struct MigrationTests {
         #expect(settings.dropped == ["k3s --selinux"])
     }
 
-    @Test(arguments: [Distribution.kubeadm, .k3s])
-    func theFlagsThatAWorkerReportsDoNotCount(distribution: Distribution) throws {
+    @Test(arguments: [KubernetesDistribution.kubeadm, .k3s])
+    func theFlagsThatAWorkerReportsDoNotCount(distribution: KubernetesDistribution) throws {
         let objects = try ["agent", "here", "server"].flatMap { name in
             var node = CoreV1.Node { $0.metadata.name = name }
             if name == "server" { node.metadata.labels[NodeTrust.controlPlaneLabel] = "" }

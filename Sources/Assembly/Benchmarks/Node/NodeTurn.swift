@@ -23,7 +23,7 @@ struct NodeTurn {
         let directory = IsolatedRun.current.directory + "/image"
         try? Files.removeTree(directory)
         try Files.makeDirectories(directory)
-        return try await SampleImage.makeLayout(
+        return try SampleImage.makeLayout(
             in: directory,
             name: name,
             command: ["sleep", "1000000"],

@@ -38,6 +38,8 @@ struct HostFacts: Codable, Sendable {
     var rangeCollisions: [String] = []
     /// The conflicts at the paths that DaemonSets expect.
     var pathConflicts: [HostPathConflict] = []
+    /// The directory of the programs that this `martlet` carries; nil if it has none.
+    var bundle: String?
     /// The HTTP proxy for image pulls, without its password.
     var httpProxy: String?
 
@@ -96,14 +98,7 @@ struct HostFacts: Codable, Sendable {
             )
         }
         return findings + self.pathConflicts.map(\.finding)
-            + self.missingCgroupControllers.map {
-                Finding(
-                    .cgroupMissing,
-                    "the kernel's \($0) cgroup is off, so containers have no such limits",
-                    cause: "the kernel's command line disables it, as on a Raspberry Pi",
-                    remedy: "add cgroup_enable=\($0) to the kernel's command line, and reboot"
-                )
-            }
+            + KernelRequirements.findings(lacking: self.missingCgroupControllers)
     }
 
     private static func finding(_ disk: Disk) -> Finding? {
@@ -132,8 +127,7 @@ extension HostFacts {
     init(_ options: ClusterOptions, isRunning: Bool) {
         var devices: Set<UInt64> = []
         for directory in [options.dataDirectory, ClusterLayout(options).store, options.stateDirectory] {
-            var path = directory
-            while !Files.exists(path), path != "/" { path = Files.parent(path) }
+            let path = Files.nearestExisting(directory)
             let isReadOnly = access(path, W_OK) != 0 && errno == EROFS
             guard let device = Files.identity(of: path)?.device, devices.insert(device).inserted,
                 let usage = try? LinuxSystemCalls().usage(ofFileSystemAt: path)
@@ -145,9 +139,8 @@ extension HostFacts {
         }
         self.trackedConnections = Self.sysctl("net.netfilter.nf_conntrack_count") ?? 0
         self.trackedConnectionsMax = Self.sysctl("net.netfilter.nf_conntrack_max") ?? 0
-        if let cgroups = (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init) {
-            self.missingCgroupControllers = ["memory", "cpu", "pids"].filter { !cgroups.has(controller: $0) }
-        }
+        self.missingCgroupControllers = KernelRequirements.missingControllers
+        self.bundle = try? BundledFiles.directory()
         let links = (try? HostLinks().links) ?? [:]
         self.uplink = links.first { $0.value.addresses.contains(options.nodeAddress) }?.key
         self.uplinkMTU = self.uplink.flatMap { links[$0]?.mtu }

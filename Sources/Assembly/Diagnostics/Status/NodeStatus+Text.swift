@@ -45,6 +45,7 @@ extension NodeStatus {
             ("history", self.history.map { [self.text($0)] } ?? []),
             ("dashboard", self.dashboard.map { [$0] } ?? []),
             ("OCI runtime", self.ociRuntime.map { [$0] } ?? []),
+            ("bundle", self.host.bundle.map { [$0] } ?? []),
             ("nodes", TextColumns(rows: nodes).lines + (self.nodes.count > Self.nodesMax ? [total] : [])),
             ("sleeping", self.sleepingLines),
             ("published", TextColumns(rows: ports).lines),

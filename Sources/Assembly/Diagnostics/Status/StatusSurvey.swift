@@ -62,6 +62,7 @@ package struct StatusSurvey: Sendable {
             status.startedAt = (try? FileStatus(self.node.layout.pidFile)).map { Int64($0.modifiedSeconds) }
             status.components = self.components(of: process)
             status.stuckPods = StuckPodRecord(self.node.layout).read()
+            status.publishedPorts = PublicationRecord.read(self.node.layout)?.entries
             await self.addAnswers(to: &status)
         } else {
             status.pods = self.pods(try? await self.node.inventory())

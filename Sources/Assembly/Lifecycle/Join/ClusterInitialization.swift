@@ -57,7 +57,7 @@ package struct ClusterInitialization {
         }
         configuration.record.hasStore = true
         try configuration.save()
-        try await ServiceUnit(options)?.takeOver(console: console, logger: self.logger)
+        try await options.handOverToService(console: console, logger: self.logger)
         if let advice = try? HostFirewall.examine(options).advice { console.line("\n\(advice)") }
         guard !options.skips(.bootstrapToken) else { return }
         let uploads = self.uploadCerts && !options.skips(.uploadCertificates)

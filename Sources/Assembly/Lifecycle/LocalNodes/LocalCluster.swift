@@ -209,11 +209,13 @@ package struct LocalCluster: Sendable {
     }
 
     /// Stops the pods of all running nodes, with their stop signals and grace periods.
-    func stopPods() async throws {
+    /// - Parameter asAtShutdown: true to run their `preStop` hooks, too.
+    func stopPods(asAtShutdown: Bool = false) async throws {
         try await Self.each(self.nodes.filter { $0.holder != nil && $0.isSetUp }) { node in
             // A paused node must be resumed before it can stop its pods.
             try await node.powerOn()
-            _ = try await node.martlet(["stop", "--all", "--data-dir", node.options.dataDirectory])
+            let flag = asAtShutdown ? "--shutdown" : "--all"
+            _ = try await node.martlet(["stop", flag, "--data-dir", node.options.dataDirectory])
         }
     }
 

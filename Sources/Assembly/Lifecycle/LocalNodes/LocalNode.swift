@@ -66,6 +66,8 @@ package struct LocalNode: Sendable {
     func powerOn() async throws {
         let ip = try Program.required("ip")
         if self.holder == nil {
+            // The host does this, since the node's PID namespace hides the processes that must move.
+            try ControlGroups.delegateNamespaceRoot()
             try await self.powerOff()
             let pid = try await self.makeNamespaces()
             try await ip.run(["link", "add", self.link, "type", "veth", "peer", "name", "eth0", "netns", "\(pid)"])
@@ -75,7 +77,7 @@ package struct LocalNode: Sendable {
                 commands += "route add default via \(network.address(at: 1)?.description ?? "")\n"
             }
             try await Program.required("nsenter").run(
-                ["--net=/proc/\(pid)/ns/net", "ip", "-batch", "-"],
+                ["--net=/proc/\(pid)/ns/net", ip.path, "-batch", "-"],
                 input: commands
             )
         }
@@ -84,22 +86,22 @@ package struct LocalNode: Sendable {
     }
 
     private func makeNamespaces() async throws -> Int32 {
-        // The host's stub resolver listens on the host's loopback, which the node cannot reach. With SIGCHLD ignored,
-        // the kernel reaps orphans. Duplicate address detection would block IPv6 on the new link for two seconds.
+        // The host's stub resolver listens on the host's loopback, which the node cannot reach. A shell that waits
+        // reaps orphans. Duplicate address detection would block IPv6 on the new link for two seconds.
         let script = """
-            hostname \(self.name) && mount --make-rshared / || exit
+            echo \(self.name) > /proc/sys/kernel/hostname && mount --make-rshared / || exit
             [ ! -e /run/systemd/resolve/resolv.conf ] || mount --bind /run/systemd/resolve/resolv.conf /etc/resolv.conf
             dad=/proc/sys/net/ipv6/conf/default/accept_dad; [ ! -w $dad ] || echo 0 > $dad
-            : > "$0"; exec env --ignore-signal=CHLD sleep infinity
+            : > "$0"; while :; do sleep 1000000; done
             """
         let ready = "\(self.options.stateDirectory).ready"
         try Files.makeDirectories(Files.parent(ready), mode: 0o711)
         try Files.remove(ready)
         let namespaces = ["--net", "--mount", "--pid", "--uts", "--ipc", "--fork", "--kill-child", "--mount-proc"]
         let pid = try Child(
-            path: "/usr/bin/unshare",
-            arguments: namespaces + ["/bin/sh", "-c", script, ready],
-            environment: ["PATH=/usr/sbin:/usr/bin:/sbin:/bin"],
+            path: try Program.required("unshare").path,
+            arguments: namespaces + [Program.shell, "-c", script, ready],
+            environment: Program.searchEnvironment,
             directory: "/",
             newSession: true
         ).start()

@@ -4,13 +4,13 @@ internal import Identity
 internal import Linux
 
 /// The tool that made a cluster which moves in.
-enum Distribution: String {
+enum KubernetesDistribution: String {
     case kubeadm, k3s
 }
 
 /// The CAs and service account keys of a kubeadm or k3s cluster, as the files of Martlet's `pki/`.
 struct FormerKeys {
-    let distribution: Distribution
+    let distribution: KubernetesDistribution
     /// The DNS names and IP addresses in the API server's certificate.
     let serverNames: [String]
     private let directory: String

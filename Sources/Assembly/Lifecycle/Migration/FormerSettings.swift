@@ -24,7 +24,12 @@ struct FormerSettings {
     /// - Parameters:
     ///   - serverNames: the names and addresses in the API server's certificate.
     ///   - ranges: `StoreSurvey.ranges`.
-    init(_ cluster: FormerCluster, of distribution: Distribution, serverNames: [String], ranges: [String: String])
+    init(
+        _ cluster: FormerCluster,
+        of distribution: KubernetesDistribution,
+        serverNames: [String],
+        ranges: [String: String]
+    )
         throws
     {
         let domains = serverNames.filter { $0.hasPrefix(Self.serviceName + ".") }

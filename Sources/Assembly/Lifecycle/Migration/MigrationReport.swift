@@ -9,7 +9,7 @@ struct MigrationReport {
     /// The maximum number of keys that one paragraph names.
     private static let namedMax = 20
 
-    let distribution: Distribution
+    let distribution: KubernetesDistribution
     let survey: StoreSurvey
     let cluster: FormerCluster
     let former: FormerSettings

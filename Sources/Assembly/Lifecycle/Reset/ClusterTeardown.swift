@@ -38,6 +38,22 @@ package struct ClusterTeardown {
         self.console.line("Stopped. `martlet up` starts the cluster and its pods again.")
     }
 
+    /// Has the kubelet stop the pods as at a machine's shutdown, and then stops the node with whatever is left.
+    package func shutDown() async throws {
+        try await self.localCluster?.stopPods(asAtShutdown: true)
+        // The kubelet would start the pods again if this were closed before its end.
+        let announcement = try? UnixSocket.connectAtOnce(to: ClusterLayout(self.options).shutdownSocket)
+        defer { withExtendedLifetime(announcement) {} }
+        if let announcement, let delay = try? self.installed?.kubeletConfiguration().shutdownDelay {
+            _ = try await self.console.step("graceful shutdown") {
+                try await becomesTrue(within: delay, every: .milliseconds(20)) { announcement.isReadable }
+            }
+        } else if self.localCluster == nil {
+            self.console.line("No kubelet answers, so any pods are stopped without their preStop hooks.")
+        }
+        try await self.stop(includingPods: true)
+    }
+
     /// Ends the node's process and its pods, which get their grace period.
     func stopWithPods() async throws {
         let layout = ClusterLayout(self.options)
@@ -57,6 +73,7 @@ package struct ClusterTeardown {
     package func reset(deletingVolumes: Bool) async throws {
         let layout = ClusterLayout(self.options)
         try await ServiceUnit(self.options)?.disable(console: self.console)
+        try await OpenRCService(self.options)?.disable()
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
         try await self.console.step("containers") {

@@ -1,6 +1,6 @@
 /// The questions of the commands that remove a node from this machine.
 package struct Removal: Sendable {
-    let confirmation: Confirmation
+    package let confirmation: Confirmation
     let deleteVolumes: Bool
 
     /// Takes the choices of the command line.

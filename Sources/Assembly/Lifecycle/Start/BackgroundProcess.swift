@@ -136,10 +136,16 @@ package struct BackgroundProcess {
 }
 
 extension ClusterOptions {
-    /// Starts a node that a command has set up, and hands it over to systemd where that is to run it.
+    /// Starts a node that a command has set up, and hands it over to the init system.
     func startInBackground(console: Console, logger: Logger) async throws {
         let process = BackgroundProcess(layout: ClusterLayout(self), console: console)
         try await process.start(self.upArguments(asVerboseAs: CommandLine.arguments))
+        try await self.handOverToService(console: console, logger: logger)
+    }
+
+    /// Hands a running node over to systemd or OpenRC, if one of them is to run it.
+    func handOverToService(console: Console, logger: Logger) async throws {
         try await ServiceUnit(self)?.takeOver(console: console, logger: logger)
+        try await OpenRCService(self)?.enable(console: console)
     }
 }

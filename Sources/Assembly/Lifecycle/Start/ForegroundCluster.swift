@@ -48,10 +48,14 @@ package struct ForegroundCluster {
 
     private func supervise() throws {
         OOMAdjustment.current = ProcessRole.api.oomScore
+        // The processes that give up root cannot unpack the bundle.
+        _ = try BundledFiles.directory()
+        try ControlGroups.delegateNamespaceRoot()
         SystemCgroup.join(self.options.systemCgroupName)
         let role = self.options.isWorker ? "worker" : self.options.role == .single ? "cluster" : "control plane"
         self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")
         for remark in self.configuration.choices + self.configuration.remarks { self.console.line("Note: \(remark)") }
+        for warning in KernelRequirements.warnings(self.options) { self.console.line("Warning: \(warning)") }
         for line in NodeProxies(ClusterLayout(self.options)).summary { self.console.line(line) }
         BackupSchedule.reviewAtStart(for: self.options, console: self.console)
         for topic in FindingRecord.Topic.allCases where topic != .backup {

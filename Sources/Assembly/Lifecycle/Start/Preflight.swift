@@ -1,5 +1,4 @@
 internal import Core
-internal import Glibc
 internal import KubernetesAPI
 internal import Linux
 internal import Proxy
@@ -39,7 +38,7 @@ package struct Preflight {
     }
 
     /// Runs all checks, and throws a single error that lists every problem.
-    func check() async throws {
+    package func check() async throws {
         let lines = try await self.findings(of: PreflightCheck.allCases).map { "\n  - \($0.what)" }.joined()
         guard lines.isEmpty else {
             throw BootstrapError(.notReady, "preflight checks failed, nothing was started:\(lines)")
@@ -57,12 +56,14 @@ package struct Preflight {
     /// Returns the problems for `martlet status` and `martlet check`. A node that runs has taken its ports itself.
     package func findings(isRunning: Bool) async -> [Finding] {
         do {
-            let findings = try await self.findings(of: isRunning ? [.programs] : PreflightCheck.allCases)
+            let findings = try await self.findings(of: isRunning ? [.programs, .selinux] : PreflightCheck.allCases)
             if !isRunning, findings.isEmpty { try self.checkSettings() }
             return findings.map { finding in
-                guard let start = finding.what.firstRange(of: "(Debian: ")?.upperBound else { return finding }
-                let packages = finding.what[start...].prefix { $0 != ")" }
-                return Finding(.preflight, finding.what, steps: [.run("apt install \(packages)")])
+                guard let installer = Distribution.current?.installCommand,
+                    let command = finding.what.parts("`").first(where: { $0.hasPrefix(installer) })
+                else { return finding }
+                let what = finding.what.replacing(": run `\(command)`", with: "")
+                return Finding(.preflight, what, steps: [.run(command)])
             }
         } catch {
             return [Finding(refusal: error, start: Remedies(self.options).start)]
@@ -72,6 +73,9 @@ package struct Preflight {
     private func findings(of checks: [PreflightCheck]) async throws -> [Finding] {
         // kubeadm's check names may have a suffix, as in Port-6443.
         let ignored = self.options.ignoredChecks.map { $0.prefix { $0 != "-" } }
+        // All other checks would only report the effects of these two.
+        guard CurrentProcess.mayMount else { return [Finding(.preflight, KernelRequirements.unprivileged)] }
+        do { _ = try BundledFiles.directory() } catch { return [Finding(.preflight, "\(error)")] }
         var findings: [Finding] = []
         for check in checks where !ignored.contains("all") && !ignored.contains(check.rawValue.lowercased()[...]) {
             let name = self.options.role == .single ? "" : "[\(check.rawValue)] "
@@ -118,11 +122,15 @@ package struct Preflight {
         }
     }
 
-    /// Returns a problem if the data directory is on an overlay file system, such as the root of a CI container. The
-    /// kernel cannot put the writable layers of containers there.
-    private func overlayProblem() throws -> String? {
+    /// Returns a problem if containers cannot run from the data directory. The kernel cannot put their writable layers
+    /// on an overlay file system, such as the root of a CI container.
+    private func dataDirectoryProblem() throws -> String? {
+        guard self.options.externalRuntime != nil || Files.allowsPrograms(at: self.options.dataDirectory) else {
+            return "--data-dir \(self.options.dataDirectory) is on a file system with the option noexec, so that "
+                + "programs in volumes cannot run: mount it with `exec`, or choose another directory"
+        }
         let holder = try LinuxSystemCalls().mountTable().holder(of: self.options.dataDirectory)
-        guard holder?.type == "overlay", self.options.externalRuntime == nil else {
+        guard ["overlay", "fuse.fuse-overlayfs"].contains(holder?.type), self.options.externalRuntime == nil else {
             return nil
         }
         return "--data-dir \(self.options.dataDirectory) is on an overlay file system, where no container can start: "
@@ -137,11 +145,17 @@ package struct Preflight {
                 return runtime.problem.map { [$0 + self.options.runtime.$endpoint.note] } ?? []
             }
             return self.options.runtimeConfiguration.missingPrograms()
+        case .selinux:
+            guard KernelRequirements.isSELinuxEnforcing, self.options.externalRuntime == nil else { return [] }
+            return [
+                "\(KernelRequirements.unconfined): use a runtime that does with --container-runtime-endpoint, or "
+                    + "accept that with --ignore-preflight-errors \(check.rawValue)"
+            ]
         case .hostname:
             return self.nameProblems
         case .kernel:
-            var problems = await Self.filterProblems() + Self.kernelProblems(try LinuxSystemCalls().mountTable())
-            if let problem = try self.overlayProblem() { problems.append(problem) }
+            var problems = try await KernelRequirements.problems()
+            if let problem = try self.dataDirectoryProblem() { problems.append(problem) }
             if self.options.hasIPv6, let problem = IPv6Settings.problem { problems.append(problem) }
             if self.options.networking.backend == .wireguard, self.options.localShape == nil,
                 let problem = await PodRouter.wireGuardProblem(tunnel: self.options.tunnelName)
@@ -163,15 +177,6 @@ package struct Preflight {
         }
     }
 
-    private static func filterProblems() async -> [String] {
-        do {
-            _ = try await NftClient().tables()
-            return []
-        } catch {
-            return ["services need nftables (\(error)): install the package nftables, and run `modprobe nf_tables`"]
-        }
-    }
-
     /// Checks the ports, and retries briefly, because those of a cluster that was just killed may still be open.
     private func portProblems() async throws -> [String] {
         let plan = PortPlan(self.options)
@@ -180,32 +185,6 @@ package struct Preflight {
             problems = plan.problems(PortCheck.problem)
             return problems.isEmpty
         }
-        return problems
-    }
-
-    private static func kernelProblems(_ mounts: MountTable) -> [String] {
-        var problems = KernelSettings.fixed().map { "\($0): run `mount -o remount,rw /proc/sys`" }
-        if !mounts.entries.contains(where: { $0.type == "cgroup" || $0.type == "cgroup2" }) {
-            problems.append("no cgroups are mounted at /sys/fs/cgroup: run `mount -t cgroup2 none /sys/fs/cgroup`")
-        }
-        if !CurrentProcess.mayMount {
-            problems.append("mounting is not permitted: a cluster in a container needs a privileged container")
-        } else if !Self.hasOverlays {
-            problems.append(
-                "the kernel has no overlayfs, which containers need: boot one that has it, as Debian's does"
-            )
-        }
-        return problems
-    }
-
-    /// True if the kernel has overlayfs or can load it; a test mount then fails with EINVAL for lack of layers.
-    private static var hasOverlays: Bool {
-        if Files.line("/proc/filesystems")?.split(separator: "\n").contains("nodev\toverlay") == true { return true }
-        do throws(SyscallError) {
-            try LinuxSystemCalls().mount(Mount(source: "overlay", target: "/", type: "overlay"))
-            return true
-        } catch {
-            return error.errno != ENODEV
-        }
+        return problems + (try RootlessNetwork(self.options)?.portProblems() ?? [])
     }
 }

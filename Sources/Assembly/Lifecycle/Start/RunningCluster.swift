@@ -132,7 +132,7 @@ package struct RunningCluster {
 extension ServiceUnit {
     /// Enables the unit, and has it take over from the node that runs in the background. A failure is only a warning
     /// while the node runs, because it has been set up by then.
-    func takeOver(console: Console, logger: Logger) async throws {
+    package func takeOver(console: Console, logger: Logger) async throws {
         do {
             try await console.step(Self.name) {
                 try await self.manager.setEnabled(true, Self.name)

@@ -1,8 +1,9 @@
+internal import Archives
 package import KubernetesAPI
 internal import Linux
 package import Runtime
 
-/// The sample's image, made from the machine's own static busybox: no network is needed.
+/// The sample's image, made from a static busybox, the bundled one or the machine's: no network is needed.
 package struct SampleImage {
     /// The name under which the image is stored.
     package static let name = "martlet.local/hello:1"
@@ -37,7 +38,7 @@ package struct SampleImage {
         try Files.makeDirectories(directory, mode: 0o700)
         defer { try? Files.removeTree(directory) }
         let script = "hostname > /www/index.html; exec httpd -f -p \(Self.port) -h /www"
-        try await body(try await Self.makeLayout(in: directory, name: Self.name, command: ["sh", "-c", script]))
+        try await body(try Self.makeLayout(in: directory, name: Self.name, command: ["sh", "-c", script]))
     }
 
     /// Creates an OCI image layout in an existing directory, and returns its path.
@@ -49,15 +50,8 @@ package struct SampleImage {
         name: String,
         command: [String],
         payload: [UInt8] = []
-    ) async throws -> String {
-        let root = try Self.makeRoot(in: directory)
-        if !payload.isEmpty { try Files.write(payload, to: "\(root)/payload") }
-        let layer = "\(directory)/layer.tar"
-        // These options make the archive reproducible, regardless of the time and the user.
-        try await Program(path: "/bin/tar").run(
-            ["--numeric-owner", "--owner=0", "--group=0", "--mtime=@0", "--sort=name", "-C", root, "-cf", layer, "."]
-        )
-        let content = try Files.read(layer, upTo: 128 << 20)
+    ) throws -> String {
+        let content = try Self.layer(payload: payload)
         return try Self.makeLayout(in: directory, name: name, command: ["/bin/busybox"] + command, layer: content)
     }
 
@@ -66,30 +60,30 @@ package struct SampleImage {
         let bytes = try Files.read(path, upTo: 64 << 20)
         // A dynamically linked program has the path of its loader right after its headers.
         guard bytes.prefix(4096).firstRange(of: Array("/ld-".utf8)) != nil else { return bytes }
-        throw BootstrapError(.file, "\(path) is linked dynamically: install a static one (Debian: busybox-static)")
+        throw BootstrapError(.file, "\(path) is linked dynamically: \(MissingProgram("busybox").remedy)")
     }
 
-    private static func makeRoot(in directory: String) throws -> String {
-        let root = "\(directory)/root"
+    private static func layer(payload: [UInt8]) throws -> [UInt8] {
+        let busybox =
+            try BundledFiles.path(.fallbackPrograms).map { $0 + "/busybox" } ?? Program.required("busybox").path
+        var layer: [UInt8] = []
+        let tar = try TarWriter { layer += $0 }
+        func add(_ path: String, _ content: [UInt8], mode: UInt32) throws {
+            try tar.begin(ArchiveEntry(path: path, kind: .file, mode: mode, size: Int64(content.count)))
+            try content.withUnsafeBytes(tar.write)
+        }
         for name in ["bin", "etc", "tmp", "www", "proc", "sys", "dev"] {
-            try Files.makeDirectories("\(root)/\(name)")
+            try tar.begin(ArchiveEntry(path: name, kind: .directory, mode: 0o755, size: 0))
         }
-        let candidates = ["/bin/busybox", "/usr/bin/busybox"]
-        guard let busybox = candidates.first(where: Files.exists) else {
-            throw BootstrapError(.file, "busybox is not installed (Debian: busybox-static)")
-        }
-        let bytes = try Self.staticProgram(at: busybox)
-        try Files.write(bytes, to: "\(root)/bin/busybox", mode: 0o755)
+        try add("bin/busybox", Self.staticProgram(at: busybox), mode: 0o755)
         for tool in Self.tools {
             // A script in place of a link: each tool is this one program by another name.
-            try Files.write(
-                Array("#!/bin/busybox sh\nexec /bin/busybox \(tool) \"$@\"\n".utf8),
-                to: "\(root)/bin/\(tool)",
-                mode: 0o755
-            )
+            try add("bin/\(tool)", Array("#!/bin/busybox sh\nexec /bin/busybox \(tool) \"$@\"\n".utf8), mode: 0o755)
         }
-        try Files.write(Array("root:x:0:0::/:/bin/sh\n".utf8), to: "\(root)/etc/passwd")
-        return root
+        try add("etc/passwd", Array("root:x:0:0::/:/bin/sh\n".utf8), mode: 0o644)
+        if !payload.isEmpty { try add("payload", payload, mode: 0o644) }
+        try tar.finish()
+        return layer
     }
 
     /// Creates the layout of an image that has one layer, and returns its path.
@@ -109,7 +103,7 @@ package struct SampleImage {
         let configuration = try store(
             Array(
                 """
-                {"architecture":"\(Self.architecture)","os":"linux","config":{"Env":["PATH=/bin"],\
+                {"architecture":"\(ProductVersion.architecture)","os":"linux","config":{"Env":["PATH=/bin"],\
                 "Cmd":[\(command)]},\
                 "rootfs":{"type":"layers","diff_ids":["\(content.digest)"]}}
                 """.utf8
@@ -135,10 +129,4 @@ package struct SampleImage {
         try Files.write(Array(#"{"imageLayoutVersion":"1.0.0"}"#.utf8), to: "\(layout)/oci-layout")
         return layout
     }
-
-    #if arch(arm64)
-        private static let architecture = "arm64"
-    #else
-        private static let architecture = "amd64"
-    #endif
 }

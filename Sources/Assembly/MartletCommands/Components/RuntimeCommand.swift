@@ -1,4 +1,6 @@
 internal import ArgumentParser
+internal import Lifecycle
+internal import Logging
 internal import Runtime
 internal import Supervision
 
@@ -31,6 +33,7 @@ struct RuntimeCommand: AsyncParsableCommand {
             registryConfigPath: self.registryConfigPath
         )
         let logger = self.logging.logger(component: "runtime")
+        if KernelRequirements.isSELinuxEnforcing { logger.warning("\(KernelRequirements.unconfined)") }
         try await ComponentRun.supervised("runtime", logger: logger) {
             try await RuntimeService(configuration, logger: logger).run()
         }

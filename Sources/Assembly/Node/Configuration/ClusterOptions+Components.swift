@@ -116,7 +116,7 @@ extension ClusterOptions {
                 "cannot be reserved: this machine has only the CPUs \(online)"
             )
         }
-        let memory = Int64(sysconf(Int32(_SC_PHYS_PAGES))) * Int64(sysconf(Int32(_SC_PAGESIZE)))
+        let memory = Int64(MachineMemory.bytes)
         for (resource, capacity) in [("cpu", Int64(sysconf(Int32(_SC_NPROCESSORS_ONLN)))), ("memory", memory)] {
             guard let reserved = kubelet.reserved[resource], reserved > Quantity(capacity) else { continue }
             let other = self.kubelet.$kubeReserved
@@ -129,8 +129,7 @@ extension ClusterOptions {
     /// Throws unless the audit log, or the nearest of its directories that exists, can be written.
     private func checkAuditLog() throws {
         guard let path = self.apiServer.audit.path(default: nil), path != "-" else { return }
-        var place = path
-        while !Files.exists(place), place != "/" { place = Files.parent(place) }
+        let place = Files.nearestExisting(path)
         let isDirectory = access(place + "/.", F_OK) == 0
         guard isDirectory == (place == path) || geteuid() == 0 && access(place, W_OK) != 0 else { return }
         throw self.apiServer.audit.$logPath.refusal("cannot be used: no file can be written there")

@@ -74,6 +74,8 @@ package struct ClusterLayout: Hashable, Sendable {
     package var hasStore: Bool { Files.exists("\(self.store)/identity") }
     /// The CNI plugins' own state: the IP address allocations.
     package var networkState: String { "\(self.stateDirectory)/cni" }
+    /// The socket at which the kubelet is told of a shutdown.
+    package var shutdownSocket: String { "\(self.stateDirectory)/shutdown/s" }
     /// The runtime's socket.
     package var runtimeSocket: String { "\(self.stateDirectory)/runtime.sock" }
     /// The PID file, which the cluster's process holds locked.
@@ -126,7 +128,11 @@ extension ClusterOptions {
             cgroupParent: "/" + self.cgroupName,
             registryConfigPath: self.runtime.registryConfigPath
         )
-        if !self.hasExternalNetwork { configuration.ignoredNetworkPlugins = HostPathConflict.providerPlugins }
+        if !self.hasExternalNetwork {
+            configuration.ignoredNetworkPlugins = HostPathConflict.providerPlugins
+            // The copies in /opt/cni/bin may be those of a bundle that is gone.
+            configuration.cniBinDirs = BundledFiles.searchPath(.networkPlugins, host: configuration.cniBinDirs)
+        }
         if let paths = self.hostPaths, paths.hasNetworkNamespaces {
             configuration.sharedNetworkNamespaces = paths.networkNamespaces
         }

@@ -9,6 +9,12 @@ package enum InstalledNode {
     /// Returns the options of the last start in a data directory. Throws if it holds no cluster.
     package static func options(in directory: String) throws -> ClusterOptions {
         try HostRequirements.check()
+        let options = try Self.read(directory)
+        BundledFiles.prefersHostPrograms = options.preferHostPrograms
+        return options
+    }
+
+    private static func read(_ directory: String) throws -> ClusterOptions {
         let last = DirectoryMarker.read(in: directory)?.record ?? NodeRecord()
         if last.settings[\.$stateDirectory] != nil, let options = try? ClusterOptions(last) { return options }
         // The next start writes a marker anew that is lost or damaged. Until then, the saved settings stand in.

@@ -140,7 +140,7 @@ extension OwnedDirectory {
             ownNames: [
                 "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image",
                 "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci", "nodes", "log-level",
-                "health", "published-ports", "stuck-pods",
+                "health", "published-ports", "stuck-pods", "shutdown",
             ],
             signs: ["martlet.pid", "runtime.lock"],
             prepared: []

@@ -3,7 +3,7 @@ internal import Logging
 internal import Settings
 package import Systemd
 
-/// The package's `martlet.service`, which runs the node in the default directories.
+/// The installed `martlet.service`, which runs the machine's own node.
 package struct ServiceUnit {
     package static let name = "martlet.service"
     /// The unit's `TimeoutStartSec`.
@@ -15,11 +15,14 @@ package struct ServiceUnit {
     /// Returns nil unless the unit is installed, and would run this program for this node.
     package init?(_ options: ClusterOptions) {
         let program = Files.linkTarget(Program.ownPath)
-        guard options.stateDirectory == NodeSettings.defaults.stateDirectory,
-            options.dataDirectory == NodeSettings.defaults.dataDirectory,
+        guard options.isMachinesOwn,
             let prefix = ["/usr", "/usr/local"].first(where: { program == "\($0)/bin/martlet" }),
             Files.exists("\(prefix)/lib/systemd/system/\(Self.name)"), let manager = UnitManager.system
         else { return nil }
+        self.init(manager: manager, options: options)
+    }
+
+    package init(manager: UnitManager, options: ClusterOptions) {
         self.manager = manager
         self.options = options
     }

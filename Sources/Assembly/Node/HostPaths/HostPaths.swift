@@ -8,9 +8,6 @@ internal import Settings
 ///
 /// The machine itself tells which of them are in use, so that every process and command comes to the same result.
 package struct HostPaths: Sendable {
-    /// The directory in which the distribution has the CNI plugins.
-    private static let packagedPlugins = "/usr/lib/cni"
-
     let options: ClusterOptions
     /// The beginning of all these paths; empty outside of tests.
     let root: String
@@ -112,7 +109,12 @@ package struct HostPaths: Sendable {
             let target = "\(self.logs.pods)/\(name)"
             try SharedPodLogs.mark(source)
             guard (try? Files.rename(source, to: target)) == nil else { continue }
-            try await Program(path: "/bin/cp").run(["-aT", source, target])
+            try await BlockingWork.run {
+                // An interrupted move may have left a part of the copy.
+                try Files.removeTree(target)
+                try Files.makeDirectories(target, mode: 0o700)
+                try TreeCopy.copy(source, to: target) { false }
+            }
             try Files.removeTree(source)
         }
         try Files.removeDirectory(former)
@@ -155,13 +157,16 @@ package struct HostPaths: Sendable {
         }
         try self.record.makeDirectory(self.plugins)
         // Copies that cannot be run would hide the packaged plugins from the runtime.
-        guard try !MountFlags.lockedOptions(of: self.plugins).contains("noexec") else { return }
-        let packaged = self.root + Self.packagedPlugins
-        for name in (try? Files.names(in: packaged)) ?? [] where !name.contains(where: \.isWhitespace) {
-            guard let version = HostPathRecord.version(of: "\(packaged)/\(name)") else { continue }
-            try self.record.install("\(self.plugins)/\(name)", from: version, mode: 0o755) {
-                try Files.read("\(packaged)/\(name)")
-            }
+        guard Files.allowsPrograms(at: self.plugins) else { return }
+        // The bundled ones come last, since their copies run only where the bundle is.
+        let packaged = RuntimeConfiguration.packagedPluginDirectories
+        let directories = (packaged.filter { !BundledFiles.contains($0) } + packaged).map { self.root + $0 }
+        let names = directories.flatMap { (try? Files.names(in: $0)) ?? [] }.distinct
+        for name in names where !name.contains(where: \.isWhitespace) {
+            guard let source = directories.map({ "\($0)/\(name)" }).first(where: Files.exists),
+                let version = HostPathRecord.version(of: source)
+            else { continue }
+            try self.record.install("\(self.plugins)/\(name)", from: version, mode: 0o755) { try Files.read(source) }
         }
     }
 
@@ -220,11 +225,14 @@ package struct HostPaths: Sendable {
 }
 
 extension ClusterOptions {
+    /// True if this is the cluster that a `martlet up` without flags starts.
+    package var isMachinesOwn: Bool {
+        self.dataDirectory == SettingsFile.dataDirectory && self.stateDirectory == SettingsFile.stateDirectory
+    }
+
     /// The usual paths; nil unless this is the machine's own cluster.
     package var hostPaths: HostPaths? {
-        let isOwn =
-            self.dataDirectory == SettingsFile.dataDirectory && self.stateDirectory == SettingsFile.stateDirectory
-        return isOwn && self.localShape == nil ? HostPaths(options: self, root: "") : nil
+        self.isMachinesOwn && self.localShape == nil ? HostPaths(options: self, root: "") : nil
     }
 
     /// The path by which the kubelet and the drivers know the kubelet's root directory.

@@ -1,6 +1,6 @@
 internal import Core
 internal import Glibc
-package import Linux
+internal import Linux
 internal import Proxy
 
 /// Creates the pods' bridge in the cases where it must exist before the first pod; the CNI plugin then takes it over.
@@ -76,13 +76,5 @@ package struct PodBridge {
 
     private static func ip(_ arguments: String...) async throws {
         try await Program.required("ip").run(arguments)
-    }
-}
-
-extension Program {
-    /// A program that the preflight checks do not look for; throws if it is not installed.
-    package static func required(_ name: String) throws -> Program {
-        if let program = Program(name) { return program }
-        throw BootstrapError(.process, "\(name) is not installed (Debian: \(name == "ip" ? "iproute2" : "util-linux"))")
     }
 }

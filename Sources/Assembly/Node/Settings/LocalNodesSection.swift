@@ -19,15 +19,18 @@ package struct LocalNodesSection: NodeBoundSection {
     var cidrs: [CIDR]?
     @Setting(
         """
-        TCP ports of these nodes to publish on this machine beside those of the API and ingress. One that leads to \
-        the API or to ingress moves that port.
+        TCP ports of these nodes, or of a node without root, to publish on this machine beside those of the API and \
+        ingress. One that leads to the API or to ingress moves that port.
         """,
         flag: "publish",
         traits: .repeatable,
         rule: SettingRule { $0.count <= 256 ? nil : "has more than 256 ports" }
     )
     var publish: [PublishedPort] = []
-    @Setting("This machine's address for published ports, such as 127.0.0.1; by default all.", flag: "publish-address")
+    @Setting(
+        "This machine's address for published ports; by default all, and without root 127.0.0.1.",
+        flag: "publish-address"
+    )
     var publishAddress: IPAddress?
 
     var publication: PortPublication {
@@ -35,6 +38,7 @@ package struct LocalNodesSection: NodeBoundSection {
     }
 
     package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
+        if RootlessNetwork.isInUse { return self.validateWithoutRoot(&problems, in: options) }
         guard let count = self.count else {
             for setting in self.settings where setting.isChanged {
                 problems.add(setting, "needs \(self.$count)")

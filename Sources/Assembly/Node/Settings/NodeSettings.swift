@@ -38,6 +38,8 @@ package struct NodeSettings: SettingsRoot {
     var certificateValiditySeconds = 365 * 86_400
     @Setting("Run the API server, the store and the controllers as confined users of their own.")
     package var dropRoot = true
+    @Setting("Use the machine's crun, runc, nft, HAProxy and CNI plugins where it has them, and not the bundled ones.")
+    package var preferHostPrograms = false
     @Setting("Preflight checks to ignore, or `all`.", rule: .normalizing { Set($0.map { $0.lowercased() }) })
     var ignorePreflightErrors: Set<String> = []
     @Setting(FeatureGates.help, scope: .cluster, traits: .repeatable)

@@ -3,6 +3,7 @@ package enum PreflightCheck: String, CaseIterable {
     case programs = "FileExisting"
     case hostname = "Hostname"
     case kernel = "SystemVerification"
+    case selinux = "SELinux"
     case ports = "Port"
     case diskSpace = "DiskSpace"
     case ranges = "AddressRanges"

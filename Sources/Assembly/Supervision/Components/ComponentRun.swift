@@ -27,6 +27,7 @@ package enum ComponentRun {
         _ body: @escaping @Sendable () async throws -> Void
     ) async throws {
         DescriptorLimit.raise()
+        if let zones = BundledFiles.path(.timeZones) { TimeZoneRules.addDatabase(at: zones) }
         try await Self.untilEnd { group in
             group.addPart("component", body)
             group.addPart("return of memory") { try await MemoryReturn.run(clock: CoalescingClock.system) }

@@ -1,5 +1,5 @@
 internal import Blocking
-package import Core
+internal import Core
 
 /// The time after which a server counts as silent for `martlet status`.
 package let probeTimeLimit = Duration.seconds(4)

@@ -3,11 +3,37 @@ internal import Glibc
 internal import Linux
 internal import Systemd
 
-/// Removes cgroups from all of the machine's cgroup hierarchies.
+/// Prepares and removes the cgroups that a node has beside those of its pods.
 package enum ControlGroups {
-    private static let root = "/sys/fs/cgroup"
+    /// The mount point of the cgroups.
+    package static let root = "/sys/fs/cgroup"
     /// Timeout for exiting processes to leave a cgroup and all those below it.
     private static let emptyingTime = Duration.seconds(5)
+
+    /// Lets the root of a container's cgroup namespace have pods below it. It does nothing on a machine, whose real
+    /// root has no `cgroup.type`, or where systemd has done it.
+    package static func delegateNamespaceRoot() throws {
+        guard access("\(Self.root)/cgroup.type", F_OK) == 0, access(Self.root, W_OK) == 0, UnitManager.system == nil
+        else { return }
+        try Self.delegate(Self.root)
+    }
+
+    /// Moves the processes of a cgroup v2 directory into its child `init`, and passes its controllers on, which the
+    /// kernel allows only for a cgroup without processes (cgroups(7)).
+    package static func delegate(_ directory: String) throws {
+        try Files.makeDirectories("\(directory)/init")
+        let controllers = (Files.line("\(directory)/cgroup.controllers") ?? "").split(separator: " ")
+        let change = Array(controllers.map { "+\($0) " }.joined().utf8)
+        // A process may end meanwhile, or start another one.
+        for _ in 0..<100 {
+            for pid in (Files.line("\(directory)/cgroup.procs") ?? "").split(separator: "\n") where pid != "0" {
+                try? Files.write(Array(pid.utf8), to: "\(directory)/init/cgroup.procs")
+            }
+            if (try? Files.write(change, to: "\(directory)/cgroup.subtree_control")) != nil { return }
+        }
+        let remedy = "give the container a cgroup and a cgroup namespace of its own, as --cgroupns=private does"
+        throw BootstrapError(.notPermitted, "\(directory) has processes of others, and so can have no pods: \(remedy)")
+    }
 
     /// Removes the group, with the groups below it, from every hierarchy.
     package static func remove(_ name: String) async throws {

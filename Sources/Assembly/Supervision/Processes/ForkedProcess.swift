@@ -17,8 +17,7 @@ package enum ForkedProcess {
         martlet_end_with_parent()
         guard getppid() == parent else { CurrentProcess.exit(EXIT_FAILURE) }
         ServiceNotifier.disown()
-        var none = sigset_t()
-        sigprocmask(SIG_SETMASK, &none, nil)
+        Signal.unblockAll()
         do { try body() } catch { ExitStatus.exit(with: error) }
         CurrentProcess.exit(EXIT_SUCCESS)
     }
@@ -59,7 +58,7 @@ package struct ExitStatus: Error {
     package init(_ code: Int32) { self.code = code }
 
     /// Ends the program. Any other error than an `ExitStatus` is printed, as the argument parser prints it.
-    static func exit(with error: any Error) -> Never {
+    package static func exit(with error: any Error) -> Never {
         if let status = error as? ExitStatus { Glibc.exit(status.code) }
         let line = Array("Error: \(error)\n".utf8)
         write(STDERR_FILENO, line, line.count)

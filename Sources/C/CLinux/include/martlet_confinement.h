@@ -2,8 +2,14 @@
 
 /* For a process of a single thread that prepares itself; each returns 0 or -errno. */
 
-/* unshare(2) CLONE_NEWPID: the next child is the first process of a new PID namespace. */
-int martlet_unshare_processes(void);
+/* unshare(2). */
+int martlet_unshare(int flags);
+
+/* setns(2). */
+int martlet_enter_namespaces(int descriptor, int flags);
+
+/* Makes a mount point the root of the mount namespace, and detaches the former root. */
+int martlet_change_root(const char *directory);
 
 /* Joins the namespace that a file holds. */
 int martlet_join_namespace(const char *path);

@@ -45,7 +45,7 @@ int martlet_set_attribute(int descriptor, const char *name, const void *value, s
 int martlet_set_link_attribute(const char *path, const char *name, const void *value, size_t size);
 
 /* Copies a file's extended attributes to another, but for those that overlayfs keeps for itself. */
-int martlet_copy_attributes(int from, int to);
+int martlet_copy_attributes(int from, int to, const char *overlay_prefix);
 
 /* Fills an empty file with what a regular one holds: by shared blocks where the file system has them, and holes stay. */
 int martlet_copy_content(int from, int to);

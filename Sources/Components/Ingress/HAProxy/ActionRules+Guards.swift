@@ -1,5 +1,6 @@
 internal import Core
 internal import Identity
+internal import Linux
 
 extension ActionRules {
     /// The key pairs, CA certificates and passwords of a table. A guard refuses all requests if its own are missing.
@@ -137,7 +138,8 @@ extension ActionRules {
     private mutating func add(_ settings: RoutingGuard.BackendTLS, secrets: TableSecrets) {
         var files = settings.keyPair.map { [(option: "crt", name: $0)] } ?? []
         var words = ["verify " + (settings.trust == .anybody ? "none" : "required")]
-        if settings.trust == .system { words.append("ca-file @system-ca") }
+        // A bundled HAProxy would look for `@system-ca` where only Debian has it.
+        if settings.trust == .system { words.append("ca-file \(SystemAuthorities.bundle ?? "@system-ca")") }
         if case .authority(let name) = settings.trust { files.append(("ca-file", name)) }
         for (option, name) in files {
             guard let text = secrets.keyPairs[name] else { return self.request("deny deny_status 503") }

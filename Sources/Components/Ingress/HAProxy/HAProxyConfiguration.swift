@@ -9,6 +9,8 @@ struct HAProxyConfiguration: Sendable {
         var directory: String
         var hasIPv6: Bool
         var processors = 1
+        /// The directory of the bundled programs. A new one changes the digest, so that its HAProxy takes over.
+        var bundle: String?
     }
 
     /// Maps, certificates and scripts, by their names beside the configuration file.
@@ -49,7 +51,8 @@ struct HAProxyConfiguration: Sendable {
         }
         let files = self.files.sorted { $0.key < $1.key }.map { $0.key + "\n" + $0.value }
         let services = self.backends.map { $0.service?.port ?? "" }
-        self.digest = HashName.sha256(([self.text { _ in [] }] + files + services).joined(separator: "\n"))
+        let parts = [self.text { _ in [] }] + files + services
+        self.digest = HashName.sha256(parts.joined(separator: "\n") + (host.bundle ?? ""))
     }
 
     /// False if it has no frontend, without which HAProxy does not start.

@@ -125,8 +125,8 @@ struct HAProxyDriver {
         self.heldPorts = []
         guard configuration.listens else { return try await self.process.stop() }
         // A reload cannot change the master's user. The ports stay open until the new configuration has been checked.
-        if running != nil, self.applied == nil, try await offloaded({ [process] in process.runsAsRoot }) {
-            try await self.replace(because: "haproxy was started by an earlier release, as root")
+        if running != nil, try await offloaded({ [process] in process.runsAsAnotherUser }) {
+            try await self.replace(because: "haproxy was started as another user")
         }
         self.note(try await self.load(digest: configuration.digest), has: servers)
     }
@@ -241,7 +241,8 @@ struct HAProxyDriver {
         let host = HAProxyConfiguration.Host(
             directory: self.process.directory,
             hasIPv6: hasIPv6,
-            processors: Self.processors
+            processors: Self.processors,
+            bundle: BundledFiles.path(.programs)
         )
         let configuration = try await offloaded { [table, rendered = self.rendered] in
             guard let rendered, rendered.table == table else { return HAProxyConfiguration(table, host: host) }

@@ -20,8 +20,15 @@ package struct HAProxyProcess: Sendable {
     /// The number of commands per line, limited so that a line fits into HAProxy's buffer.
     private static let commandsPerLineMax = 50
 
-    /// The account that Debian's package makes. Network policies recognize the ingress by it.
-    package static let userName = "haproxy"
+    /// The user on a machine without the account of HAProxy's package. Neither systemd nor Debian gives this ID out.
+    private static let fallbackUser = ServiceUser(id: 60_899, group: 60_899)
+    private static var user: ServiceUser { ServiceUser(named: "haproxy") ?? Self.fallbackUser }
+
+    /// The IDs that HAProxy runs with. Network policies recognize the ingress by them.
+    package static var account: (user: UInt32, group: UInt32) {
+        let user = Self.user
+        return (user.id, user.group)
+    }
 
     let directory: String
     /// The name of HAProxy's cgroup; nil to use this process's.
@@ -42,8 +49,8 @@ package struct HAProxyProcess: Sendable {
         self.cgroup = cgroup
     }
 
-    /// The path of the program; nil where it is not installed.
-    static var program: String? { Program("haproxy")?.path }
+    /// A link to the program. The master executes it at each reload, and so becomes the HAProxy of a newer bundle.
+    private var programLink: String { "\(self.directory)/haproxy" }
 
     /// The version of the installed configuration; nil if there is none.
     package var configurationVersion: FileVersion? { FileVersion(of: self.configurationPath) }
@@ -108,8 +115,12 @@ package struct HAProxyProcess: Sendable {
         }
     }
 
-    /// True if the running HAProxy has a master with root's privileges, as earlier releases started it.
-    var runsAsRoot: Bool { self.processes.contains { Self.user(of: $0) == 0 } }
+    /// True if the running HAProxy could not read new files: an earlier release has started it as root, or the machine
+    /// has got an account for it since.
+    var runsAsAnotherUser: Bool {
+        guard let master = Files.line(self.pidPath).flatMap({ Int32($0) }), self.isOwn(master) else { return false }
+        return Self.user(of: master) != Self.user.id
+    }
 
     /// True if the PID is this HAProxy's master or one of its workers. Anybody can choose a command line, and a pod can
     /// choose its user, so neither is enough.
@@ -119,7 +130,7 @@ package struct HAProxyProcess: Sendable {
             words.contains(where: { $0.elementsEqual(self.configurationPath.utf8) }), let user = Self.user(of: pid)
         else { return false }
         let isOnHost = Files.linkTarget("/proc/\(pid)/ns/pid") == Files.linkTarget("/proc/self/ns/pid")
-        return isOnHost && (user == 0 || user == ServiceUser(named: Self.userName)?.id)
+        return isOnHost && [0, Self.fallbackUser.id, Self.user.id].contains(user)
     }
 
     private static func user(of pid: Int32) -> UInt32? { try? FileStatus("/proc/\(pid)").user }
@@ -155,13 +166,16 @@ package struct HAProxyProcess: Sendable {
     }
 
     private func writeCandidate(_ text: String, files: [String: String]) throws {
-        guard let user = ServiceUser(named: Self.userName) else {
-            throw IngressError("haproxy is not installed, or has no user \(Self.userName) (Debian: haproxy)")
-        }
+        let program = try Program.required("haproxy")
         try Files.makeDirectories(self.directory, mode: 0o700)
-        try Files.setOwner(self.directory, user: 0, group: user.group)
+        try Files.setOwner(self.directory, user: 0, group: Self.user.group)
         // HAProxy can read root's files, and can add its sockets. It cannot replace the files.
         try Files.setMode(self.directory, 0o1770)
+        if Files.linkTarget(self.programLink) != program.path {
+            // Like the files, it is made where HAProxy cannot write.
+            try Files.replaceLink(self.directory + ".link", with: program.path)
+            try Files.rename(self.directory + ".link", to: self.programLink)
+        }
         for (name, content) in files.merging(["candidate.cfg": text], uniquingKeysWith: { $1 }) {
             try self.write(Array(content.utf8), to: "\(self.directory)/\(name)")
         }
@@ -257,7 +271,8 @@ package struct HAProxyProcess: Sendable {
 
     /// Runs the program until it has ended or become a daemon; returns its alerts if it fails.
     private func run(_ arguments: [String], in groups: [String] = []) throws -> String? {
-        guard let program = Self.program else { throw IngressError("haproxy is not installed (Debian: haproxy)") }
+        // An earlier release has made no link.
+        let program = Files.exists(self.programLink) ? self.programLink : try Program.required("haproxy").path
         if !Files.exists(self.logPipe) { try Files.makeFIFO(self.logPipe) }
         // HAProxy must inherit neither our cgroups nor our protection from the OOM killer.
         let script = """
@@ -265,9 +280,9 @@ package struct HAProxyProcess: Sendable {
             while [ "$1" != -- ]; do echo 0 > "$1/cgroup.procs"; shift; done; shift
             echo 0 > /proc/self/oom_score_adj; exec "$@" 2>&1
             """
-        let command = JailLauncher.command([program] + arguments, as: Self.userName, in: self.directory)
+        let command = JailLauncher.command([program] + arguments, as: Self.user, in: self.directory)
         let words = ["-c", script, "sh", self.logPipe] + groups + ["--"] + command
-        let outcome = try Child(path: "/bin/sh", arguments: words, directory: self.directory, newSession: true)
+        let outcome = try Child(path: Program.shell, arguments: words, directory: self.directory, newSession: true)
             .run(silenceMilliseconds: 4 * Self.timeoutMilliseconds)
         guard outcome.status != 0 else { return nil }
         let lines = String(decoding: outcome.output, as: UTF8.self).split(separator: "\n")

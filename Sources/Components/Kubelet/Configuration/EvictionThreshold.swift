@@ -1,5 +1,6 @@
 internal import Core
 package import KubernetesAPI
+internal import Linux
 
 /// A limit below which the node evicts pods: `memory.available<100Mi`.
 package struct EvictionThreshold: Hashable, Sendable {
@@ -48,11 +49,14 @@ package struct EvictionThreshold: Hashable, Sendable {
     /// pods are evicted with at most 10 GiB free.
     package static let defaultCapacityMax: Int64 = 200 << 30
 
+    /// Kubernetes' 100Mi, which would be half of a small machine's memory.
+    private static let defaultMemory = Quantity(Int64(MachineMemory.fit(100 << 20)), format: .binarySI)
+
     /// The default thresholds. For disk space they are lower than Kubernetes' 10 % and 15 %.
     package static let defaults: [EvictionThreshold] = [
         EvictionThreshold(signal: .imageFSAvailable, value: .limitedShare(0.05)),
         EvictionThreshold(signal: .imageFSInodesFree, value: .share(0.05)),
-        EvictionThreshold(signal: .memoryAvailable, value: .amount(Quantity(100 << 20, format: .binarySI))),
+        EvictionThreshold(signal: .memoryAvailable, value: .amount(Self.defaultMemory)),
         EvictionThreshold(signal: .nodeFSAvailable, value: .limitedShare(0.05)),
         EvictionThreshold(signal: .nodeFSInodesFree, value: .share(0.05)),
     ]

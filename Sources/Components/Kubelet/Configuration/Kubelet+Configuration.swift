@@ -71,6 +71,8 @@ extension Kubelet {
         package var ingressLogPath: String?
         /// Returns the metrics of the node's ingress proxy, for `/metrics/ingress`, and the process that counts them.
         package var ingressMetrics: (@Sendable (_ origin: String?) async throws -> (MetricsWriter, String))?
+        /// The Unix socket at which a shutdown can be announced on a machine without logind; nil for none.
+        package var shutdownSocket: String?
         /// Gets the pods that are stuck, at the start and after each change. It may block.
         package var stuckPodsObserver: (@Sendable ([BlockingWork.Stall]) throws -> Void)?
         /// The maximum number of pods, which the node reports to the scheduler.

@@ -22,7 +22,7 @@ struct MachineFacts: Hashable, Sendable {
     static func read() -> MachineFacts {
         var facts = MachineFacts()
         facts.cpuCores = Int64(max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN))))
-        facts.memoryBytes = Int64(sysconf(Int32(_SC_PHYS_PAGES))) * Int64(sysconf(Int32(_SC_PAGESIZE)))
+        facts.memoryBytes = Int64(MachineMemory.bytes)
         facts.swapBytes = Self.swapBytes(Files.line("/proc/meminfo") ?? "")
         facts.processesMax =
             ["pid_max", "threads-max"].compactMap { Files.line("/proc/sys/kernel/\($0)").flatMap { Int64($0) } }.min()
@@ -33,11 +33,7 @@ struct MachineFacts: Hashable, Sendable {
         facts.kernelVersion = Files.line("/proc/sys/kernel/osrelease") ?? ""
         facts.osImage = Self.osImage(Files.line("/etc/os-release") ?? "")
         facts.hugePagesBytes = Self.hugePages(below: "/sys/kernel/mm/hugepages")
-        #if arch(arm64)
-            facts.architecture = "arm64"
-        #else
-            facts.architecture = "amd64"
-        #endif
+        facts.architecture = ProductVersion.architecture
         return facts
     }
 

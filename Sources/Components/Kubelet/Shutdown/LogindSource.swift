@@ -7,8 +7,6 @@ internal import Systemd
 
 /// Shutdown signals from systemd-logind, which waits for as long as the kubelet holds an inhibitor lock.
 struct LogindSource: ShutdownSource {
-    /// It replaces the package's file of the same name. The last name wins, and other packages have such files.
-    private static let overridePath = "/run/systemd/logind.conf.d/zz-martlet.conf"
     private static let eventsMax = 64
 
     /// The time for which a shutdown is inhibited.
@@ -48,8 +46,8 @@ struct LogindSource: ShutdownSource {
         let seconds = Int64((self.delay / .seconds(1)).rounded(.up))
         let text = "# The kubelet's shutdown grace period\n[Login]\nInhibitDelayMaxSec=\(seconds)\n"
         do {
-            try Files.makeDirectories(Files.parent(Self.overridePath))
-            try Files.replace(Self.overridePath, with: Array(text.utf8), mode: 0o644, durable: false)
+            try Files.makeDirectories(Files.parent(LoginManager.overridePath))
+            try Files.replace(LoginManager.overridePath, with: Array(text.utf8), mode: 0o644, durable: false)
             try await manager.signal("systemd-logind.service", SIGHUP)
         } catch {
             self.logger.warning("failed to raise logind's InhibitDelayMaxSec", metadata: [LogKey.error: "\(error)"])

@@ -142,3 +142,11 @@ struct ShutdownManager: Sendable {
         while try await !condition() { try await self.clock.sleep(for: Self.lookInterval) }
     }
 }
+
+extension Kubelet.Configuration {
+    /// The longest time for which the kubelet delays a shutdown; nil if it does not.
+    package var shutdownDelay: Duration? {
+        let periods = self.shutdownPeriods
+        return periods.isEmpty ? nil : periods.reduce(ShutdownManager.reportTimeout) { $0 + $1.duration }
+    }
+}

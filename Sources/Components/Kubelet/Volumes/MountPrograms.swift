@@ -14,13 +14,6 @@ struct MountPrograms: Sendable {
         "ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "bcachefs", "gfs2", "ocfs2", "vfat", "exfat", "ntfs", "ntfs3",
         "iso9660", "udf", "squashfs", "erofs",
     ]
-    /// The Debian packages of the programs, where the names differ.
-    private static let packages = [
-        "umount": "mount", "blkid": "util-linux", "mkfs.ext2": "e2fsprogs", "mkfs.ext3": "e2fsprogs",
-        "mkfs.ext4": "e2fsprogs", "mkfs.xfs": "xfsprogs", "mkfs.btrfs": "btrfs-progs", "mount": "mount",
-        "iscsiadm": "open-iscsi (iscsi-initiator-utils on Fedora and its relatives)",
-        "mount.nfs": "nfs-common (nfs-utils outside of Debian and Ubuntu)",
-    ]
 
     let pod: BlockingWork.Pod
     let clock: any WallClock
@@ -36,7 +29,7 @@ struct MountPrograms: Sendable {
     }
 
     private static func absence(of name: String) -> String {
-        "\(name) is not installed on this node" + (Self.packages[name].map { ": install the package \($0)" } ?? "")
+        "\(name) is not installed on this node: \(MissingProgram(name).remedy)"
     }
 
     /// Runs mount(8), which calls the file system's helper if it has one.
@@ -53,7 +46,7 @@ struct MountPrograms: Sendable {
                 "Mounting arguments: \(arguments.joined(separator: " "))", "Output: \(output)",
             ]
             let helper = "mount.\(type)"
-            lines.append(Self.packages[helper] != nil && Program(helper) == nil ? Self.absence(of: helper) : "")
+            lines.append(type == "nfs" && Program(helper) == nil ? Self.absence(of: helper) : "")
             return OperationError(lines.joined(separator: "\n"))
         }
         do {

@@ -73,10 +73,7 @@ extension FilterTable {
     private func run(_ arguments: [String], or script: String) async throws {
         if let name = self.iptables {
             do {
-                guard let program = Program(name) else {
-                    throw ProxyError(.programMissing, "\(name): install iptables")
-                }
-                return try await program.run(["--wait", "5", "-t", self.name] + arguments)
+                return try await Program.required(name).run(["--wait", "5", "-t", self.name] + arguments)
             } catch  where !self.isLegacy {
                 // A table that was written with `nft` may have the names that iptables uses.
                 guard (try? await Program(name)?.run(["-t", self.name, "-S"])) == nil else { throw error }

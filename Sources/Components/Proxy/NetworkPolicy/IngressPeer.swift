@@ -1,6 +1,5 @@
 package import Core
 internal import KubernetesAPI
-internal import Linux
 
 /// The nodes' ingress proxies, which policies see as pods of `kube-system`.
 ///
@@ -19,23 +18,21 @@ package struct IngressPeer: Sendable {
         labels: ["k8s-app": "martlet-ingress", "app.kubernetes.io/name": "martlet-ingress"]
     )
 
-    private let userName: String
+    private let lookUp: @Sendable () -> (user: UInt32, group: UInt32)
     private let podRanges: [CIDR]
-    /// Nil on a machine where the proxy is not installed.
+    /// Nil until it has been looked up.
     var account: Account?
 
     /// Describes the proxies that run as a user, in a cluster with one pod range for each IP family.
-    package init(userName: String, podRanges: [CIDR]) {
-        self.userName = userName
+    package init(podRanges: [CIDR], account: @escaping @Sendable () -> (user: UInt32, group: UInt32)) {
+        self.lookUp = account
         self.podRanges = podRanges
     }
 
     /// Looks the user up again, since the proxy can be installed at any time; returns true if the account has changed.
     mutating func findAccount() -> Bool {
-        let entry = Files.line("/etc/passwd")?.split(separator: "\n").first { $0.hasPrefix("\(self.userName):") }
-        let numbers = entry?.split(separator: ":").compactMap { UInt32($0) } ?? []
-        guard numbers.count >= 2 else { return false }
-        let found = Account(user: numbers[0], group: numbers[1])
+        let (user, group) = self.lookUp()
+        let found = Account(user: user, group: group)
         defer { self.account = found }
         return found != self.account
     }

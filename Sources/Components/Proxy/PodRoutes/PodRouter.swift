@@ -142,7 +142,7 @@ package struct PodRouter: Sendable {
 
     /// The reason why this machine cannot have a WireGuard device of that name; nil if it can.
     package static func wireGuardProblem(tunnel: String) async -> String? {
-        guard Program("wg") != nil else { return "wg is not installed (Debian: wireguard-tools)" }
+        guard Program("wg") != nil else { return MissingProgram("wg").description }
         guard if_nametoindex(tunnel) == 0 else { return nil }
         let probe = ["link add \(tunnel) type wireguard", "link delete \(tunnel)"]
         let works = (try? await Self.batch("ip", probe)) != nil
@@ -167,7 +167,7 @@ package struct PodRouter: Sendable {
             kernel = try KernelRoutes(podRanges: ranges, tunnel: tunnel)
         }
         if self.configuration.backend == .wireguard {
-            guard let program = Program("wg") else { throw ProxyError(.programMissing, "wg: install wireguard-tools") }
+            let program = try Program.required("wg")
             // `wg syncconf` compares with the device itself, and leaves the sessions of unchanged peers alone.
             let text = plan.wireGuardConfiguration(privateKey: self.configuration.wireGuardKey)
             try await program.run(["syncconf", tunnel, "/dev/stdin"], input: text)
@@ -210,7 +210,7 @@ package struct PodRouter: Sendable {
     /// Runs a batch of commands with `-force`, so that one node's failed entry does not block the others.
     private static func batch(_ name: String, _ commands: [String]) async throws {
         guard !commands.isEmpty else { return }
-        guard let program = Program(name) else { throw ProxyError(.programMissing, "\(name): install iproute2") }
+        let program = try Program.required(name)
         try await program.run(["-force", "-batch", "-"], input: commands.joined(separator: "\n") + "\n")
     }
 }

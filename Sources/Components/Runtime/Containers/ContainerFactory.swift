@@ -246,8 +246,9 @@ struct ContainerFactory: Sendable {
             $0.source = "overlay"
             let lower = layers.reversed().joined(separator: ":")
             $0.options = ["lowerdir=\(lower)", "upperdir=\(files)/upper", "workdir=\(files)/work"]
+            $0.options += UserNamespace.overlayOptions
             // Unmounting would otherwise sync the whole disk, for a layer that is never mounted again.
-            if RuntimeContext.kernelRelease >= (5, 10) { $0.options.append("volatile") }
+            if KernelRelease.current >= (5, 10) { $0.options.append("volatile") }
         }
     }
 

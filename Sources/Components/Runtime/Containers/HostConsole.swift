@@ -8,13 +8,15 @@ enum HostConsole {
 
     /// Closes the console to the cgroup of a container that has not started yet. Blocks.
     static func deny(to group: String, in layout: CgroupLayout) throws {
-        guard let directory = layout.directory(group, controller: "devices") else { return }
+        // A node in a user namespace can neither filter devices nor make any.
+        guard UserNamespace.current == nil, let directory = layout.directory(group, controller: "devices") else {
+            return
+        }
         let (major, minor) = Self.device
         guard layout.isUnified else {
             return try Files.write(Array("c \(major):\(minor) rw".utf8), to: directory + "/devices.deny")
         }
         let failure = martlet_deny_character_device(directory, major, minor)
-        // A node in a user namespace can neither filter devices nor make any.
         guard failure == 0 || failure == EPERM else {
             throw SyscallError(call: "bpf", object: directory, errno: failure)
         }

@@ -88,6 +88,7 @@ extension Mount {
             return Mount(source: layers.first ?? target, target: target, flags: [.readOnly, .bind])
         }
         let lower = layers.reversed().joined(separator: ":")
-        return Mount(source: "overlay", target: target, type: "overlay", flags: .readOnly, data: "lowerdir=" + lower)
+        let options = ["ro", "lowerdir=" + lower] + UserNamespace.overlayOptions
+        return Mount(source: "overlay", target: target, type: "overlay", options: options)
     }
 }

@@ -32,20 +32,12 @@ struct ImageVolumes {
             try Files.makeDirectories(target)
             // Symlinks are resolved within the image, so that they cannot lead out of it.
             if let source = try? Descriptor(inRoot: root, path: path, [.directory]), let found = source.path {
-                try Self.run("/bin/cp", ["--archive", "--reflink=auto", "--no-target-directory", found, target])
+                try TreeCopy.copy(found, to: target) { false }
             }
             return CRI.Mount {
                 $0.containerPath = "/" + path
                 $0.hostPath = target
             }
-        }
-    }
-
-    private static func run(_ program: String, _ arguments: [String]) throws {
-        // There is no silence timeout, because the program prints nothing however long it works.
-        let status = try Child.wait(pid: try Child(path: program, arguments: arguments).start())
-        guard status == 0 else {
-            throw RuntimeError(.internal, "copy of an image's volume failed: exit status \(status)")
         }
     }
 }

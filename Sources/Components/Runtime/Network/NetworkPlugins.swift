@@ -125,8 +125,8 @@ struct NetworkPlugins: Sendable {
         return [
             "CNI_COMMAND=\(command)", "CNI_CONTAINERID=\(pod.sandboxID)", "CNI_NETNS=\(pod.path)",
             "CNI_IFNAME=\(Self.interface)", "CNI_PATH=\(self.directories.joined(separator: ":"))",
-            "CNI_ARGS=\(arguments.joined(separator: ";"))", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "GOMAXPROCS=2",
-        ]
+            "CNI_ARGS=\(arguments.joined(separator: ";"))", "GOMAXPROCS=2",
+        ] + Program.searchEnvironment
     }
 
     /// A plugin's own part of the list, with what the list, the chain and the pod add.

@@ -22,7 +22,7 @@ final class PodNetworks: Sendable {
             directory: context.configuration.cniConfDir,
             ignoredPlugins: context.configuration.ignoredNetworkPlugins
         )
-        self.plugins = NetworkPlugins(directories: context.configuration.cniBinDirs)
+        self.plugins = NetworkPlugins(directories: context.configuration.pluginDirectories)
     }
 
     /// Throws the reason for which NetworkReady is false. Blocks.

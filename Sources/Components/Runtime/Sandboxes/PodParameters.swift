@@ -11,7 +11,8 @@ enum PodParameters {
     /// The defaults for a pod's own network namespace, where they affect nobody else: any user may bind any port, and
     /// ping.
     private static let ofNetwork = [
-        "net.ipv4.ip_unprivileged_port_start": "0", "net.ipv4.ping_group_range": "0 2147483647",
+        "net.ipv4.ip_unprivileged_port_start": "0",
+        "net.ipv4.ping_group_range": "0 \(Int32(clamping: UserNamespace.current?.lastGroup ?? .max))",
     ]
 
     /// The pod's sysctls, by name: the configured ones and the defaults they do not override. Throws on the first that

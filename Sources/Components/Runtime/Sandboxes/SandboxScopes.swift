@@ -73,11 +73,10 @@ struct SandboxScopes: Sendable {
     private static func startAnchor() throws -> Int32 {
         // It has the OOM score of Kubernetes' pause container.
         let script = "echo -998 > /proc/self/oom_score_adj; sleep infinity < /dev/null > /dev/null 2>&1 & echo $!"
-        let environment = ["PATH=/usr/bin:/bin"]
         let shell = Child(
-            path: "/bin/sh",
+            path: Program.shell,
             arguments: ["-c", script],
-            environment: environment,
+            environment: Program.searchEnvironment,
             directory: "/",
             newSession: true
         )

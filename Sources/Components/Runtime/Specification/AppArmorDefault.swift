@@ -4,17 +4,17 @@ internal import Linux
 /// touch the parts of the host that show in `/proc` and `/sys`.
 enum AppArmorDefault {
     static let name = "martlet-default"
-    private static let parser = "/sbin/apparmor_parser"
+    private static let parser = "apparmor_parser"
 
     /// True if AppArmor is enabled in the kernel and the profile parser is installed.
     static var isSupported: Bool {
         Files.line("/sys/module/apparmor/parameters/enabled") == "Y" && Files.exists("/sys/kernel/security/apparmor")
-            && Files.exists(self.parser)
+            && Program(self.parser) != nil
     }
 
     /// Loads the profile into the kernel, replacing any earlier version. Blocks.
     static func load() throws {
-        let child = Child(path: self.parser, arguments: ["--replace", "--skip-cache"])
+        let child = try Program.required(self.parser).child(["--replace", "--skip-cache"])
         let outcome = try child.run(input: Array(self.text.utf8), silenceMilliseconds: 30_000)
         guard outcome.status == 0 else {
             throw RuntimeError(.internal, "failed to load AppArmor profile \(self.name): exit status \(outcome.status)")
@@ -60,4 +60,19 @@ enum AppArmorDefault {
         }
 
         """
+}
+
+extension RuntimeReset {
+    /// Takes the default AppArmor profile out of the kernel, unless that would set running containers free. Blocks.
+    package static func unloadAppArmorProfile() throws {
+        let name = AppArmorDefault.name
+        let directory = "/sys/kernel/security/apparmor"
+        func namesProfile(_ path: String) -> Bool {
+            Files.line(path)?.split(separator: "\n").contains { $0.hasPrefix(name + " ") } ?? false
+        }
+        guard namesProfile(directory + "/profiles"),
+            try !Files.names(in: "/proc").contains(where: { namesProfile("/proc/\($0)/attr/current") })
+        else { return }
+        try Descriptor(path: directory + "/.remove", .writeOnly).writeAll(Array(name.utf8))
+    }
 }

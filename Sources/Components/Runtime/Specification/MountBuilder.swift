@@ -6,8 +6,8 @@ struct MountBuilder {
     let files: SandboxFiles
     let cgroups: CgroupLayout
     let isPrivileged: Bool
-    /// True if the pod has its own user namespace, in which the flags of mounts from the host are locked.
-    var hasOwnUsers = false
+    /// True if the pod is in a user namespace, in which the flags of mounts from the host are locked.
+    var isInUserNamespace = false
 
     private typealias Mount = OCISpecification.Mount
 
@@ -55,7 +55,7 @@ struct MountBuilder {
             ),
         ]
         // A hybrid tree would be mounted controller by controller, most of which nobody in a container reads.
-        if self.cgroups.unified != nil || !self.cgroups.controllers.isEmpty {
+        if !self.cgroups.isEmpty {
             mounts.append(
                 Mount(
                     destination: "/sys/fs/cgroup",
@@ -86,7 +86,7 @@ struct MountBuilder {
     /// The source's restrictions, such as `noexec`. A writable mount has to name them to keep them with every OCI
     /// runtime, and a read-only one in a user namespace, where they are locked.
     private func lockedOptions(of source: String, _ options: [String]) throws -> [String] {
-        let isNeeded = self.hasOwnUsers || options.contains("rw")
+        let isNeeded = self.isInUserNamespace || options.contains("rw")
         return isNeeded && Files.exists(source) ? try MountFlags.lockedOptions(of: source) : []
     }
 

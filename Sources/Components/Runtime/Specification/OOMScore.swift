@@ -16,6 +16,8 @@ enum OOMScore {
 
     /// Returns the lowest score that this process may set, from its files in `/proc/self`.
     static func lowest() -> Int? {
-        Self.lowest(status: Files.line("/proc/self/status") ?? "", own: OOMAdjustment.current)
+        // The capability counts only in the initial user namespace.
+        guard UserNamespace.current == nil else { return OOMAdjustment.current ?? 0 }
+        return Self.lowest(status: Files.line("/proc/self/status") ?? "", own: OOMAdjustment.current)
     }
 }

@@ -26,7 +26,13 @@ extension OCISpecification.Resources {
     func applicable(on host: SpecificationBuilder.Host, hasQuota: Bool = false) -> Self {
         var resources = self
         // The kubelet sets a limit for each page size, which cannot be applied without the hugetlb controller.
-        if !host.hasHugePageLimits { resources.hugepageLimits = nil }
+        if host.missingControllers.contains("hugetlb") { resources.hugepageLimits = nil }
+        // The node reports the lack of these two at its start, and in its status.
+        if host.missingControllers.contains("cpu") { resources.cpu = nil }
+        if host.missingControllers.contains("memory") {
+            resources.memory = nil
+            resources.unified = resources.unified?.filter { !$0.key.hasPrefix("memory.") }
+        }
         // crun 1.8 cannot write "no quota" to cgroup v1.
         if resources.cpu?.quota == -1, !hasQuota { resources.cpu?.quota = nil }
         return resources

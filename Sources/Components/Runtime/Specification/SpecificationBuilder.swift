@@ -7,8 +7,10 @@ struct SpecificationBuilder {
         var cgroups: CgroupLayout
         /// The capabilities that containers can have.
         var capabilities: [String]
-        /// True if the host's cgroups can limit huge pages.
-        var hasHugePageLimits = true
+        /// The cgroup controllers that the host lacks, so that it cannot apply their limits.
+        var missingControllers: [String] = []
+        /// True if the node itself runs in a user namespace.
+        var isInUserNamespace = false
         /// True if containers can have AppArmor profiles.
         var hasAppArmor = false
         /// The lowest out-of-memory score that may be given; nil for any.
@@ -38,7 +40,7 @@ struct SpecificationBuilder {
             files: self.sandboxFiles,
             cgroups: self.host.cgroups,
             isPrivileged: self.isPrivileged,
-            hasOwnUsers: self.sandbox.identities != nil
+            isInUserNamespace: self.sandbox.identities != nil || self.host.isInUserNamespace
         ).build()
         let capabilities = try CapabilityNames.sets(
             self.security.capabilities,
@@ -132,6 +134,7 @@ struct SpecificationBuilder {
             self.isPrivileged
             ? [.init(allow: true, access: "rwm")]
             : [.init(allow: false, access: "rwm"), Self.tunnelRule] + self.deviceRules
+        if self.host.isInUserNamespace { resources.devices = [] }
         let propagations = Set(self.config.mounts.map(\.propagation))
         let identities = self.sandbox.identities
         return OCISpecification.Linux(
@@ -139,7 +142,7 @@ struct SpecificationBuilder {
             uidMappings: identities?.users.map(\.specification),
             gidMappings: identities?.groups.map(\.specification),
             resources: resources,
-            cgroupsPath: self.cgroup,
+            cgroupsPath: self.host.isInUserNamespace && self.host.cgroups.isEmpty ? "" : self.cgroup,
             devices: self.devices.map(\.node),
             maskedPaths: self.isPrivileged ? [] : self.security.maskedPaths,
             readonlyPaths: self.isPrivileged ? [] : self.security.readonlyPaths,

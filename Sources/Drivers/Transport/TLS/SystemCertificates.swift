@@ -11,7 +11,7 @@ enum SystemCertificates {
     /// Returns the CAs, and reads them if their files have changed. `SSL_CERT_FILE` replaces the bundle, and
     /// `SSL_CERT_DIR` the directories.
     static func pool() -> CertificatePool {
-        let bundle = Self.variable("SSL_CERT_FILE") ?? SystemAuthorities.bundles.first(where: Files.exists) ?? ""
+        let bundle = Self.variable("SSL_CERT_FILE") ?? SystemAuthorities.bundle ?? ""
         let directories = Self.variable("SSL_CERT_DIR")?.parts(":") ?? SystemAuthorities.directories
         let versions = ([bundle] + directories).map { try? FileStatus(of: Descriptor(path: $0, .readOnly)) }
         return Self.loaded.withLock { loaded in

@@ -1,3 +1,4 @@
+internal import Linux
 internal import MVCC
 
 /// A cache of a store's key range as of a revision, with its recent changes.
@@ -6,7 +7,7 @@ struct StoreCopy: Sendable {
     struct Disorder: Error {}
 
     /// The limits of the retained change history.
-    private static let windowBytes = 32 << 20
+    private static let windowBytes = MachineMemory.fit(32 << 20)
     private static let windowRevisions = 100_000
 
     /// The cached key range.

@@ -1,3 +1,5 @@
+internal import Linux
+
 /// The configuration of a store member.
 package struct StoreMemberConfiguration: Sendable {
     /// The data directory for log and state; created if missing.
@@ -10,9 +12,9 @@ package struct StoreMemberConfiguration: Sendable {
     package var checkpointBytes: Int = 32 << 20
     /// The bytes written to the state file that also trigger a checkpoint. The file can be this much larger than its
     /// data.
-    package var stateWrittenBytes: Int = 32 << 20
+    package var stateWrittenBytes: Int = MachineMemory.fit(32 << 20)
     /// The bytes of recent history kept in memory for watchers.
-    package var watchWindowBytes: Int = 16 << 20
+    package var watchWindowBytes: Int = MachineMemory.fit(16 << 20)
     /// The maximum number of revisions in that history.
     package var watchWindowRevisions: Int = 10_000
     /// The maximum number of pending writes; more are refused.

@@ -142,7 +142,7 @@ package struct IngressComponent: NodeComponent {
 
     package func configure(_ policies: inout PolicyCompiler, on node: NodeContext) {
         guard self.enabled else { return }
-        policies.ingress = IngressPeer(userName: HAProxyProcess.userName, podRanges: node.options.podRanges)
+        policies.ingress = IngressPeer(podRanges: node.options.podRanges) { HAProxyProcess.account }
     }
 
     package func removeFromHost(_ options: ClusterOptions) async throws {

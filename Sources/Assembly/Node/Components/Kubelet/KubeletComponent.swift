@@ -26,6 +26,7 @@ extension NodeContext {
             let server = ImageServer(try ImageStore(directory: self.layout.images, logger: logger), logger: logger)
             configuration.imageServer = { try await server.answer($0, from: $1, to: $2) }
         }
+        configuration.shutdownSocket = self.layout.shutdownSocket
         configuration.stuckPodsObserver = { try StuckPodRecord(self.layout).write($0) }
         for component in self.options.components { component.configure(&configuration, on: self) }
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()

@@ -1,4 +1,5 @@
 internal import Dispatch
+internal import Linux
 internal import Logging
 internal import Synchronization
 
@@ -7,7 +8,7 @@ internal import Synchronization
 /// thread.
 final class AuditLog: Sendable {
     /// The maximum size of the buffered lines, in bytes.
-    private static let waitingBytesMax = 64 << 20
+    private static let waitingBytesMax = MachineMemory.fit(64 << 20)
     /// The size in bytes beyond which no further line is added to one write.
     private static let batchBytesMax = 64 << 10
 

@@ -1,3 +1,5 @@
+internal import Linux
+
 /// The limits on the earlier versions of objects that the store keeps for `mctl history`, `undo` and `get --at`.
 package struct HistoryRetention: Hashable, Sendable {
     /// The age up to which versions are kept; zero turns the history off.
@@ -6,7 +8,7 @@ package struct HistoryRetention: Hashable, Sendable {
     package var bytesMax: Int64
 
     /// Creates the limits, by default those of a cluster that has no such settings.
-    package init(duration: Duration = .seconds(6 * 3600), bytesMax: Int64 = 128 << 20) {
+    package init(duration: Duration = .seconds(6 * 3600), bytesMax: Int64 = Int64(MachineMemory.fit(128 << 20))) {
         self.duration = duration
         self.bytesMax = bytesMax
     }

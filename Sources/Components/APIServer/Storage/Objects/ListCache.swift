@@ -1,6 +1,7 @@
 internal import APIRules
 internal import Core
 internal import KubernetesAPI
+internal import Linux
 internal import Store
 internal import Synchronization
 
@@ -115,7 +116,7 @@ final class ListCache: Sendable {
     private let budget: Budget
     private let sections = Mutex<[SectionKey: any Clearable]>([:])
 
-    init(bytesMax: Int = 64 << 20) { self.budget = Budget(bytesMax: bytesMax) }
+    init(bytesMax: Int = MachineMemory.fit(64 << 20)) { self.budget = Budget(bytesMax: bytesMax) }
 
     /// Returns the section for a content. All callers must ask for one content with the same type of value.
     /// - Parameter definition: the resource in the version that was asked for.

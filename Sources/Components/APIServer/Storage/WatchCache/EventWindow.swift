@@ -1,4 +1,5 @@
 internal import Core
+internal import Linux
 
 /// The recent changes of one resource, in order: what watchers read from, each with a cursor of its own.
 struct EventWindow {
@@ -17,7 +18,7 @@ struct EventWindow {
         /// The maximum number of changes.
         var eventsMax = 4096
         /// The maximum size in bytes of the stored objects, before and after their changes.
-        var bytesMax = 16 << 20
+        var bytesMax = MachineMemory.fit(16 << 20)
         /// The number of newest changes that keep their decoded and encoded forms. Older ones are decoded again for the
         /// few watchers that still need them.
         var readyMax = 512

@@ -69,7 +69,7 @@ package enum LayerExtractor {
             user: entry.user,
             group: entry.group,
             modified: entry.modified,
-            extended: entry.extended.filter { !$0.name.hasPrefix("trusted.overlay.") }
+            extended: entry.extended.filter { !$0.name.hasPrefix(UserNamespace.overlayAttributePrefix) }
         )
         switch entry.kind {
         case .directory: try writer.directory(path, attributes)

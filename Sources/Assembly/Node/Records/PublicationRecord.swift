@@ -1,19 +1,29 @@
 internal import Runtime
 
-/// The ports that the `LocalClusterKeeper` has published, or has failed to, as it records them for the commands.
+/// The ports of the host that lead to local nodes or to a node without root, as recorded for the commands.
 package struct PublicationRecord: Codable, Equatable, Sendable {
     /// One port.
     package struct Entry: Codable, Equatable, Sendable {
         package var mapping: PublishedPort
         /// The reason why the host does not listen there; nil if it does.
         package var failure: String?
+
+        package init(mapping: PublishedPort, failure: String? = nil) {
+            self.mapping = mapping
+            self.failure = failure
+        }
     }
 
     /// The `LocalCluster.shapeSettings` that the keeper follows.
     package var flags: [String: String]
     package var entries: [Entry]
 
-    /// Returns the record of the keeper that runs; nil if there is none.
+    package init(flags: [String: String], entries: [Entry]) {
+        self.flags = flags
+        self.entries = entries
+    }
+
+    /// Returns the record of the keeper or the node that runs; nil if there is none.
     package static func read(_ layout: ClusterLayout) -> PublicationRecord? {
         guard ProcessLock.holder(path: layout.pidFile) != nil else { return nil }
         return try? JSONFile.read(PublicationRecord.self, at: layout.publishedPorts)

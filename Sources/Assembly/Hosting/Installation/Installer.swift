@@ -1,0 +1,159 @@
+internal import Core
+internal import Linux
+package import Logging
+internal import Runtime
+internal import Settings
+internal import Systemd
+
+/// Puts a released `martlet` on a machine as a service, and takes it off again.
+package struct Installer {
+    private static let packagedProgram = "/usr/bin/martlet"
+
+    private let options: ClusterOptions
+    private let console: Console
+    private let logger: Logger
+
+    /// - Throws: `BootstrapError` if a package manager is in charge of Martlet here.
+    package init(_ options: ClusterOptions, console: Console, logger: Logger) throws {
+        guard Files.kind(of: Self.packagedProgram) != .file || InstalledFiles.areThere else {
+            let remedy = "upgrade or remove it with the package manager"
+            throw BootstrapError(.badOption, "\(Self.packagedProgram) is installed as a package: \(remedy)")
+        }
+        self.options = options
+        self.console = console
+        self.logger = logger
+    }
+
+    private var unit: ServiceUnit? { UnitManager.system.map { ServiceUnit(manager: $0, options: self.options) } }
+
+    /// The path of the program that runs the node; nil if it is stopped.
+    private var runningProgram: String? {
+        let process = ProcessLock.holder(path: ClusterLayout(self.options).pidFile)
+        return process.flatMap { Files.linkTarget("/proc/\($0)/exe") }?.replacing(" (deleted)", with: "")
+    }
+
+    /// Installs the files, and starts the node with them. After a failure, the machine is as it was.
+    /// - Parameter flags: those for `martlet up`; nil to start nothing.
+    package func install(startingWith flags: [String]?) async throws {
+        BundledFiles.prefersHostPrograms = self.options.preferHostPrograms
+        let former = self.runningProgram
+        let hadCluster = OwnedDirectory.all(self.options).contains { Files.exists($0.path) }
+        var files = InstalledFiles()
+        var hasBegunStart = false
+        do {
+            let items = try self.items()
+            if flags != nil { try await self.checkCanStart(isRunning: former != nil) }
+            try await self.console.step(InstalledFiles.program) { try files.install(items) }
+            try await Self.reloadServices()
+            hasBegunStart = flags != nil
+            if let flags { try await self.start(InstalledFiles.program, flags) }
+        } catch {
+            if hasBegunStart, !hadCluster {
+                self.console.line("Undoing the installation. To keep a node that fails, use `martlet up --detach`.")
+                await self.undo { try await self.reset(ResetPlan(self.options), deletingVolumes: false) }
+            }
+            await self.undo { try files.rollBack() }
+            await self.undo(Self.reloadServices)
+            if hasBegunStart, let former {
+                self.console.line("Going back to the program that ran before.")
+                await self.undo { try await self.start(former, []) }
+            }
+            await self.undo { try BundleStore.shared.removeAll() }
+            throw error
+        }
+        try files.commit()
+        self.console.line(flags == nil ? "Installed. Go on with `martlet init`, `join` or `restore`." : self.summary)
+    }
+
+    private func checkCanStart(isRunning: Bool) async throws {
+        try self.options.checkIsSameNode()
+        guard isRunning else { return try await Preflight(options: self.options).check() }
+        guard self.options.localShape == nil else {
+            let remedy = "run `martlet install --no-start`, and then `martlet upgrade apply`"
+            throw BootstrapError(.badOption, "the local nodes would keep their program: \(remedy)")
+        }
+    }
+
+    /// Runs one step of a rollback. Its failure neither keeps the others from running, nor hides the first error.
+    private func undo(_ step: () async throws -> Void) async {
+        do { try await step() } catch { self.console.line("Warning: a step could not be undone: \(error)") }
+    }
+
+    private var summary: String {
+        guard self.unit == nil, !OpenRCService.isAvailable else { return "Installed. The node starts at each boot." }
+        return "Installed. Neither systemd nor OpenRC runs here: have `martlet up --detach` run at each boot, and "
+            + "`martlet stop --shutdown` before each shutdown."
+    }
+
+    /// Returns the files for this machine's init system and network manager.
+    private func items() throws -> [InstalledFiles.Item] {
+        guard let bundle = try BundledFiles.directory() else {
+            throw BootstrapError(.badOption, "this build does not carry the programs that it runs: use `make install`")
+        }
+        guard self.options.isMachinesOwn else {
+            let remedy = "set dataDirectory and stateDirectory in \(SettingsFile.defaultPath) instead of by flags"
+            throw BootstrapError(.badOption, "the service would not find this cluster: \(remedy)")
+        }
+        var trees = ["common"]
+        if self.unit != nil { trees.append("systemd") }
+        if OpenRCService.isAvailable { trees.append("openrc") }
+        if Files.exists("/etc/NetworkManager") { trees.append("network-manager") }
+        return try trees.flatMap { try InstalledFiles.items(in: "\(bundle)/install/\($0)") }
+    }
+
+    /// Starts a program in place of any that runs. The installed one hands the node over to the init system.
+    private func start(_ path: String, _ flags: [String]) async throws {
+        try await self.unit?.stop()
+        try await ProcessLock.endHolder(path: ClusterLayout(self.options).pidFile)
+        guard let program = UserProgram(path) else {
+            throw BootstrapError(.file, "\(path) cannot run: it is gone, or its file system is mounted with `noexec`")
+        }
+        let status = try await abandonable { try program.run(["up", "--detach"] + flags) }
+        guard status == 0 else { throw ExitStatus(status) }
+        guard path == InstalledFiles.program else { return }
+        try await self.unit?.takeOver(console: self.console, logger: self.logger)
+        try await OpenRCService(self.options)?.enable(console: self.console)
+    }
+
+    /// Has the machine's services read the files that were added or removed.
+    private static func reloadServices() async throws {
+        guard let manager = UnitManager.system else { return }
+        try await manager.reload()
+        // Each of these fails on a machine that does not run that service.
+        for name in ["systemd-networkd", "NetworkManager"] { try? await manager.reload("\(name).service") }
+        try? await manager.signal("systemd-logind.service", Signal.hangUp)
+    }
+
+    /// Removes the machine's cluster as `martlet reset` does, and then the installation.
+    package func uninstall(_ removal: Removal) async throws {
+        guard InstalledFiles.areThere else {
+            let remedy = "`martlet reset` removes a cluster; then delete the program and \(BundleStore.usualPlace)"
+            throw BootstrapError(.badOption, "`martlet install` has installed nothing here: \(remedy)")
+        }
+        let plan = try ResetPlan(self.options)
+        if plan.isEmpty { try SettingsFile.checkDefault() }
+        let deletesVolumes = try removal.ask(about: plan, heading: "This removes for good:", console: self.console)
+        try await self.teardown(plan).leaveStore(force: removal.confirmation.force)
+        try await self.reset(plan, deletingVolumes: deletesVolumes)
+        let bundles = try await self.console.step(InstalledFiles.program) {
+            try Files.remove(LoginManager.overridePath)
+            try InstalledFiles.removeAll()
+            try await Self.reloadServices()
+            try RuntimeReset.unloadAppArmorProfile()
+            return try BundleStore.shared.removeAll()
+        }
+        for path in bundles { self.console.line("\(path) stays: another cluster of this machine uses it.") }
+        let settings = Files.parent(SettingsFile.defaultPath)
+        if Files.exists(settings) { self.console.line("\(settings) stays: it has files of yours.") }
+        self.console.line("Martlet is uninstalled.")
+    }
+
+    private func teardown(_ plan: ResetPlan) -> ClusterTeardown {
+        ClusterTeardown(options: self.options, plan: plan, console: self.console, logger: self.logger)
+    }
+
+    private func reset(_ plan: ResetPlan, deletingVolumes: Bool) async throws {
+        try await self.unit?.disable(console: self.console)
+        try await self.teardown(plan).reset(deletingVolumes: deletingVolumes)
+    }
+}

@@ -1,0 +1,15 @@
+internal import Linux
+
+extension Reaper {
+    /// Waits for a signal. Returns all but SIGCHLD that have come, and the children that have ended.
+    func waitForEvents() throws -> (signals: [Int32], exits: [Exit]) {
+        var poller = Poller()
+        _ = poller.add(self.descriptor, for: .reading)
+        try poller.wait(milliseconds: -1)
+        var signals: [Int32] = []
+        var exits: [Exit] = []
+        while let signal = try self.nextSignal() { signals.append(signal) }
+        while let exit = try self.nextExit() { exits.append(exit) }
+        return (signals.filter { $0 != Signal.child }, exits)
+    }
+}

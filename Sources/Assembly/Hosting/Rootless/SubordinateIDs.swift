@@ -1,0 +1,60 @@
+internal import Core
+internal import Glibc
+internal import Linux
+
+/// The user and group IDs that an ordinary user may give to containers (subuid(5), subgid(5)).
+struct SubordinateIDs {
+    /// Images use IDs up to that of `nobody`.
+    private static let countMin: UInt32 = 65_535
+
+    private let mappers: [(program: Program, ranges: [IdentityMap.Range])]
+
+    /// Finds those of the calling user. Throws an error that says what root has to do if there are too few.
+    init() throws {
+        let account = getpwuid(getuid()).map { String(cString: $0.pointee.pw_name) }
+        let name = account ?? CurrentProcess.environment("USER") ?? "\(getuid())"
+        let tables = ["/etc/subuid", "/etc/subgid"].map { Files.line($0) ?? "" }
+        let ranges = tables.compactMap { Self.range(of: [name, "\(getuid())"], in: $0) }
+        guard ranges.count == tables.count else {
+            let line = "\(name):\(Self.firstFree(in: tables)):65536"
+            throw BootstrapError(
+                .notPermitted,
+                "a cluster without root needs 65536 subordinate IDs, which \(name) does not have: "
+                    + "run `echo \(line) | sudo tee -a /etc/subuid /etc/subgid`, or start the cluster with sudo"
+            )
+        }
+        self.mappers = [
+            (try Program.required("newuidmap"), [.init(inside: 0, host: getuid(), count: 1), ranges[0]]),
+            (try Program.required("newgidmap"), [.init(inside: 0, host: getgid(), count: 1), ranges[1]]),
+        ]
+    }
+
+    /// Returns a user's first range that is large enough, as the IDs from 1 on.
+    static func range(of owners: [String], in table: String) -> IdentityMap.Range? {
+        Self.entries(in: table).first { owners.contains($0.owner) && $0.range.count >= Self.countMin }?.range
+    }
+
+    /// Returns the first ID above all ranges.
+    static func firstFree(in tables: [String]) -> Int {
+        tables.flatMap(Self.entries).reduce(100_000) { max($0, Int($1.range.host) + Int($1.range.count)) }
+    }
+
+    private static func entries(in table: String) -> [(owner: String, range: IdentityMap.Range)] {
+        table.parts("\n").compactMap { line in
+            let fields = line.parts(":")
+            guard fields.count == 3, let first = UInt32(fields[1]), let count = UInt32(fields[2]) else { return nil }
+            return (fields[0], IdentityMap.Range(inside: 1, host: first, count: count))
+        }
+    }
+
+    /// Makes the user root in the new user namespace of a process, and maps the other IDs.
+    func map(into pid: Int32) throws {
+        for (program, ranges) in self.mappers {
+            let numbers = ranges.flatMap { [$0.inside, $0.host, $0.count] }.map { "\($0)" }
+            let outcome = try program.child(["\(pid)"] + numbers).run(silenceMilliseconds: 60_000, collectsErrors: true)
+            guard outcome.status != 0 else { continue }
+            let complaint = String(decoding: outcome.errors, as: UTF8.self).parts("\n").joined(separator: " ")
+            throw BootstrapError(.notPermitted, "\(complaint): check that \(program.path) may run as set-user-ID root")
+        }
+    }
+}

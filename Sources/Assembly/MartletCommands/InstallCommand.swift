@@ -1,0 +1,38 @@
+internal import ArgumentParser
+internal import Hosting
+internal import Node
+internal import Settings
+internal import Supervision
+
+/// `martlet install`: this program as a service of the machine.
+struct InstallCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "install",
+        abstract: "Copy this program to /usr/local/bin, and start a cluster with it now and at each boot.",
+        discussion: """
+            Takes the flags of `martlet up`, and works with systemd, OpenRC or neither. If Martlet is installed \
+            already, the node restarts with this program, and its pods keep running. If the node does not start, \
+            the machine is left as it was.
+            """
+    )
+
+    @Flag(help: "Only install the files, before `martlet init`, `join` or `restore`.") var noStart = false
+    @OptionGroup var node: NodeFlags
+    @OptionGroup var logging: LoggingFlags
+
+    func validate() throws {
+        guard self.noStart, self.node.config != nil || !self.node.document.isEmpty else { return }
+        throw ValidationError("--no-start saves no settings: give them to the command that starts the node")
+    }
+
+    func run() async throws {
+        try HostRequirements.check()
+        var configuration = try self.node.configuration()
+        try configuration.assume(configuration.savedRole)
+        try configuration.avoidHostNetworks()
+        let installer = try Installer(configuration.options(), console: Console(), logger: self.logging.logger())
+        try await BootstrapError.advising {
+            try await installer.install(startingWith: self.noStart ? nil : Array(CommandLine.arguments.dropFirst(2)))
+        }
+    }
+}

@@ -1,0 +1,125 @@
+#!/usr/bin/python3 -B
+"""The compiler and the static libraries for an architecture, and the static link.
+
+Usage: toolchain.py ARCHITECTURE prepares .build/cross for compiling to an architecture other than the machine's.
+The project's Swift has libraries only for its own architecture, and they must be of the compiler's version. So both
+come from Debian unstable then.
+"""
+import os
+import pathlib
+import re
+import shlex
+import sys
+
+from debian import BUILD, NATIVE, PROCESSORS, STABLE, run, suite
+
+HERE = pathlib.Path(__file__).resolve().parent
+CROSS = BUILD / "cross"
+PACKAGES = """libc6-dev libstdc++-14-dev libnghttp2-dev libprotobuf-c-dev liblmdb-dev libarchive-dev libcrypt-dev
+    zlib1g-dev libyaml-dev libsystemd-dev libcap-dev libtomlplusplus-dev""".split()
+LIBRARIES = """swiftCore swift_Concurrency swift_StringProcessing swift_RegexParser swiftSynchronization swiftGlibc
+    swift_Builtin_float swiftDispatch dispatch BlocksRuntime FoundationEssentials _FoundationCollections _FoundationCShims
+    nghttp2 protobuf-c lmdb archive crypt z yaml systemd cap backtrace zstd lz4 lzma bz2 acl nettle stdc++ m""".split()
+COMPILER_LIBRARIES = "libswiftlang libedit2 libzstd1 libuuid1 libncurses6 libsqlite3-0".split()
+
+
+def sysroot(architecture):
+    stable = suite(STABLE, architecture)
+    return stable.tree("sysroot", stable.closure(PACKAGES))
+
+
+def symlink(path, target):
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.unlink(missing_ok=True)
+    path.symlink_to(target)
+
+
+def prepare_cross(architecture):
+    unstable = suite("unstable", NATIVE)
+    host = unstable.tree("swift", ["swiftlang", *unstable.closure(COMPILER_LIBRARIES)]).root
+    target = suite("unstable", architecture).tree("swift", ["swiftlang"]).root
+    tools, libraries = host / "usr/libexec/swift", host / f"usr/lib/{PROCESSORS[NATIVE]}-linux-gnu"
+    resources = target / "usr/libexec/swift/lib/swift_static"
+    symlink(CROSS / "sysroot", sysroot(architecture).root)
+    symlink(CROSS / "sysroot/usr/lib/swift_static", resources)
+    symlink(resources / "clang", next(tools.glob("lib/clang/*")))
+    symlink(CROSS / "bin/clang", pathlib.Path(os.environ["MARTLET_TOOLCHAIN"], "clang"))
+    # The compiler needs a newer glibc than the machine may have.
+    loader = next(libraries.glob("ld-linux-*"))
+    for program in [tools / "bin/swift-driver", tools / "bin/swift-frontend"]:
+        if run("patchelf", "--print-interpreter", program).strip() != str(loader):
+            run("patchelf", "--set-interpreter", loader, program)
+    script = f"""#!/bin/bash
+# Only the modules are compiled here. The package manager's own link is of no use, since toolchain.py links them.
+if [[ " $* " = *" -emit-executable "* ]]; then
+    until [ "$1" = -o ]; do shift; done
+    exec touch "$2"
+fi
+[[ " $* " = *" -output-file-map "* ]] || exec {shlex.quote(os.environ["MARTLET_TOOLCHAIN"])}/swiftc "$@"
+tools={shlex.quote(str(tools))}
+LD_PRELOAD= LD_LIBRARY_PATH={shlex.quote(str(libraries))} exec "$tools/bin/swiftc" -plugin-path "$tools/lib/swift/host/plugins" \\
+    "$@" -sdk {shlex.quote(str(CROSS))}/sysroot -resource-dir {shlex.quote(str(resources))}
+"""
+    wrapper = CROSS / "bin/swiftc"
+    if not wrapper.exists() or wrapper.read_text() != script:
+        wrapper.write_text(script)
+        wrapper.chmod(0o755)
+
+
+class Linker:
+    """Links the object files of a release build into programs that need no shared library."""
+
+    def __init__(self, architecture, work):
+        self.work = work
+        self.processor = PROCESSORS[architecture]
+        self.sysroot = sysroot(architecture)
+        self.tools = pathlib.Path(os.environ["MARTLET_TOOLCHAIN"])
+        is_native = architecture == NATIVE
+        self.release = (BUILD if is_native else CROSS) / "release"
+        self.swift = (self.tools.parent / "lib" if is_native else self.sysroot.root / "usr/lib") / "swift_static/linux"
+        self.target = [f"--target={self.processor}-linux-gnu", f"--sysroot={self.sysroot.root}"]
+        # The files from which something has gone into each program.
+        self.inputs = {}
+        for source in ["static.c", "toml.cpp"]:
+            # The headers must be those with which the other object files were compiled.
+            flags = [*([] if is_native else self.target), "-Os", "-fPIC", "-ffunction-sections"]
+            run(self.tools / "clang", *flags, "-c", HERE / source, "-o", work / f"{source}.o")
+
+    def objects(self, product):
+        listed = shlex.split((self.release / f"{product}.product/Objects.LinkFileList").read_text())
+        added = {"martlet": ["static.c.o", "toml.cpp.o"], "mctl": ["static.c.o"]}.get(product, [])
+        return [self.swift / self.processor / "swiftrt.o", *map(pathlib.Path, listed), *(self.work / o for o in added)]
+
+    def swift_libraries(self):
+        return [path for name in LIBRARIES if (path := self.swift / f"lib{name}.a").exists()]
+
+    def swift_version(self):
+        interface = next(self.swift.glob("Swift.swiftmodule/*.swiftinterface"))
+        return re.search(r"Swift version ([\d.]+)", interface.read_text())[1]
+
+    @staticmethod
+    def flags(product):
+        """All that a link needs beside the object files and the places of the libraries."""
+        # At a fixed address, the shim's tables need no relocation, and all pods share them.
+        kind = ["-static"] if "shim" in product else ["-static-pie", "-Wl,-z,pack-relative-relocs"]
+        main = f"-Wl,--defsym=main={product.replace('-', '_')}_main"
+        return [*kind, "-fuse-ld=lld", main, "-Wl,--gc-sections,--eh-frame-hdr", *(f"-l{name}" for name in LIBRARIES)]
+
+    def link(self, product):
+        output, reasons, objects = (self.work / f"{product}{suffix}" for suffix in ["", ".reasons", ".objects"])
+        objects.write_text(shlex.join(map(str, self.objects(product))))
+        # The node keeps its symbol table, for the backtraces in crash reports. It is never loaded into memory.
+        layout = [
+            "--strip-debug" if product == "martlet" else "--strip-all", f"--why-extract={reasons}",
+            f"--symbol-ordering-file={BUILD}/hot-symbols", "--no-warn-symbol-ordering",
+            f"--script={HERE.parent}/unnamed-functions.ld",
+        ]
+        layout = [word for flag in layout for word in ["-Xlinker", flag]]
+        run(self.tools / "clang", *self.target, f"@{objects}", f"-L{self.swift}", *self.flags(product), *layout, "-o", output)
+        extracted = [line.split("\t")[1] for line in reasons.read_text().splitlines()[1:]]
+        self.inputs[product] = {pathlib.Path(member.rpartition("(")[0]) for member in extracted}
+        return output
+
+
+if __name__ == "__main__":
+    prepare_cross(sys.argv[1])
