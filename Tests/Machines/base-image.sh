@@ -1,16 +1,14 @@
 #!/bin/bash
-# Makes the disk, the kernel and the initramfs of a Debian 12 that can install a package without a network. Needs root.
-# Usage: base-image.sh PACKAGE.deb DIRECTORY
+# Makes the disk, the kernel and the initramfs of a Debian that needs no network. Needs root.
+# Usage: base-image.sh bookworm|trixie DIRECTORY
 set -euo pipefail
 umask 022
-package=$(realpath "$1") output=$(realpath -m "$2")
-wanted=$(dpkg-deb --field "$package" Depends | sed 's/, /\n/g')
-recipe=$(cat "$0" - <<< "$wanted" | sha256sum)
+suite=$1 output=$(realpath -m "$2") recipe=$(sha256sum < "$0")
 [ "$(cat "$output/recipe" 2>/dev/null)" != "$recipe" ] || exit 0
 # The mounts below end with the script, however it ends.
 [ -n "${HAS_OWN_MOUNTS:-}" ] || HAS_OWN_MOUNTS=1 exec unshare --mount "$0" "$@"
 
-echo "Making the machines' base image, which takes a few minutes; the log is $output/log."
+echo "Making the image of $suite, which takes a few minutes; the log is $output/log."
 rm -rf "$output"
 root=$output/root
 mkdir -p "$root"
@@ -19,8 +17,8 @@ inside() { DEBIAN_FRONTEND=noninteractive LC_ALL=C chroot "$root" "$@"; }
 put() { install -D -m 644 /dev/stdin "$root/$1"; }
 
 # shellcheck disable=SC2016 # apt expands it.
-mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Codename: bookworm' | sed -n 1p)
-debootstrap --variant=minbase bookworm "$root" ${mirror:+"$mirror"}
+mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
+debootstrap --variant=minbase "$suite" "$root" ${mirror:+"$mirror"}
 mount -t proc proc "$root/proc"
 echo force-unsafe-io | put etc/dpkg/dpkg.cfg.d/unsafe-io
 printf '#!/bin/sh\nexit 101\n' | install /dev/stdin "$root/usr/sbin/policy-rc.d"
@@ -30,14 +28,21 @@ inside apt-get update -q
 inside apt-get install -y -q --no-install-recommends initramfs-tools busybox zstd
 printf '%s\n' virtio_pci virtio_blk ext4 quota_v2 >> "$root/etc/initramfs-tools/modules"
 inside apt-get install -y -q --no-install-recommends linux-image-amd64 systemd-sysv dbus udev apparmor openssh-server \
-    e2fsprogs procps curl jq sudo wireguard-tools
+    e2fsprogs procps curl jq sudo wireguard-tools xz-utils
 sed -i 's/^update_initramfs=.*/update_initramfs=no/' "$root/etc/initramfs-tools/update-initramfs.conf"
 
-# Dependencies that change a host are left for the guest to install. The others would only cost it time.
-inside apt-get satisfy -y -q --no-install-recommends "$(grep -Ev 'haproxy|busybox' <<< "$wanted" | paste -sd ,)"
-inside apt-get clean
-inside apt-get install -y -q --no-install-recommends --download-only haproxy busybox-static network-manager ufw firewalld \
-    docker.io nfs-common nfs-kernel-server open-iscsi tgt
+if [ "$suite" = bookworm ]; then
+    inside apt-get install -y -q --no-install-recommends iproute2 nftables iptables
+    inside apt-get clean
+    # Packages that change a host are left for the guest to install.
+    inside apt-get install -y -q --no-install-recommends --download-only busybox-static network-manager ufw firewalld \
+        docker.io nfs-common nfs-kernel-server open-iscsi tgt
+else
+    inside apt-get install -y -q --no-install-recommends docker.io docker-cli podman crun nftables uidmap dbus-user-session rpm
+    inside apt-get clean
+    inside systemctl disable docker.service containerd.service
+    inside useradd --create-home ada
+fi
 # This one comes last, as it takes resolv.conf over.
 inside apt-get install -y -q --no-install-recommends systemd-resolved
 ln -sf ../run/systemd/resolve/stub-resolv.conf "$root/etc/resolv.conf"
@@ -56,7 +61,7 @@ inside systemctl mask apt-daily.timer apt-daily-upgrade.timer e2scrub_all.timer 
 ssh-keygen -q -t ed25519 -N '' -C '' -f "$output/key"
 put root/.ssh/authorized_keys < "$output/key.pub"
 # An emulated processor would spend many seconds of each boot, and of each run of apt, on these.
-rm "$root"/etc/apparmor.d/{lsb_release,nvidia_modprobe}
+find "$root/etc/apparmor.d" -maxdepth 1 -type f -delete
 touch "$root"/{etc,var}/.updated
 known=$(inside dpkg-query -W | cut -f 1 | cut -d : -f 1; find "$root/var/cache/apt/archives" -printf '%f\n' | cut -d _ -f 1)
 rm -f "$root"/var/lib/apt/lists/*Translation*

@@ -53,21 +53,6 @@ installs() {
     prints inactive systemctl is-active martlet
 }
 
-keeps_busybox() { prints 'install ok installed' dpkg-query -Wf "\${Status}" busybox; }
-
-leaves_no_haproxy_running() {
-    not pgrep haproxy
-    prints disabled systemctl is-enabled haproxy
-}
-
-leaves_a_configured_haproxy_running() {
-    printf 'listen own\n\tbind 127.0.0.1:8000\n\thttp-request return status 200\n' >> /etc/haproxy/haproxy.cfg
-    systemctl enable --now haproxy
-    installs
-    prints enabled systemctl is-enabled haproxy
-    curl -fsm 10 http://127.0.0.1:8000
-}
-
 upgrades() {
     local before
     before=$(systemctl show -P MainPID martlet)
@@ -99,7 +84,6 @@ starts() {
 }
 
 runs_the_sample() {
-    apt_get install busybox-static
     martlet up --detach --sample
     mctl delete deployment/hello service/hello
 }
@@ -316,7 +300,6 @@ ran_the_hook() {
 # Two nodes
 
 founds_a_cluster() {
-    apt_get install busybox-static
     martlet init --network-encryption
     martlet up --detach --sample
 }

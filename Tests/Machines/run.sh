@@ -5,8 +5,10 @@
 set -euo pipefail
 here=$(dirname "$(realpath "$0")") package=$1
 build=$(realpath -m "$here/../../.build/machines")
-export BASE_IMAGE=$build/base MACHINES=$build/test
-passed=0 failed=0 parts=${*:2}
+export BASE_IMAGE=$build/bookworm MACHINES=$build/test
+# shellcheck source=/dev/null
+. "$here/report.sh"
+parts=${*:2}
 for part in ${parts:=node cluster firewalls}; do
     [[ $part =~ ^(node|cluster|firewalls)$ ]] || { echo "the parts are node, cluster and firewalls, not $part" >&2; exit 2; }
 done
@@ -14,33 +16,8 @@ done
 is_wanted() { [[ $parts = *$1* ]]; }
 machine() { "$here/machine.sh" "$@"; }
 on() { timeout 900 "$here/machine.sh" ssh "$1" bash checks.sh "${@:2}"; }
+describe() { on one describe_machine; }
 behind_firewalls() { timeout 1500 "$here/machine.sh" ssh one bash firewalls.sh "$1"; }
-
-# Usage: check DESCRIPTION COMMAND...
-check() {
-    local began=$SECONDS log=$MACHINES/$((passed + failed + 1)).log
-    if "${@:2}" > "$log" 2>&1 < /dev/null; then
-        passed=$((passed + 1))
-        echo "ok      $1 ($((SECONDS - began)) s)"
-        return
-    fi
-    failed=$((failed + 1))
-    echo "FAILED  $1 ($((SECONDS - began)) s): $log"
-    tail -n 8 "$log" | sed 's/^/        /'
-    on one describe_machine >> "$log" 2>&1 < /dev/null || true
-}
-
-# A check without which the later ones would only wait for their deadlines.
-require() {
-    local before=$failed
-    check "$@"
-    [ $failed = $before ] || finish
-}
-
-finish() {
-    echo "$passed passed, $failed failed"
-    exit $((failed > 0))
-}
 
 boots() {
     machine start "$1" && machine copy "$1" "$here"/{checks.sh,firewalls.sh,workload.yaml} "$MACHINES"/*.deb &&
@@ -54,7 +31,7 @@ loses_power() { machine power-cut one && machine start one && on one comes_back;
 joins() { machine ssh two "$(machine ssh one martlet token create --print-join-command)" && on two imports_an_image; }
 
 machine stop one two
-"$here/base-image.sh" "$package" "$BASE_IMAGE"
+"$here/base-image.sh" bookworm "$BASE_IMAGE"
 rm -rf "$MACHINES"
 mkdir -p "$MACHINES"
 trap 'machine stop one two; rm -rf "$MACHINES"/{*.deb,upgrade}' EXIT
@@ -65,8 +42,6 @@ dpkg-deb -Zzstd -z1 --build "$MACHINES/upgrade" "$MACHINES/upgrade.deb" > /dev/n
 
 require "Debian boots with systemd, cgroup v2 and AppArmor" boots one
 require "the package installs, and starts nothing" on one installs
-check "Debian's busybox stays" on one keeps_busybox
-check "Debian's HAProxy does not run" on one leaves_no_haproxy_running
 
 if is_wanted node; then
     require "the unit starts a node" on one starts
@@ -103,7 +78,7 @@ if is_wanted node; then
     require "pods and data are back after a power cut" loses_power
     check "apt purge leaves only the volumes" on one purges
     check "apt purge unloads the AppArmor profile" on one unloads_the_profile
-    require "a HAProxy that is in use outlives the installation" on one leaves_a_configured_haproxy_running
+    require "the package installs again" on one installs
 fi
 
 if is_wanted cluster; then
