@@ -20,7 +20,7 @@ struct TenantFileTests {
             "the kernel's files",
             [
                 "CgroupFileWriter", "CgroupDetails", "CgroupResize", "CgroupMove", "CPUTopology", "MachineFacts",
-                "HostConsole", "SandboxScopes", "HostMounter+ISCSI",
+                "HostConsole", "SandboxScopes", "HostMounter+ISCSI", "AppArmorDefault",
             ]
         ),
         (
