@@ -41,7 +41,8 @@ struct SysctlAllowList: Sendable {
             let isPrefix = pattern.hasSuffix("*")
             let name = isPrefix ? String(pattern.dropLast()) : pattern
             guard !name.contains(where: { ",=* ".contains($0) }) else {
-                throw OperationError("\"\(pattern)\" is not one name or prefix, such as kernel.msgmax or net.core.*")
+                let remedy = name.contains(",") ? "make two items of it" : "write it like kernel.msgmax or net.core.*"
+                throw OperationError("\"\(pattern)\" is not one name or prefix: \(remedy)")
             }
             guard Namespace(of: name) != nil else {
                 throw OperationError("the sysctls \"\(name)\" are not known to be namespaced")

@@ -6,7 +6,7 @@ internal import Settings
 
 /// A node without root publishes its ports itself. Those of local nodes are published by their host.
 extension LocalNodesSection: NodeComponent {
-    package var logNames: [String] { RootlessNetwork.isInUse ? ["ports"] : [] }
+    package var logNames: [String] { ["ports"] }
 
     package func tasks(on node: NodeContext) -> [ComponentTask] {
         guard let network = RootlessNetwork(node.options) else { return [] }
