@@ -12,7 +12,7 @@ package struct LogQuery: Sendable {
     private static let otherNames = [
         "backup", "balancer", "certificate-renewal", Console.component, "control-plane", "default-objects",
         "deputy",
-        "leader-election", "manifests", "membership", "node", "published-ports", "shared-keys", "supervisor",
+        "leader-election", "manifests", "membership", "node", "shared-keys", "supervisor",
         "virtual-ip",
     ]
 

@@ -6,11 +6,11 @@ internal import Settings
 
 /// A node without root publishes its ports itself. Those of local nodes are published by their host.
 extension LocalNodesSection: NodeComponent {
-    package var logNames: [String] { ["ports"] }
+    package var logNames: [String] { ["published-ports"] }
 
     package func tasks(on node: NodeContext) -> [ComponentTask] {
         guard let network = RootlessNetwork(node.options) else { return [] }
-        return [("ports", { try await Self.keepPorts(of: node, in: network) })]
+        return [("published-ports", { try await Self.keepPorts(of: node, in: network) })]
     }
 
     package func findings(_ options: ClusterOptions) -> [Finding] {
@@ -26,7 +26,7 @@ extension LocalNodesSection: NodeComponent {
     }
 
     private static func keepPorts(of node: NodeContext, in network: RootlessNetwork) async throws {
-        let logger = node.logger.of("ports")
+        let logger = node.logger.of("published-ports")
         let served = node.options.watchPublishedPorts()
         var recorded: [PublicationRecord.Entry] = []
         while true {
