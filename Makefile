@@ -41,6 +41,8 @@ COMMON_FLAGS += -debug-info-format none -Xswiftc -gline-tables-only
 # Package.swift explains this workaround, which a manifest cannot apply to its dependencies.
 COMMON_FLAGS += -Xswiftc -Xllvm -Xswiftc $(shell grep -o -- '-dse-[a-z-]*=[0-9]*' Package.swift)
 # Headers of the C++ library, precompiled once for each level of optimization.
+PRECOMPILE = '$(TOOLCHAIN)/bin/clang' -x c++-header -std=c++17 -fPIC -fblocks -fpch-instantiate-templates \
+    -Xclang -fno-pch-timestamp '$(CURDIR)/Sources/Packaging/precompiled.h'
 precompiled = -Xcxx -include-pch -Xcxx '$(CURDIR)/.build/headers/$(1).pch'
 # The index, and the compiler's checks of its own output, would take a fourth of the build's time.
 DEBUG_FLAGS := $(COMMON_FLAGS) $(call precompiled,O0) --disable-index-store \
@@ -120,8 +122,7 @@ prepare: deps
 
 # Made at each build, in a second, as the headers of a new libstdc++ may have old dates.
 .build/headers/%.pch: prepare
-	@'$(TOOLCHAIN)/bin/clang' -x c++-header -std=c++17 -$* -fPIC -fblocks -fpch-instantiate-templates \
-	    -Xclang -fno-pch-timestamp '$(CURDIR)/Sources/Packaging/precompiled.h' -o $@
+	@$(PRECOMPILE) -$* -o $@
 
 # The package manager does not know that the program's layout depends on these.
 .build/hot-symbols: $(HOT_SYMBOLS) Sources/Packaging/unnamed-functions.ld
@@ -158,7 +159,8 @@ release-cross: COMPILERS = $(CROSS)/bin
 release-cross: prepare ## Compile the optimized programs for the other architecture, with the Swift of Debian unstable.
 	$(call install,$(DIST_PACKAGES))
 	MARTLET_TOOLCHAIN='$(TOOLCHAIN)/bin' $(DISTRIBUTION)/toolchain.py $(FOREIGN)
-	for product in $(PRODUCTS); do PKG_CONFIG_SYSROOT_DIR='$(CROSS)/sysroot' $(SWIFT) build $(OPTIMIZED_FLAGS) \
+	@$(PRECOMPILE) -O2 --target=$(CROSS_TRIPLE) --sysroot '$(CROSS)/sysroot' -o .build/headers/cross.pch
+	for product in $(PRODUCTS); do PKG_CONFIG_SYSROOT_DIR='$(CROSS)/sysroot' $(SWIFT) build $(OPTIMIZED_FLAGS) -Xcxx -fPIC $(call precompiled,cross) \
 	    --scratch-path '$(CROSS)' --triple $(CROSS_TRIPLE) --sdk '$(CROSS)/sysroot' --product $$product; done
 
 dist: release $(if $(filter $(FOREIGN),$(ARCHITECTURES)),release-cross) ## Make all files of a release in .build/dist; ARCHITECTURES="amd64 arm64", RELEASE_URL=address for install.sh.

@@ -2,22 +2,9 @@
 # The checks that run.sh runs inside a machine. Usage: checks.sh FUNCTION [ARGUMENT...]
 # shellcheck disable=SC2317 # The last line calls the functions.
 set -euo pipefail
-export DEBIAN_FRONTEND=noninteractive KUBECONFIG=/etc/martlet/admin.kubeconfig
+export DEBIAN_FRONTEND=noninteractive KUBECONFIG=/etc/martlet/admin.kubeconfig# shellcheck source=/dev/null
+. ./conditions.sh
 
-# The deadline is for an emulated processor on a busy host. `set -e` does not hold in a condition: join its parts by &&.
-eventually() {
-    local end=$((SECONDS + 240))
-    until "$@"; do
-        [ $SECONDS -lt $end ] || { echo "gave up on: $*"; return 1; }
-        sleep 1
-    done
-}
-not() { ! "$@"; }
-prints() {
-    local output
-    output=$("${@:2}") || true
-    [ "$output" = "$1" ] || { echo "expected '$1', got '$output'"; return 1; }
-}
 field() { mctl get "$1" -o json | jq -r "$2"; }
 in_pod() { timeout 60 mctl exec "$1" -- /bin/busybox "${@:2}"; }
 fetch() { in_pod client timeout 10 wget -qO- "$1"; }

@@ -74,7 +74,8 @@ launch() {
     # Newer vector instructions are slow to emulate, and emulated cores mostly wait for each other on a busy host.
     [ "$1" = kvm ] || machine=(qemu-system-x86_64 -accel tcg -cpu Westmere -smp 1)
     if grep -qs arm64 "$base/architecture"; then machine=(qemu-system-aarch64 -M virt -cpu cortex-a76) flags='console=ttyAMA0'; fi
-    flags+=" mitigations=off cryptomgr.notests ${KERNEL_FLAGS:-}"
+    # An emulator translates code again for each address at which it is mapped, and is slow at clearing memory.
+    flags+=" norandmaps init_on_alloc=0 mitigations=off cryptomgr.notests ${KERNEL_FLAGS:-}"
     for port in "${!forwarded[@]}"; do [ "$name" != one ] || forwards+=",hostfwd=tcp:127.0.0.1:${forwarded[$port]}-:$port"; done
     : > "$directory/console"
     "${machine[@]}" -m "${MEMORY:-2048}" -nodefaults -display none \

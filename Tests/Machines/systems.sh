@@ -11,7 +11,7 @@ systems=(debian-12 debian-13 rpm busybox openrc arm64 256-mb docker docker-cgrou
 export MACHINES=${MACHINES:-$build/systems} BASE_IMAGE MEMORY KERNEL_FLAGS
 export EXTRA_DISK=$MACHINES/files.img
 # shellcheck source=/dev/null
-. "$here/report.sh"
+. "$here/report.sh" && . "$here/conditions.sh"
 
 machine() { "$here/machine.sh" "$1" one "${@:2}"; }
 as_root() { timeout 900 "$here/machine.sh" ssh one "$@"; }
@@ -24,19 +24,6 @@ describe() {
     martlet status
     martlet logs | tail -n 60
     as_root 'dmesg | tail -n 20'
-}
-
-eventually() {
-    local end=$((SECONDS + ${PATIENCE:-300}))
-    until "$@"; do
-        [ $SECONDS -lt $end ] || { echo "gave up on: $*"; return 1; }
-        sleep 2
-    done
-}
-prints() {
-    local output
-    output=$("${@:2}") || true
-    [ "$output" = "$1" ] || { echo "expected '$1', got '$output'"; return 1; }
 }
 
 choose() {

@@ -56,6 +56,7 @@ class Release:
         self.licences = put(self.bundle.prefix / "share/doc/martlet/third-party-licences.txt", self.inventory.licences())
         self.martlet = self.bundle.append(programs["martlet"], self.work / "martlet", 19)
         self.mctl = copy(programs["mctl"], self.work / "mctl")
+        copy(programs[SHIM], self.work / SHIM)
 
     def tree(self, name):
         """Makes the files that a package has. They are those of `martlet install`, but below /usr."""

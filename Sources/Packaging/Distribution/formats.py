@@ -16,7 +16,7 @@ SUGGESTED = "crun, runc, haproxy, iptables, nfs-common, open-iscsi"
 
 
 def compress(program, output):
-    # Every xz, also that of BusyBox, unpacks this within 10 MB of memory.
+    # Every xz unpacks this within 10 MB of memory. That of BusyBox lacks the filters for machine code.
     run("xz", "--keep", "--force", "--threads=0", "--check=crc32", program)
     shutil.move(f"{program}.xz", output)
     output.chmod(0o644)

@@ -8,7 +8,7 @@ import sys
 import urllib.parse
 
 from bundle import HERE, archive, sha256
-from debian import BUILD, fresh
+from debian import BUILD, STABLE, fresh
 
 
 def source_of(package):
@@ -63,9 +63,9 @@ class Inventory:
                 path = pathlib.PurePath(location.partition("://")[2])
                 parts.append(component(path.stem, version, f"swift/{path.parent}"))
         for package in self.packages:
-            qualifiers = f"?arch={package['Architecture']}&distro=debian-13&upstream={source_of(package)[0]}"
+            qualifiers = f"?arch={package['Architecture']}&distro={STABLE}&upstream={source_of(package)[0]}"
             parts.append(component(package["Package"], package["Version"], "deb/debian", qualifiers))
-        parts += [component(*source, "deb/debian", "?arch=source&distro=debian-13") for source in sorted(self.built_in)]
+        parts += [component(*source, "deb/debian", f"?arch=source&distro={STABLE}") for source in sorted(self.built_in)]
         hashes = [{"alg": "SHA-256", "content": sha256(release.martlet)}]
         program = {"type": "application", "name": "martlet", "version": release.version, "hashes": hashes}
         return {"bomFormat": "CycloneDX", "specVersion": "1.5", "metadata": {"component": program}, "components": parts}

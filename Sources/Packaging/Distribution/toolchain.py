@@ -5,6 +5,7 @@ Usage: toolchain.py ARCHITECTURE prepares .build/cross for compiling to an archi
 The project's Swift has libraries only for its own architecture, and they must be of the compiler's version. So both
 come from Debian unstable then.
 """
+import json
 import os
 import pathlib
 import re
@@ -34,6 +35,18 @@ def symlink(path, target):
     path.symlink_to(target)
 
 
+def older_spellings():
+    """Returns a file system overlay in which the sources spell `@specialized` as Swift 6.2 does."""
+    folder, files = CROSS / "overlay", []
+    folder.mkdir(exist_ok=True)
+    for source in run("grep", "-rl", "--include=*.swift", "@specialized", BUILD.parent / "Sources").splitlines():
+        copy = folder / os.path.basename(source)
+        copy.write_text(pathlib.Path(source).read_text().replace("@specialized", "@_specialize"))
+        files.append({"type": "file", "name": source, "external-contents": str(copy)})
+    (folder / "files.json").write_text(json.dumps({"version": 0, "use-external-names": False, "roots": files}))
+    return folder / "files.json"
+
+
 def prepare_cross(architecture):
     unstable = suite("unstable", NATIVE)
     host = unstable.tree("swift", ["swiftlang", *unstable.closure(COMPILER_LIBRARIES)]).root
@@ -58,7 +71,8 @@ fi
 [[ " $* " = *" -output-file-map "* ]] || exec {shlex.quote(os.environ["MARTLET_TOOLCHAIN"])}/swiftc "$@"
 tools={shlex.quote(str(tools))}
 LD_PRELOAD= LD_LIBRARY_PATH={shlex.quote(str(libraries))} exec "$tools/bin/swiftc" -plugin-path "$tools/lib/swift/host/plugins" \\
-    "$@" -sdk {shlex.quote(str(CROSS))}/sysroot -resource-dir {shlex.quote(str(resources))}
+    "$@" -sdk {shlex.quote(str(CROSS))}/sysroot -resource-dir {shlex.quote(str(resources))} \\
+    -vfsoverlay {shlex.quote(str(older_spellings()))}
 """
     wrapper = CROSS / "bin/swiftc"
     if not wrapper.exists() or wrapper.read_text() != script:
@@ -105,17 +119,28 @@ class Linker:
         main = f"-Wl,--defsym=main={product.replace('-', '_')}_main"
         return [*kind, "-fuse-ld=lld", main, "-Wl,--gc-sections,--eh-frame-hdr", *(f"-l{name}" for name in LIBRARIES)]
 
+    def without_unwind_tables(self, objects):
+        """Returns the linker's arguments for some object files. Swift has no exceptions, so only backtraces need its tables."""
+        archive = self.work / "swift-objects.a"
+        swift = [path for path in objects if path.name.endswith(".swift.o")]
+        run(self.tools / "llvm-ar", "qcS", archive, *swift)
+        run(self.tools / "llvm-objcopy", "--remove-section=.eh_frame", archive)
+        return [*(path for path in objects if path not in swift), "-Wl,--whole-archive", archive, "-Wl,--no-whole-archive"]
+
     def link(self, product):
-        output, reasons, objects = (self.work / f"{product}{suffix}" for suffix in ["", ".reasons", ".objects"])
-        objects.write_text(shlex.join(map(str, self.objects(product))))
+        output, reasons = self.work / product, self.work / f"{product}.reasons"
+        objects = self.objects(product)
         # The node keeps its symbol table, for the backtraces in crash reports. It is never loaded into memory.
+        savings = ["--strip-debug" if product == "martlet" else "--strip-all"]
+        if product == "mctl":
+            objects = self.without_unwind_tables(objects)
+            savings.append("--icf=all")
         layout = [
-            "--strip-debug" if product == "martlet" else "--strip-all", f"--why-extract={reasons}",
-            f"--symbol-ordering-file={BUILD}/hot-symbols", "--no-warn-symbol-ordering",
+            *savings, f"--why-extract={reasons}", f"--symbol-ordering-file={BUILD}/hot-symbols", "--no-warn-symbol-ordering",
             f"--script={HERE.parent}/unnamed-functions.ld",
         ]
         layout = [word for flag in layout for word in ["-Xlinker", flag]]
-        run(self.tools / "clang", *self.target, f"@{objects}", f"-L{self.swift}", *self.flags(product), *layout, "-o", output)
+        run(self.tools / "clang", *self.target, *objects, f"-L{self.swift}", *self.flags(product), *layout, "-o", output)
         extracted = [line.split("\t")[1] for line in reasons.read_text().splitlines()[1:]]
         self.inputs[product] = {pathlib.Path(member.rpartition("(")[0]) for member in extracted}
         return output
