@@ -12,6 +12,8 @@ package struct FindingRecord: Sendable {
         case backup
         /// The administrator's kubeconfig, while it cannot be brought up to date.
         case kubeconfig
+        /// The reason why NetworkPolicies are not enforced.
+        case policies
 
         /// The topics that are about a node at work, and not about what keeps it from starting.
         package static var running: [Topic] { Self.allCases.filter { $0 != .start } }

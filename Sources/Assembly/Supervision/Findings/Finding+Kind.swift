@@ -6,7 +6,7 @@ extension Finding {
         case cgroupMissing, sysctlOff, firewall, conntrackFull, mtu, rangeCollision, hostPathConflict, portUnpublished
 
         // The node
-        case stopped, startRefused, componentUnhealthy, crashed, apiUnavailable
+        case stopped, startRefused, componentUnhealthy, crashed, apiUnavailable, policyUnenforced
         case certificateExpiring, credentialsInvalid, nodeDeleted, servingCertificateMissing
 
         // The store

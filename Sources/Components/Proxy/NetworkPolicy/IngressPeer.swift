@@ -1,5 +1,6 @@
 package import Core
 internal import KubernetesAPI
+internal import Linux
 
 /// The nodes' ingress proxies, which policies see as pods of `kube-system`.
 ///
@@ -17,6 +18,9 @@ package struct IngressPeer: Sendable {
         namespace: "kube-system",
         labels: ["k8s-app": "martlet-ingress", "app.kubernetes.io/name": "martlet-ingress"]
     )
+
+    /// Linux 7.3 lets no rule in a user namespace change a header. There, only the node's own proxy is recognized.
+    private static let marksPackets = UserNamespace.current == nil
 
     private let lookUp: @Sendable () -> (user: UInt32, group: UInt32)
     private let podRanges: [CIDR]
@@ -46,10 +50,10 @@ package struct IngressPeer: Sendable {
         for (all, own) in zip(self.podRanges, nodePodRanges) {
             let words = PolicyWords(direction: .ingress, family: all.family)
             let toPods = "\(words.destination) \(all.masked)"
-            rules.append("\(toPods) \(words.hopLimit) 255 \(words.hopLimit) set 254")
+            if Self.marksPackets { rules.append("\(toPods) \(words.hopLimit) 255 \(words.hopLimit) set 254") }
             guard let account = self.account else { continue }
             let proxy = "meta skuid \(account.user) meta skgid \(account.group)"
-            rules.append("\(proxy) \(toPods) \(words.hopLimit) set 255")
+            if Self.marksPackets { rules.append("\(proxy) \(toPods) \(words.hopLimit) set 255") }
             rules.append("\(proxy) \(words.destination) \(own.masked) goto \(words.name)")
         }
         return NftTable.Chain(hook: "type filter hook output priority filter; policy accept;", rules: rules)
@@ -61,7 +65,8 @@ package struct IngressPeer: Sendable {
         table.collections[name] = .init(setOf: words.addressType, Set(words.texts(addresses)))
         table.chains[name] = .init(rules: ["\(words.pod) vmap @\(words.name)-pods", "drop"])
         // This node has decremented the TTL before its forward hook.
-        let rules = ["\(words.hopLimit) < 254", "meta l4proto != tcp"].map {
+        let isNoProxy = Self.marksPackets ? "\(words.hopLimit) < 254" : "meta iif != 0"
+        let rules = [isNoProxy, "meta l4proto != tcp"].map {
             "\(words.source) @\(name) \($0) goto \(name)"
         }
         table.chains[words.name]?.rules.insert(contentsOf: rules, at: 0)

@@ -33,18 +33,23 @@ package final class PolicyEnforcer: Sendable {
     private let clock: any WallClock
     private let logger: Logger
     private let events: EventRecorder
+    private let observer: @Sendable (_ trouble: String?) -> Void
     private let state = Mutex(State())
 
     /// An enforcer that watches through `client`, for one `run`.
-    /// - Parameter pods: the resource that lists all pods. It need only have the fields that `PolicyPod` reads.
+    /// - Parameters:
+    ///   - pods: the resource that lists all pods. It need only have the fields that `PolicyPod` reads.
+    ///   - observer: gets the reason why policies do not hold, or nil if they do, after each attempt to apply them.
     package init(
         compiler: PolicyCompiler,
         attachments: AttachedPods,
         pods: GroupVersionResource,
         client: KubernetesClient,
         clock: any WallClock,
-        logger: Logger
+        logger: Logger,
+        observer: @escaping @Sendable (_ trouble: String?) -> Void = { _ in }
     ) {
+        self.observer = observer
         self.compiler = compiler
         self.attachments = attachments
         self.pods = pods
@@ -132,6 +137,7 @@ package final class PolicyEnforcer: Sendable {
             let table = NftTable(name: self.compiler.tableName, family: .inet)
             if try KernelTable.exists(table) { try await nft.remove(table: table.name, family: table.family) }
         }
+        self.observer(nil)
         while true {
             try Task.checkCancellation()
             let sandboxes = self.attachments.snapshot
@@ -195,6 +201,7 @@ package final class PolicyEnforcer: Sendable {
                 self.attachments.didEnforce(sandboxes)
                 kept = versions
             }
+            self.observer(isBridgeFiltered ? nil : "the kernel lacks br_netfilter, which `sudo modprobe` loads")
             let version = kept?.inputs
             await self.attachments.wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
             if self.state.withLock({ $0.version != version }) { try await self.clock.sleep(for: Self.gatheringTime) }
@@ -226,6 +233,7 @@ package final class PolicyEnforcer: Sendable {
                 try Task.checkCancellation()
                 self.logger.failed(to: "sync network policies", cause: error, level: .error, logAfter: .zero)
                 self.attachments.didFail(error)
+                self.observer("\(error)")
                 try await self.clock.sleep(for: backoff.next())
             }
         }

@@ -98,7 +98,13 @@ extension NodeContext {
             pods: APIServer.podAddresses,
             client: try self.client(.proxy),
             clock: self.clock,
-            logger: self.logger.of("network-policy")
+            logger: self.logger.of("network-policy"),
+            observer: self.recordPolicyTrouble
         ).run(seed: .random(in: 0...UInt64.max))
+    }
+
+    private func recordPolicyTrouble(_ cause: String?) {
+        let finding = Finding(.policyUnenforced, "NetworkPolicies do not fully hold on this node", cause: cause)
+        FindingRecord(self.layout, .policies).write(cause == nil ? [] : [finding])
     }
 }
