@@ -13,6 +13,11 @@ package struct RuntimeInventory: Sendable {
         self.containers = containers
     }
 
+    /// A node without root may have no cgroups to tell by.
+    private static func hasFirstProcess(bundle: String) -> Bool {
+        Files.line("\(bundle)/init.pid").flatMap { Int32($0) }.map { Files.exists("/proc/\($0)") } ?? false
+    }
+
     /// Reads the records, and leaves out those that are damaged.
     package init(recordsOf configuration: RuntimeConfiguration) {
         let paths = RuntimePaths(configuration)
@@ -30,9 +35,11 @@ package struct RuntimeInventory: Sendable {
         }
         for id in (try? Files.names(in: paths.containerRecords)) ?? [] {
             guard let record = try? JSONFile.read(ContainerRecord.self, at: paths.containerRecord(id)) else { continue }
-            let isAlive = (cgroups?.directories(record.cgroup) ?? []).contains {
-                Files.line("\($0)/cgroup.procs")?.isEmpty == false
-            }
+            let groups = cgroups?.directories(record.cgroup) ?? []
+            let isAlive =
+                groups.isEmpty
+                ? Self.hasFirstProcess(bundle: paths.bundle(id))
+                : groups.contains { Files.line("\($0)/cgroup.procs")?.isEmpty == false }
             self.containers.append(
                 CRI.Container {
                     $0.id = id

@@ -16,7 +16,7 @@ struct OCIRuntime: Equatable {
     private static let hybridControllers = "/sys/fs/cgroup/unified/cgroup.controllers"
 
     /// True on a node without root to which no cgroup is delegated. Unlike runc, crun has to be told.
-    private static let lacksCgroups =
+    static let lacksCgroups =
         UserNamespace.current != nil && (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init)?.isEmpty == true
 
     /// Finds the program; a name without a slash is looked up in the usual directories.

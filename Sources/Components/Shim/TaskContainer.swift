@@ -12,6 +12,8 @@ final class TaskContainer {
     var added: [String: TaskProcess] = [:]
     /// The container's cgroup; nil until the first process exists.
     var group: ControlGroup?
+    /// Nil on a node with cgroups, where the OCI runtime finds the processes.
+    var mounts: ContainerMounts?
     /// Delete is under way: a second one must not start.
     var isDeleting = false
 

@@ -45,6 +45,7 @@ extension TaskService {
                 throw TaskError(.failedPrecondition, "container \(container.id) is not stopped")
             }
             container.isDeleting = true
+            container.mounts?.killProcesses()
             // `--force` kills processes that outlived the first one, which is possible without a private PID namespace.
             let child = container.runtime.call(["delete", "--force", container.id], bundle: container.bundle)
             try self.call(child) { [unowned self] _ in

@@ -108,6 +108,7 @@ extension TaskService {
     private func adoptInitial(_ container: TaskContainer, pid: Int32) {
         container.initial.advance(to: .created(pid: pid))
         container.group = ControlGroup(ofProcess: pid)
+        if OCIRuntime.lacksCgroups { container.mounts = ContainerMounts(ofProcess: pid) }
         self.adopt(container.initial, pid: pid)
         self.publisher.publish(
             "/tasks/create",
