@@ -70,9 +70,10 @@ if [[ " $* " = *" -emit-executable "* ]]; then
 fi
 [[ " $* " = *" -output-file-map "* ]] || exec {shlex.quote(os.environ["MARTLET_TOOLCHAIN"])}/swiftc "$@"
 tools={shlex.quote(str(tools))}
+# Unlike a released compiler, Debian's verifies its own output. That is slow, and aborts at HTTP2Session's initializer.
 LD_PRELOAD= LD_LIBRARY_PATH={shlex.quote(str(libraries))} exec "$tools/bin/swiftc" -plugin-path "$tools/lib/swift/host/plugins" \\
     "$@" -sdk {shlex.quote(str(CROSS))}/sysroot -resource-dir {shlex.quote(str(resources))} \\
-    -vfsoverlay {shlex.quote(str(older_spellings()))}
+    -vfsoverlay {shlex.quote(str(older_spellings()))} -Xfrontend -sil-verify-none -Xfrontend -disable-llvm-verify
 """
     wrapper = CROSS / "bin/swiftc"
     if not wrapper.exists() or wrapper.read_text() != script:

@@ -12,13 +12,10 @@ package struct CrashDirectory {
     /// The build whose crashes the ledger counts. Another build may have fixed them, so it retries all objects.
     let build: String
 
-    package init(
-        path: String,
-        build: String =
-            "\(ProgramVersion.text), \((try? Descriptor(path: "/proc/self/exe", .readOnly).size()) ?? 0) bytes"
-    ) {
+    package init(path: String, build: String? = nil) {
+        let size = try? Descriptor(path: Program.ownPath, .readOnly).size()
         self.path = path
-        self.build = build
+        self.build = build ?? "\(ProgramVersion.text), \(size ?? 0) bytes"
     }
 
     private var ledgerPath: String { "\(self.path)/objects.json" }
