@@ -63,7 +63,7 @@ def lint(command, rules, files):
 
 
 try:
-    scripts = [pathlib.Path(".ci/run"), *find("*.sh", "postinst", "postrm", "prerm"), *extract_transcripts()]
+    scripts = [pathlib.Path(".ci/run"), *find("*.sh", "preinst", "postinst", "postrm", "prerm"), *extract_transcripts()]
 except FormatError as error:
     sys.exit(str(error))
 # The verdict on a script also depends on the files that it sources, which are those without a #! line.

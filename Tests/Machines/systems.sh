@@ -77,7 +77,11 @@ starts_the_unit() { as_root systemctl enable --now martlet && eventually martlet
 install_file() { downloads; }
 remove_file() { martlet uninstall && as_root 'grep hello /var/lib/martlet/volumes/*/data/index.html && rm -r /var/lib/martlet'; }
 install_deb() { as_root 'dpkg -i /files/*.deb' && starts_the_unit; }
-remove_deb() { martlet reset --delete-volumes && as_root dpkg --purge martlet; }
+# The cluster moves to an installation from the file, which the late purge of the package must leave alone.
+remove_deb() {
+    as_root 'cp /usr/bin/martlet . && dpkg --remove martlet && ./martlet install --no-start && rm martlet' &&
+        as_root 'dpkg --purge martlet && test -e /var/lib/martlet/pki' && remove_file
+}
 # Debian's rpm does not know that there is a shell.
 install_rpm() { as_root 'rpm -i --nodeps /files/*.rpm' && starts_the_unit; }
 remove_rpm() { martlet reset --delete-volumes && as_root rpm -e martlet; }

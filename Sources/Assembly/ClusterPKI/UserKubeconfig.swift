@@ -22,7 +22,7 @@ package struct UserKubeconfig: Equatable, Sendable {
     /// The file that kubectl reads for the user who runs this program, also through sudo; nil for a service, which has
     /// no home directory.
     package static var invoking: UserKubeconfig? {
-        let sudoer = CurrentProcess.environment("SUDO_UID").flatMap { uid_t($0) }.flatMap(Self.account)
+        let sudoer = Self.sudoer
         let home = sudoer?.home ?? CurrentProcess.environment("HOME")?.nonEmpty
         let named = CurrentProcess.environment("KUBECONFIG")?.split(separator: ":").first.map(String.init)
         guard let path = named ?? home.map({ "\($0)/.kube/config" }) else { return nil }
@@ -35,9 +35,11 @@ package struct UserKubeconfig: Equatable, Sendable {
         )
     }
 
-    /// Looks a user up. A static program reads only /etc/passwd, and asks getent(1) for the users of LDAP and the like.
-    private static func account(_ user: uid_t) -> (user: uid_t, group: gid_t, home: String)? {
+    /// The user who has called sudo; nil if nobody has.
+    package static var sudoer: (user: UInt32, group: UInt32, home: String)? {
+        guard let user = CurrentProcess.environment("SUDO_UID").flatMap({ uid_t($0) }) else { return nil }
         if let entry = getpwuid(user)?.pointee { return (user, entry.pw_gid, String(cString: entry.pw_dir)) }
+        // A static program reads only /etc/passwd, and not LDAP and the like.
         let outcome = try? Program("getent")?.child(["passwd", "\(user)"]).run(silenceMilliseconds: 10_000)
         let fields = String(decoding: outcome?.output ?? [], as: UTF8.self).split(
             separator: ":",

@@ -14,9 +14,7 @@ package struct StoreRoom: Sendable {
     /// it.
     package func problem() throws -> String? {
         guard !Files.exists("\(self.path)/identity") else { return nil }
-        var place = self.path
-        // The directory may not exist yet, so its nearest existing parent is checked.
-        while !Files.exists(place), place != "/" { place = Files.parent(place) }
+        let place = Files.nearestExisting(self.path)
         let free = try LinuxSystemCalls().usage(ofFileSystemAt: place).availableBytes
         guard free < Self.bytesMin else { return nil }
         return

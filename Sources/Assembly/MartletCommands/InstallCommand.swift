@@ -17,11 +17,12 @@ struct InstallCommand: AsyncParsableCommand {
     )
 
     @Flag(help: "Only install the files, before `martlet init`, `join` or `restore`.") var noStart = false
+    @Flag(help: "Also run a sample Deployment and Service, and show that they answer.") var sample = false
     @OptionGroup var node: NodeFlags
     @OptionGroup var logging: LoggingFlags
 
     func validate() throws {
-        guard self.noStart, self.node.config != nil || !self.node.document.isEmpty else { return }
+        guard self.noStart, self.sample || self.node.config != nil || !self.node.document.isEmpty else { return }
         throw ValidationError("--no-start saves no settings: give them to the command that starts the node")
     }
 
@@ -30,9 +31,9 @@ struct InstallCommand: AsyncParsableCommand {
         var configuration = try self.node.configuration()
         try configuration.assume(configuration.savedRole)
         try configuration.avoidHostNetworks()
-        let installer = try Installer(configuration.options(), console: Console(), logger: self.logging.logger())
-        try await BootstrapError.advising {
-            try await installer.install(startingWith: self.noStart ? nil : Array(CommandLine.arguments.dropFirst(2)))
+        let flags = self.noStart ? nil : Array(CommandLine.arguments.dropFirst(2))
+        try await Installer.using(configuration.options(), logger: self.logging.logger()) { installer in
+            try await BootstrapError.advising { try await installer.install(startingWith: flags) }
         }
     }
 }

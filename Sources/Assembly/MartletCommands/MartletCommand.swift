@@ -12,7 +12,8 @@ package struct MartletCommand: AsyncParsableCommand {
         discussion: """
             Examples:
 
-              martlet up --detach      Start a cluster on this machine.
+              martlet up --detach      Start a cluster on this machine, with or without root.
+              martlet mctl get pods    Use it as with kubectl.
               martlet init             Start a cluster that other machines can join.
               martlet reset            Remove the cluster from this machine.
             """,
@@ -60,6 +61,7 @@ package struct MartletCommand: AsyncParsableCommand {
     /// Runs the command line and exits. `martlet up` starts before the process has a second thread.
     package static func start() -> Never {
         LoggingSystem.bootstrap { LogSink().logger(component: $0).handler }
+        RootlessCluster.noteNeedlessSudo()
         do {
             if let purpose = Self.rootlessPurpose { try RootlessCluster(for: purpose)?.enter() }
         } catch {

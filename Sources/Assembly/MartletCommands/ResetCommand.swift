@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Hosting
 internal import Lifecycle
 internal import Node
 internal import Supervision
@@ -26,6 +27,9 @@ struct ResetCommand: AsyncParsableCommand {
         try HostRequirements.check()
         let plan = try ResetPlan(options)
         if plan.isEmpty, options.dataDirectory == SettingsFile.dataDirectory { try SettingsFile.checkDefault() }
+        if let directory = RootlessCluster.directory {
+            console.line("This cluster runs without root. Its /etc and /var are not the machine's: see \(directory).")
+        }
         let deletesVolumes = try self.removal.value.ask(
             about: plan,
             heading: "This removes for good:",

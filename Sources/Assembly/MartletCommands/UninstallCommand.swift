@@ -11,12 +11,21 @@ struct UninstallCommand: AsyncParsableCommand {
         discussion: "Local volumes that hold data stay, unless --delete-volumes is given or you confirm their deletion."
     )
 
+    @Flag(help: "Only stop the node, and keep its data and pods, as for a change to a package.") var keepCluster = false
     @OptionGroup var logging: LoggingFlags
     @OptionGroup var removal: RemovalFlags
 
+    func validate() throws {
+        guard self.keepCluster, self.removal.deleteVolumes else { return }
+        throw ValidationError("--keep-cluster and --delete-volumes exclude each other")
+    }
+
     func run() async throws {
-        try HostRequirements.check()
+        try HostRequirements.check(otherwise: "`martlet reset` removes your own cluster; then delete the program")
         let options = try ClusterOptions(dataDirectory: SettingsFile.dataDirectory)
-        try await Installer(options, console: Console(), logger: self.logging.logger()).uninstall(self.removal.value)
+        try await Installer.using(options, logger: self.logging.logger()) { installer in
+            if self.keepCluster { return try await installer.uninstallKeepingCluster() }
+            try await installer.uninstall(self.removal.value)
+        }
     }
 }

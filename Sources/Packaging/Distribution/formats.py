@@ -31,7 +31,7 @@ def deb(release, output):
         "Description": f"{SUMMARY}\n {DESCRIPTION}",
     }
     put(root / "DEBIAN/control", "".join(f"{key}: {value}\n" for key, value in fields.items()))
-    for name in ["postinst", "prerm", "postrm"]:
+    for name in ["preinst", "postinst", "prerm", "postrm"]:
         put(root / "DEBIAN" / name, (HERE / name).read_text(), 0o755)
     run("dpkg-deb", "--root-owner-group", "-Zzstd", "-z15", "--build", root, output)
 
@@ -42,6 +42,7 @@ def rpm(release, output):
     # rpm gives its scripts the number of versions that will be installed, and these lines turn it into dpkg's words.
     removal = '[ "$1" = 0 ] && set -- remove || set -- upgrade'
     scripts = [
+        ("pre", '[ "$1" = 1 ] && set -- install || set -- upgrade', "preinst"),
         ("post", '[ "$1" = 1 ] && set -- configure "" || set -- configure earlier', "postinst"),
         ("preun", removal, "prerm"), ("postun", removal, "postrm"),
     ]

@@ -1,7 +1,8 @@
 #!/bin/sh
-# Downloads Martlet, and verifies it. As root, it then runs `martlet install` with the arguments of this script. For
-# anybody else, it puts the program into ~/.local/bin. MARTLET_URL names a mirror of the release.
 set -eu
+usage='Usage: install.sh [FLAG...]
+Downloads Martlet, and verifies it. As root, it then runs "martlet install" with the flags. For anybody else, it puts the
+program into ~/.local/bin. MARTLET_URL names a mirror of the release, or a directory that has its files.'
 
 # `make dist` fills these in.
 release_url='@URL@'
@@ -26,12 +27,18 @@ choose_download() {
     url=${MARTLET_URL%/}/$name
 }
 
+fetch() {
+    if [ -d "$MARTLET_URL" ]; then cp "$url" "$1"
+    elif has curl; then curl -fsSL --retry 3 -o "$1" "$url"
+    elif has wget; then wget -q -O "$1" "$url"
+    else fail "neither curl nor wget is installed: install one of them"
+    fi
+}
+
 download() {
-    has curl || has wget || fail "neither curl nor wget is installed: install one of them"
     has xzcat || fail "xzcat is not installed: install the package xz, or xz-utils"
     echo "Downloading $url"
-    if has curl; then curl -fsSL --retry 3 -o "$work/$name" "$url"; else wget -q -O "$work/$name" "$url"; fi ||
-        fail "the download has failed: check the network and the free space in ${work%/*}, and try again"
+    fetch "$work/$name" || fail "the download has failed: check the address, the network and the free space in ${work%/*}, and try again"
     [ "$(sha256sum < "$work/$name")" = "$checksum  -" ] ||
         fail "the download is incomplete or was changed, since it has the wrong checksum: try again"
     xzcat "$work/$name" > "$work/martlet" || fail "the program cannot be unpacked: free 400 MB in ${work%/*}"
@@ -40,6 +47,7 @@ download() {
 }
 
 main() {
+    case ${1:-} in -h | --help) echo "$usage" && return ;; esac
     choose_download
     # /tmp may be in memory, or forbid programs.
     if [ "$(id -u)" = 0 ]; then place=/usr/local; else place=$HOME/.local/bin; fi

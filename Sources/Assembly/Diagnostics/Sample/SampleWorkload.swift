@@ -52,6 +52,7 @@ package struct SampleWorkload {
         try await self.console.step("pod network") { try await self.tryNetwork(service, client) }
         try await self.prove("ClusterIP", host: service.spec.clusterIP, port: 80)
         try await self.prove("NodePort", host: self.options.nodeAddress, port: self.nodePort)
+        if RootlessNetwork.isInUse { self.console.line("To reach it from this machine: \(self.wayFromHost)") }
     }
 
     private func waitForReplicas(_ client: KubernetesClient) async throws {
@@ -119,7 +120,15 @@ package struct SampleWorkload {
         guard answers.count == Self.replicas else {
             throw BootstrapError(.notReady, "\(what) \(url) answers from \(answers.count) replicas")
         }
-        self.console.line("  curl \(url)  →  \(answers.sorted().joined(separator: ", "))")
+        let way = RootlessNetwork.isInUse ? "inside the cluster," : "curl"
+        self.console.line("  \(way) \(url)  →  \(answers.sorted().joined(separator: ", "))")
+    }
+
+    /// The way from the machine to the sample of a cluster without root.
+    private var wayFromHost: String {
+        let ports = PublicationRecord.read(ClusterLayout(self.options))?.entries.map(\.mapping)
+        let place = ports?.first { $0.nodePort == self.nodePort }?.place
+        return place.map { "curl http://\($0)" } ?? "martlet mctl port-forward service/\(Self.name) 8000:80"
     }
 
     /// The name of the replica that answers; nil when none does. Each request has a connection of its own, and so a

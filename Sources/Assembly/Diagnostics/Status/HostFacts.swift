@@ -40,6 +40,8 @@ struct HostFacts: Codable, Sendable {
     var pathConflicts: [HostPathConflict] = []
     /// The directory of the programs that this `martlet` carries; nil if it has none.
     var bundle: String?
+    /// The directory that has the files of a node without root; nil for any other node.
+    var userDirectory: String?
     /// The HTTP proxy for image pulls, without its password.
     var httpProxy: String?
 
@@ -141,6 +143,7 @@ extension HostFacts {
         self.trackedConnectionsMax = Self.sysctl("net.netfilter.nf_conntrack_max") ?? 0
         self.missingCgroupControllers = KernelRequirements.missingControllers
         self.bundle = try? BundledFiles.directory()
+        self.userDirectory = RootlessCluster.directory
         let links = (try? HostLinks().links) ?? [:]
         self.uplink = links.first { $0.value.addresses.contains(options.nodeAddress) }?.key
         self.uplinkMTU = self.uplink.flatMap { links[$0]?.mtu }

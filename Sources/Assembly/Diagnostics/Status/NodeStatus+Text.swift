@@ -39,6 +39,10 @@ extension NodeStatus {
         let isWorker = self.role == NodeRole.worker.rawValue
         return [
             ("components", TextColumns(rows: grid).lines),
+            (
+                "without root",
+                self.host.userDirectory.map { ["has users and PIDs of its own, and /var in \($0)"] } ?? []
+            ),
             ("privileges", TextColumns(rows: privileges).lines),
             ("API", self.process == nil ? [] : [self.apiFailure == nil ? "ready" : "does not serve"]),
             ("store", TextColumns(rows: self.store.map(Self.row)).lines),

@@ -10,6 +10,8 @@ internal import Synchronization
 package final class BundleStore: Sendable {
     private static let program = "/proc/self/exe"
     private static let lockName = "lock"
+    /// The file that lists a bundle's paths.
+    private static let listName = "files"
     static let usualPlace = "/var/lib/martlet-bundle"
     /// The store of this machine.
     static let shared = BundleStore(places: [BundleStore.usualPlace, "/opt/martlet-bundle", "/run/martlet-bundle"])
@@ -54,7 +56,7 @@ package final class BundleStore: Sendable {
         let turn = try Self.lockFile(in: place)
         try turn.lockWaiting()
         defer { withExtendedLifetime(turn) {} }
-        if !Files.exists(directory) {
+        if !Self.isComplete(directory) {
             try Self.removeUnused(in: place)
             try Self.unpack(bundle, to: directory)
         }
@@ -63,13 +65,23 @@ package final class BundleStore: Sendable {
         return (directory, lock)
     }
 
+    private static func isComplete(_ directory: String) -> Bool {
+        let paths = SavedLines(path: "\(directory)/\(Self.listName)").lines
+        return !paths.isEmpty && paths.allSatisfy { Files.kind(of: "\(directory)/\($0)") != nil }
+    }
+
+    /// Unpacks a bundle, or gives one that is in use the files that it has lost.
     private static func unpack(_ bundle: FileBundle, to directory: String) throws {
         let unfinished = directory + ".new"
         defer { try? Files.removeTree(unfinished) }
         do {
             try Files.makeRestricted(unfinished, mode: 0o755)
-            try bundle.unpack(into: unfinished, for: directory)
-            try Files.rename(unfinished, to: directory)
+            let paths = try bundle.unpack(into: unfinished, for: directory)
+            try SavedLines(path: "\(unfinished)/\(Self.listName)").write(paths)
+            guard Files.exists(directory) else { return try Files.rename(unfinished, to: directory) }
+            for path in paths + [Self.listName] where Files.kind(of: "\(directory)/\(path)") == nil {
+                try Files.rename("\(unfinished)/\(path)", to: "\(directory)/\(path)")
+            }
         } catch let error as SyscallError {
             let remedy = error.isForLackOfSpace ? ": free 100 MB on that disk" : ""
             throw BootstrapError(.file, "the bundled programs cannot be unpacked to \(directory) (\(error))\(remedy)")

@@ -43,7 +43,9 @@ struct FileBundle: Sendable {
 
     /// Unpacks the files into an empty directory, and makes them durable. Blocks.
     /// - Parameter destination: the path that the directory will have when the programs run.
-    func unpack(into directory: String, for destination: String) throws {
+    /// - Returns: the relative paths, each directory before its content.
+    func unpack(into directory: String, for destination: String) throws -> [String] {
+        var paths: [String] = []
         let file = try Descriptor(path: self.program, .readOnly)
         var rest = self.range
         var writer = try TreeWriter(root: directory)
@@ -54,13 +56,17 @@ struct FileBundle: Sendable {
                 bytes.withUnsafeBytes(buffer.copyMemory)
                 return bytes.count
             }
-            while let entry = try archive.next() { try self.write(entry, of: archive, to: &writer, for: destination) }
+            while let entry = try archive.next() {
+                try self.write(entry, of: archive, to: &writer, for: destination)
+                paths.append(entry.path)
+            }
             // The checksum of zstd comes last.
             try archive.finish()
         } catch let error as ArchiveError {
             throw Self.damage(of: self.program, "\(error)")
         }
         try writer.finishAll()
+        return paths
     }
 
     private func write(

@@ -8,13 +8,28 @@ internal import Systemd
 /// Puts a released `martlet` on a machine as a service, and takes it off again.
 package struct Installer {
     private static let packagedProgram = "/usr/bin/martlet"
+    private static let lockPath = "/run/martlet-install.lock"
 
     private let options: ClusterOptions
     private let console: Console
     private let logger: Logger
 
-    /// - Throws: `BootstrapError` if a package manager is in charge of Martlet here.
-    package init(_ options: ClusterOptions, console: Console, logger: Logger) throws {
+    /// Lends the machine's only installer to `body`.
+    /// - Throws: `BootstrapError` if another one is at work, or if a package manager is in charge of Martlet here.
+    package static func using(
+        _ options: ClusterOptions,
+        logger: Logger,
+        _ body: (Installer) async throws -> Void
+    ) async throws {
+        let lock = try Descriptor(path: Self.lockPath, [.readOnly, .create], mode: 0o600)
+        guard try lock.lock(), Files.identity(of: lock)?.inode == Files.identity(of: Self.lockPath)?.inode else {
+            throw BootstrapError(.notReady, "another `martlet install` or `uninstall` is at work: wait for its end")
+        }
+        defer { withExtendedLifetime(lock) { _ = try? Files.remove(Self.lockPath) } }
+        try await body(Installer(options, console: Console(), logger: logger))
+    }
+
+    private init(_ options: ClusterOptions, console: Console, logger: Logger) throws {
         guard Files.kind(of: Self.packagedProgram) != .file || InstalledFiles.areThere else {
             let remedy = "upgrade or remove it with the package manager"
             throw BootstrapError(.badOption, "\(Self.packagedProgram) is installed as a package: \(remedy)")
@@ -124,28 +139,46 @@ package struct Installer {
         try? await manager.signal("systemd-logind.service", Signal.hangUp)
     }
 
+    private static func checkIsInstalled() throws {
+        guard !InstalledFiles.areThere else { return }
+        let remedy = "`martlet reset` removes a cluster; then delete the program and \(BundleStore.usualPlace)"
+        throw BootstrapError(.badOption, "`martlet install` has installed nothing here: \(remedy)")
+    }
+
+    /// Stops the node, and removes the installation. The pods keep running, for a package to take them over.
+    package func uninstallKeepingCluster() async throws {
+        try Self.checkIsInstalled()
+        try await self.unit?.disable(console: self.console)
+        try await OpenRCService(self.options)?.disable()
+        try await self.teardown(ResetPlan(self.options)).stop(includingPods: false)
+        _ = try await self.removeFiles()
+        self.console.line("Martlet is uninstalled. Its cluster stays in \(self.options.dataDirectory).")
+    }
+
     /// Removes the machine's cluster as `martlet reset` does, and then the installation.
     package func uninstall(_ removal: Removal) async throws {
-        guard InstalledFiles.areThere else {
-            let remedy = "`martlet reset` removes a cluster; then delete the program and \(BundleStore.usualPlace)"
-            throw BootstrapError(.badOption, "`martlet install` has installed nothing here: \(remedy)")
-        }
+        try Self.checkIsInstalled()
         let plan = try ResetPlan(self.options)
         if plan.isEmpty { try SettingsFile.checkDefault() }
         let deletesVolumes = try removal.ask(about: plan, heading: "This removes for good:", console: self.console)
         try await self.teardown(plan).leaveStore(force: removal.confirmation.force)
         try await self.reset(plan, deletingVolumes: deletesVolumes)
-        let bundles = try await self.console.step(InstalledFiles.program) {
+        let bundles = try await self.removeFiles()
+        for path in bundles { self.console.line("\(path) stays: another cluster of this machine uses it.") }
+        let settings = Files.parent(SettingsFile.defaultPath)
+        if Files.exists(settings) { self.console.line("\(settings) stays: it has files of yours.") }
+        self.console.line("Martlet is uninstalled.")
+    }
+
+    /// - Returns: the places of the bundles that are still in use.
+    private func removeFiles() async throws -> [String] {
+        try await self.console.step(InstalledFiles.program) {
             try Files.remove(LoginManager.overridePath)
             try InstalledFiles.removeAll()
             try await Self.reloadServices()
             try RuntimeReset.unloadAppArmorProfile()
             return try BundleStore.shared.removeAll()
         }
-        for path in bundles { self.console.line("\(path) stays: another cluster of this machine uses it.") }
-        let settings = Files.parent(SettingsFile.defaultPath)
-        if Files.exists(settings) { self.console.line("\(settings) stays: it has files of yours.") }
-        self.console.line("Martlet is uninstalled.")
     }
 
     private func teardown(_ plan: ResetPlan) -> ClusterTeardown {
@@ -154,6 +187,6 @@ package struct Installer {
 
     private func reset(_ plan: ResetPlan, deletingVolumes: Bool) async throws {
         try await self.unit?.disable(console: self.console)
-        try await self.teardown(plan).reset(deletingVolumes: deletingVolumes)
+        try await self.teardown(plan).reset(deletingVolumes: deletingVolumes, keepsProgram: false)
     }
 }

@@ -14,6 +14,7 @@ package struct RootlessCluster {
 
     /// The variable that asks for such a cluster where it is more likely that `sudo` was forgotten.
     private static let variable = "MARTLET_ROOTLESS"
+    private static let dataDirectories = SavedLines(path: RootlessNetwork.directory + "/data-directories")
 
     private let files: RootlessFiles
     private let purpose: Purpose
@@ -27,15 +28,38 @@ package struct RootlessCluster {
         self.purpose = purpose
         self.isNew = !Files.exists(files.lock)
         guard self.isNew else { return }
-        let isAsked = CurrentProcess.environment(Self.variable) == "1"
-        guard purpose == .create || purpose == .restore && isAsked else { return nil }
-        let places = [
-            NodeSettings.defaults.dataDirectory, NodeSettings.defaults.stateDirectory, SettingsFile.defaultPath,
-        ]
-        if places.contains(where: Files.exists), !isAsked {
-            let other = "To make a second cluster that needs none, set \(Self.variable)=1"
-            throw BootstrapError(.notPermitted, "this machine's cluster needs root: try sudo. \(other)")
+        guard purpose == .create || purpose == .restore else { return nil }
+        guard CurrentProcess.environment(Self.variable) != "1" else { return }
+        if purpose == .restore {
+            try HostRequirements.check(otherwise: "set \(Self.variable)=1 to restore it as a cluster of your own")
         }
+        guard Self.machineHasCluster else { return }
+        let other = "To make a second cluster that needs none, set \(Self.variable)=1"
+        throw BootstrapError(.notPermitted, "this machine's cluster needs root: try sudo. \(other)")
+    }
+
+    private static var machineHasCluster: Bool {
+        let usual = NodeSettings.defaults
+        return [usual.dataDirectory + "/pki", usual.stateDirectory, SettingsFile.defaultPath].contains(
+            where: Files.exists
+        )
+    }
+
+    /// The directory that has the node's /var/lib, as its user sees it; nil outside of such a cluster.
+    package static var directory: String? { RootlessNetwork.isInUse ? RootlessFiles()?.data : nil }
+
+    /// Prints a note if `sudo` keeps this command from the only cluster that its caller has.
+    package static func noteNeedlessSudo() {
+        guard getuid() == 0, !Self.machineHasCluster, let sudoer = UserKubeconfig.sudoer,
+            Files.exists(RootlessFiles(home: sudoer.home).lock)
+        else { return }
+        Console(standardError: true).line("Note: you have a cluster without root. For that one, leave out sudo.")
+    }
+
+    /// Records a node's data directory, if it runs without root. Commands enter the namespaces until all are reset.
+    package static func remember(dataDirectory: String) throws {
+        guard RootlessNetwork.isInUse else { return }
+        try Self.dataDirectories.write((Self.dataDirectories.lines + [dataDirectory]).distinct)
     }
 
     /// Returns in a child process inside the namespaces, which are made if necessary. This process, which must have a
@@ -153,7 +177,9 @@ package struct RootlessCluster {
         guard let child = try CurrentProcess.fork() else {
             guard self.isIdle else { CurrentProcess.exit(EXIT_FAILURE) }
             let isGone = hasFailed ? self.isNew : self.purpose == .remove
-            if isGone, !Files.exists(NodeSettings.defaults.dataDirectory) { try self.removeFiles() }
+            let directories = Self.dataDirectories.lines + [NodeSettings.defaults.dataDirectory]
+            let hasData = directories.contains { Files.exists("\($0)/\(DirectoryMarker.fileName)") }
+            if isGone, !hasData { try self.removeFiles() }
             CurrentProcess.exit(EXIT_SUCCESS)
         }
         guard try Child.wait(pid: child) == EXIT_SUCCESS else { return }

@@ -4,8 +4,8 @@ internal import Linux
 
 /// The files of a user's cluster, and the root directory that shows them at the paths which a node expects.
 struct RootlessFiles {
-    /// The place at which the host's own versions of the `mirrored` directories are mounted.
-    private static let host = "/.host"
+    /// The entry of each `mirrored` directory that stands for the host's root. So a `hostPath` brings its files along.
+    private static let host = ".host"
     /// The directories that get a link for each of the host's entries, so that the node can add its own.
     private static let mirrored = ["/etc", "/opt", "/var"]
     /// The directories that the node has to itself, and that persist.
@@ -26,9 +26,13 @@ struct RootlessFiles {
             CurrentProcess.environment(variable).flatMap { $0.hasPrefix("/") ? $0 : nil }
         }
         guard let home = directory("HOME") else { return nil }
+        self.init(home: home, data: directory("XDG_DATA_HOME"), configuration: directory("XDG_CONFIG_HOME"))
+    }
+
+    init(home: String, data: String? = nil, configuration: String? = nil) {
         self.home = home
-        self.data = (directory("XDG_DATA_HOME") ?? home + "/.local/share") + "/martlet"
-        self.configuration = (directory("XDG_CONFIG_HOME") ?? home + "/.config") + "/martlet"
+        self.data = (data ?? home + "/.local/share") + "/martlet"
+        self.configuration = (configuration ?? home + "/.config") + "/martlet"
     }
 
     /// The file that commands lock while they start, enter or end the namespaces. It exists as long as the cluster.
@@ -79,8 +83,7 @@ struct RootlessFiles {
     func enterRoot(hasCgroup: Bool) throws {
         // The directories that are copied below must not bring a copy of this one along.
         try self.mount("tmpfs", at: "", flags: .unbindable, data: "mode=755")
-        try Files.makeDirectories(self.root + Self.host)
-        for path in ["/run", "/etc"] { try self.mount("tmpfs", at: path, data: "mode=755") }
+        try self.mount("tmpfs", at: "/run", data: "mode=755")
         try self.mount("proc", at: "/proc", flags: [.noSetUserID, .noDevices, .noExecution])
         try self.mount("sysfs", at: "/sys", flags: [.noSetUserID, .noDevices, .noExecution])
         try self.mount("cgroup2", at: "/sys/fs/cgroup", flags: hasCgroup ? [] : .readOnly)
@@ -88,12 +91,10 @@ struct RootlessFiles {
         try self.bind(self.configuration, at: "/etc/martlet")
         try Files.write(Array("nameserver \(RootlessNetwork.nameServer)\n".utf8), to: self.root + "/etc/resolv.conf")
         try self.link("/var/run", to: "/run")
-        for path in self.homeEntries { try self.link(path, to: Self.host + path) }
+        for path in self.homeEntries { try self.link(path, to: "/var/" + Self.host + path) }
         for name in Self.sharedState { try self.share("/run/\(name)") }
         for path in try Files.names(in: "/").map({ "/" + $0 }) {
             if Self.mirrored.contains(path) { try self.mirror(path) } else { try self.share(path) }
-            // Relative links in the mirrored directories lead here.
-            try self.link(Self.host + path, to: path)
         }
         try CurrentProcess.changeRoot(to: self.root)
         // A backup or a volume would otherwise be written to memory, and be lost without a word.
@@ -102,8 +103,11 @@ struct RootlessFiles {
     }
 
     private func mirror(_ directory: String) throws {
-        try self.bind(directory, at: Self.host + directory)
-        for path in try Files.names(in: directory).map({ "\(directory)/\($0)" }) where path != "/etc/crictl.yaml" {
+        let host = "\(directory)/\(Self.host)"
+        try self.bind(directory, at: host + directory)
+        // Relative links that leave the directory lead here.
+        for name in try Files.names(in: "/") { try self.link("\(host)/\(name)", to: "../../\(name)") }
+        for path in try Files.names(in: directory).map({ "\(directory)/\($0)" }) {
             try self.link(path, to: Self.host + path)
         }
     }

@@ -70,7 +70,8 @@ package struct ClusterTeardown {
     }
 
     /// Removes the cluster from the machine (`martlet reset`). Volumes with data stay unless `deletingVolumes` is true.
-    package func reset(deletingVolumes: Bool) async throws {
+    /// - Parameter keepsProgram: false if `martlet` is removed next, so that no advice may need it.
+    package func reset(deletingVolumes: Bool, keepsProgram: Bool = true) async throws {
         let layout = ClusterLayout(self.options)
         try await ServiceUnit(self.options)?.disable(console: self.console)
         try await OpenRCService(self.options)?.disable()
@@ -85,8 +86,10 @@ package struct ClusterTeardown {
         }
         try await self.restoreHost(layout)
         let etcd = self.installed?.externalStore.map { ["The cluster's objects stay in \($0.name)."] } ?? []
-        let left =
-            try await self.console.step("files") { try self.removeFiles(deletingVolumes: deletingVolumes) } + etcd
+        let files = try await self.console.step("files") {
+            try self.removeFiles(deletingVolumes: deletingVolumes, keepsProgram: keepsProgram)
+        }
+        let left = files + etcd
         for line in left { self.console.line(line) }
         if left.isEmpty { self.console.line("Nothing of the cluster is left.") }
         withExtendedLifetime(lock) {}
@@ -179,7 +182,7 @@ package struct ClusterTeardown {
     }
 
     /// - Returns: a line for each thing that stays.
-    private func removeFiles(deletingVolumes: Bool) throws -> [String] {
+    private func removeFiles(deletingVolumes: Bool, keepsProgram: Bool) throws -> [String] {
         // Pods may have written their first data since the plan was made.
         let kept = deletingVolumes ? [] : ResetPlan.volumes(of: self.options)
         try DataDiskRecord.remove(self.options)
@@ -198,10 +201,11 @@ package struct ClusterTeardown {
         try self.options.hostPaths?.remove()
         try NodeLog(self.options).remove()
         let flags = "--data-dir \(self.options.dataDirectory) --state-dir \(self.options.stateDirectory)"
+        let advice = keepsProgram ? " To delete them: martlet reset --delete-volumes \(flags)" : ""
         // The order is reversed because the state directory may be inside the data directory.
         let left =
             try self.plan.parts.reversed().flatMap { try $0.remove(keeping: kept) }
-            + kept.map { "\($0) stays, because it holds data. To delete them: martlet reset --delete-volumes \(flags)" }
+            + kept.map { "\($0) stays, because it holds data.\(advice)" }
         return contexts + left
             + (self.plan.sharedKubeconfig.map { ["\($0) stays: it holds other clusters, too"] } ?? [])
     }

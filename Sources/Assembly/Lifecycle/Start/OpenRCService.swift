@@ -22,7 +22,7 @@ package struct OpenRCService {
     }
 
     /// Disables the service, which would make a new cluster at the next boot.
-    func disable() async throws {
+    package func disable() async throws {
         try Files.remove(Self.link)
         try await Program.required("rc-service").run(["martlet", "zap"])
     }

@@ -137,6 +137,8 @@ extension ServiceUnit {
             try await console.step(Self.name) {
                 try await self.manager.setEnabled(true, Self.name)
                 try await self.manager.start(Self.name, timeout: Self.startTimeout)
+                // The unit only starts local nodes, and leaves those alone that run.
+                guard self.options.localShape == nil else { return }
                 guard let process = ProcessLock.holder(path: ClusterLayout(self.options).pidFile) else { return }
                 _ = try await RunningCluster(
                     options: self.options,

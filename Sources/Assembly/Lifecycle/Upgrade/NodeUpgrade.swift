@@ -86,7 +86,9 @@ package struct NodeUpgrade {
         // The service may have started local nodes, but does not run them.
         let isInService = Files.line("/proc/\(self.process)/cgroup")?.contains("/martlet.service") == true
         guard !isInService || self.options.hostDirectory != nil else {
-            throw BootstrapError(.badOption, "systemd runs this node: install the new package, which restarts it")
+            let isPackaged = Files.linkTarget("/proc/\(self.process)/exe")?.hasPrefix("/usr/bin/") == true
+            let remedy = isPackaged ? "install the new package" : "run the new program's `martlet install`"
+            throw BootstrapError(.badOption, "systemd runs this node: \(remedy), which restarts it")
         }
         let arguments = try await self.checkedArguments()
         try Files.makeRestricted(self.layout.beforeUpgrade)

@@ -152,8 +152,11 @@ package struct HostPaths: Sendable {
     /// inside its container.
     func installFiles() throws {
         let endpoint = "unix://" + (self.options.externalRuntime?.socket ?? self.layout.runtimeSocket)
-        try self.record.install(self.crictlConfiguration, from: endpoint.replacing(" ", with: "%20"), mode: 0o644) {
-            Array("runtime-endpoint: \(endpoint)\nimage-endpoint: \(endpoint)\n".utf8)
+        // The /etc of a node without root is read-only, and no crictl would see it.
+        if !RootlessNetwork.isInUse {
+            try self.record.install(self.crictlConfiguration, from: endpoint.replacing(" ", with: "%20"), mode: 0o644) {
+                Array("runtime-endpoint: \(endpoint)\nimage-endpoint: \(endpoint)\n".utf8)
+            }
         }
         try self.record.makeDirectory(self.plugins)
         // Copies that cannot be run would hide the packaged plugins from the runtime.

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Functions for the transcripts about a released martlet, which carries the programs that it runs.
 . $HERE/../Lifecycle/functions.sh
+use network
 
 # make_release: makes such a program at $D/martlet, and keeps what it may write outside of $D on this machine.
 make_release() {
