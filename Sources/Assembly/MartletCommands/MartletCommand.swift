@@ -12,7 +12,7 @@ package struct MartletCommand: AsyncParsableCommand {
         discussion: """
             Examples:
 
-              martlet up --detach      Start a cluster on this machine, with or without root.
+              martlet up --detach      Start a cluster here, with or without root.
               martlet mctl get pods    Use it as with kubectl.
               martlet init             Start a cluster that other machines can join.
               martlet reset            Remove the cluster from this machine.

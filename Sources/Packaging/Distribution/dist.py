@@ -9,10 +9,11 @@ import pathlib
 import re
 import shlex
 import shutil
+import sys
 
 import formats
 from bundle import HERE, PACKAGES, SHIM, Bundle, copy, put, sha256
-from debian import BUILD, PROCESSORS, STABLE, fresh, run, suite
+from debian import BUILD, NATIVE, PROCESSORS, STABLE, fresh, run, suite
 from inventory import Inventory
 from toolchain import Linker
 
@@ -57,6 +58,8 @@ class Release:
         self.martlet = self.bundle.append(programs["martlet"], self.work / "martlet", 19)
         self.mctl = copy(programs["mctl"], self.work / "mctl")
         copy(programs[SHIM], self.work / SHIM)
+        if architecture == NATIVE and run(self.martlet, "--version") != run(BUILD / "release/martlet", "--version"):
+            sys.exit(f"{self.martlet} does not answer --version as the dynamic program does.")
 
     def tree(self, name):
         """Makes the files that a package has. They are those of `martlet install`, but below /usr."""
