@@ -16,8 +16,10 @@ SUGGESTED = "crun, runc, haproxy, iptables, nfs-common, open-iscsi"
 
 
 def compress(program, output):
-    # Every xz unpacks this within 10 MB of memory. That of BusyBox lacks the filters for machine code.
-    run("xz", "--keep", "--force", "--threads=0", "--check=crc32", program)
+    # This unpacks within 10 MB of memory. The filter for machine code saves 7 %, but BusyBox lacks it, so that the
+    # node goes without.
+    filters = ["--x86", "--lzma2"] if output.name == "mctl-linux-amd64.xz" else []
+    run("xz", "--keep", "--force", "--threads=0", "--check=crc32", *filters, program)
     shutil.move(f"{program}.xz", output)
     output.chmod(0o644)
 
