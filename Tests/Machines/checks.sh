@@ -2,7 +2,8 @@
 # The checks that run.sh runs inside a machine. Usage: checks.sh FUNCTION [ARGUMENT...]
 # shellcheck disable=SC2317 # The last line calls the functions.
 set -euo pipefail
-export DEBIAN_FRONTEND=noninteractive KUBECONFIG=/etc/martlet/admin.kubeconfig# shellcheck source=/dev/null
+export DEBIAN_FRONTEND=noninteractive KUBECONFIG=/etc/martlet/admin.kubeconfig
+# shellcheck source=/dev/null
 . ./conditions.sh
 
 field() { mctl get "$1" -o json | jq -r "$2"; }
