@@ -17,9 +17,9 @@ import Testing
         var table = NftTable(name: name)
         table.chains = ["one": .init(rules: ["ip daddr 192.0.2.1 accept", "ip daddr @places drop"]), "two": .init()]
         table.collections = [
-            "places": .init(setOf: "ipv4_addr", ["192.0.2.2", "192.0.2.3"]),
-            "ways": .init(mapOf: "ipv4_addr : verdict", ["192.0.2.4": "goto two"]),
-            "clients": .init(dynamicSetOf: "ipv4_addr"),
+            "places": .init(setOf: "ip daddr", ["192.0.2.2", "192.0.2.3"]),
+            "ways": .init(mapOf: "ip daddr : verdict", ["192.0.2.4": "goto two"]),
+            "clients": .init(dynamicSetOf: "ip daddr"),
         ]
         let nft = try NftClient()
         var kernel = KernelTable(nft)

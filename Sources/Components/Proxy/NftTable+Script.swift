@@ -29,9 +29,9 @@ extension NftTable {
         }
         for (name, collection) in self.collections.sorted(by: { $0.key < $1.key })
         where previous.collections[name] == nil {
-            let flags = collection.isDynamic ? " flags dynamic,timeout;" : ""
-            let type = collection.type.hasPrefix("typeof ") ? collection.type : "type \(collection.type)"
-            lines.append("add \(collection.kind) \(table) \(name) { \(type);\(flags) }")
+            let flags =
+                collection.isDynamic ? " flags dynamic,timeout;" : collection.hasRanges ? " flags interval;" : ""
+            lines.append("add \(collection.kind) \(table) \(name) { typeof \(collection.type);\(flags) }")
             if isTakeover, !collection.isDynamic, !collection.isBulk {
                 lines.append("flush \(collection.kind) \(table) \(name)")
             }

@@ -1,4 +1,7 @@
 /// The desired content of an nftables table, in nft's syntax.
+///
+/// The host's nft reads these tables too, and 1.0.6 has crashed on some that the bundled 1.1.3 wrote. Before you use a new
+/// kind of set or map, run `make test-release` on Debian 12, where the two meet.
 package struct NftTable: Hashable, Sendable {
     /// A chain: what it hooks into, if anything, and its rules.
     package struct Chain: Hashable, Sendable {
@@ -16,7 +19,8 @@ package struct NftTable: Hashable, Sendable {
 
     /// A set, or a map when its elements have values.
     package struct Collection: Hashable, Sendable {
-        /// `ipv4_addr . inet_proto . inet_service`, for a map with `: verdict` behind it; or `typeof` with expressions.
+        /// Expressions of the key's type, as in `ip daddr . tcp dport`, for a map with `: verdict` behind them. Rules may
+        /// look up any other address or port.
         package var type: String
         /// Keys with their values; the values of a set are empty.
         package var elements: [String: String]
@@ -27,6 +31,8 @@ package struct NftTable: Hashable, Sendable {
         package var isDynamic = false
         /// True if the elements are not here, but come in an `NftBatch`.
         var isBulk = false
+        /// True if the keys are ranges.
+        var hasRanges = false
 
         /// Makes a set of elements.
         package init(setOf type: String, _ elements: Set<String> = []) {
@@ -81,6 +87,17 @@ package struct NftTable: Hashable, Sendable {
 
     /// The names of the collections whose elements come in an `NftBatch`.
     var bulkCollections: [String] { self.collections.filter(\.value.isBulk).keys.sorted() }
+
+    /// Adds a chain that looks up a field in a map of disjoint ranges, and returns its name. That follows from the
+    /// content, so that the ranges never change in place.
+    mutating func addLookup(of field: String, in verdicts: [String: String], prefix: String) -> String {
+        let name = "\(prefix)-\(NftText.fingerprint(verdicts))"
+        var map = Collection(mapOf: "\(field) : verdict", verdicts)
+        map.hasRanges = true
+        self.collections[name] = map
+        self.chains[name] = Chain(rules: ["\(field) vmap @\(name)"])
+        return name
+    }
 
     /// This table with the chains and collections that only `previous` has.
     func keepingLeftovers(of previous: NftTable) -> NftTable {

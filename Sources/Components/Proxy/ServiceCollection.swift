@@ -30,19 +30,18 @@ enum ServiceCollection: Hashable {
 
     func declaration(in family: IPFamily) -> NftTable.Collection {
         let address = family.nftAddressType
-        let destination = "\(family.nftHeader) daddr"
         func slots(_ transport: ServicePort.TransportProtocol) -> String {
-            "\(transport.rawValue) dport . numgen random mod 1 : \(destination) . \(transport.rawValue) dport"
+            "\(transport.rawValue) dport . numgen random mod 1 : \(address) . \(transport.rawValue) dport"
         }
         var collection: NftTable.Collection =
             switch self {
             case .services, .guardedServices, .refusedServices:
-                .init(mapOf: "\(address) . inet_proto . inet_service : verdict")
-            case .nodePorts, .refusedNodePorts: .init(mapOf: "inet_proto . inet_service : verdict")
+                .init(mapOf: "\(address) . meta l4proto . tcp dport : verdict")
+            case .nodePorts, .refusedNodePorts: .init(mapOf: "meta l4proto . tcp dport : verdict")
             case .clusterAddresses: .init(setOf: address)
             case .hairpins: .init(setOf: "\(address) . \(address)")
-            case .endpoints(let transport): .init(mapOf: "typeof \(destination) . \(slots(transport))")
-            case .nodeEndpoints(let transport): .init(mapOf: "typeof \(slots(transport))")
+            case .endpoints(let transport): .init(mapOf: "\(address) . \(slots(transport))")
+            case .nodeEndpoints(let transport): .init(mapOf: slots(transport))
             }
         collection.isBulk = true
         return collection
@@ -55,5 +54,5 @@ extension IPFamily {
     /// The name of the network header in nft's rules.
     var nftHeader: String { self == .ipv4 ? "ip" : "ip6" }
     /// The type of an address in nft's sets.
-    var nftAddressType: String { self == .ipv4 ? "ipv4_addr" : "ipv6_addr" }
+    var nftAddressType: String { "\(self.nftHeader) daddr" }
 }

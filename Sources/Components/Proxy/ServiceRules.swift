@@ -99,11 +99,10 @@ struct ServiceRules: Hashable, Sendable {
             "to-\(place)/\(String(endpoint.address.description.map { $0 == ":" ? "_" : $0 }))/\(endpoint.port)"
         }
         func choice(among endpoints: [ServicePort.Endpoint]) -> [String] {
-            guard !endpoints.isEmpty else { return [] }
             let keepers = endpoints.map(keeper)
-            let turns = keepers.enumerated().map { "\($0.offset) : goto \($0.element)" }.joined(separator: ", ")
-            return keepers.map { "\(header) saddr @\($0) goto \($0)" }
-                + ["numgen random mod \(keepers.count) vmap { \(turns) }"]
+            // Each rule takes an equal share of the new clients that the rules before it have left.
+            let draws = keepers.enumerated().map { "numgen random mod \(keepers.count - $0) == 0 goto \($1)" }
+            return keepers.map { "\(header) saddr @\($0) goto \($0)" } + draws
         }
         for endpoint in port.endpoints {
             let name = keeper(endpoint)

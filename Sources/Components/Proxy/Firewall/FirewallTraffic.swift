@@ -43,7 +43,7 @@ package struct FirewallTraffic: Hashable, Sendable {
         var table = NftTable(name: name, family: .inet)
         let ports = ["published": self.publishedPorts, "for-pods": self.podPorts, "for-nodes": self.nodePorts]
         for (name, ports) in ports {
-            table.collections[name] = .init(setOf: "inet_service", Set(ports.map { "\($0)" }))
+            table.collections[name] = .init(setOf: "tcp dport", Set(ports.map { "\($0)" }))
         }
         for family in self.podRanges.map(\.family) {
             let addresses = self.nodes.filter { $0.family == family }.map(\.description)

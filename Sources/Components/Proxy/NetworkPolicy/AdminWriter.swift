@@ -75,13 +75,13 @@ struct AdminWriter {
         var verdicts: [String: String] = [:]
         let pieces = self.rules.rules.map(\.networks).disjointPieces(of: self.words.family)
         for group in self.rules.groups {
-            let entries = pieces.compactMap { range, matching in
-                self.verdict(for: self.rules.decision(for: group, by: matching, declared: [:]))
-                    .map { "\(NftText.range(range, NftText.address)) : \($0)" }
+            var entries: [String: String] = [:]
+            for (range, matching) in pieces {
+                let decision = self.rules.decision(for: group, by: matching, declared: [:])
+                entries[NftText.range(range, NftText.address)] = self.verdict(for: decision)
             }
             guard !entries.isEmpty else { continue }
-            let chain = "\(self.name)-networks-\(NftText.fingerprint(entries))"
-            self.table.chains[chain] = .init(rules: ["\(self.words.peer) vmap { \(entries.joined(separator: ", ")) }"])
+            let chain = self.table.addLookup(of: self.words.peer, in: entries, prefix: "\(self.name)-networks")
             for address in self.words.texts(group.addresses) { verdicts[address] = "goto \(chain)" }
         }
         return verdicts

@@ -49,12 +49,12 @@ struct IsolationWriter {
         var verdicts: [String: String] = [:]
         for address in self.words.texts(self.isolation.open) { verdicts[address] = "accept" }
         for group in self.isolation.groups {
-            let entries = self.disjointBlocks(of: group.grants).compactMap { range, ports in
-                self.verdict(for: ports).map { "\(NftText.range(range, NftText.address)) : \($0)" }
+            var entries: [String: String] = [:]
+            for (range, ports) in self.disjointBlocks(of: group.grants) {
+                entries[NftText.range(range, NftText.address)] = self.verdict(for: ports)
             }
             guard !entries.isEmpty else { continue }
-            let chain = "\(self.name)-blocks-\(NftText.fingerprint(entries))"
-            self.table.chains[chain] = .init(rules: ["\(self.words.peer) vmap { \(entries.joined(separator: ", ")) }"])
+            let chain = self.table.addLookup(of: self.words.peer, in: entries, prefix: "\(self.name)-blocks")
             for address in self.words.texts(group.addresses) { verdicts[address] = "jump \(chain)" }
         }
         return verdicts

@@ -95,7 +95,10 @@ package struct PolicyCompiler: Sendable {
                 table.collections["hairpins\(words.suffix)"] = .init(setOf: pairs, Set(hairpins))
                 guard let dns = self.dns, dns.address.family == range.family else { continue }
                 let verdicts = Self.dnsClients(of: dns, in: range, isolation: isolation, tiers: tiers.map(\.rules))
-                table.collections["dns-clients"] = .init(mapOf: "\(words.addressType) . inet_proto : verdict", verdicts)
+                table.collections["dns-clients"] = .init(
+                    mapOf: "\(words.addressType) . meta l4proto : verdict",
+                    verdicts
+                )
             }
         }
         return table
@@ -165,14 +168,17 @@ package struct PolicyCompiler: Sendable {
         func chain(_ hook: String, for direction: ParsedPolicy.Direction, first: String? = nil) -> NftTable.Chain {
             let link = direction == .ingress ? "oifname" : "iifname"
             let gotos = families.map { family in
-                "\(family.rawValue.lowercased()) : goto \(PolicyWords(direction: direction, family: family).name)"
+                let words = PolicyWords(direction: direction, family: family)
+                return "meta nfproto \(family.rawValue.lowercased()) goto \(words.name)"
             }
             let rules: [String?] = [
                 "\(link) != \"\(self.bridge)\" accept", "ct state established,related accept",
                 families.contains(.ipv6) ? discovery : nil, first,
-                "meta nfproto vmap { \(gotos.joined(separator: ", ")) }", "drop",
             ]
-            return NftTable.Chain(hook: "type filter hook \(hook); policy accept;", rules: rules.compactMap(\.self))
+            return NftTable.Chain(
+                hook: "type filter hook \(hook); policy accept;",
+                rules: rules.compactMap(\.self) + gotos + ["drop"]
+            )
         }
         let dns = self.dns.flatMap { dns -> String? in
             guard families.contains(dns.address.family) else { return nil }

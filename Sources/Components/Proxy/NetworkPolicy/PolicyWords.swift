@@ -10,7 +10,7 @@ struct PolicyWords {
     var suffix: String { self.family == .ipv4 ? "" : "6" }
     /// The name of the main chain, which is also the prefix of the other chains' names.
     var name: String { self.direction.rawValue + self.suffix }
-    var addressType: String { self.family == .ipv4 ? "ipv4_addr" : "ipv6_addr" }
+    var addressType: String { self.family.nftAddressType }
     var verdictsType: String { "\(self.addressType) : verdict" }
     var source: String { "ip\(self.suffix) saddr" }
     var destination: String { "ip\(self.suffix) daddr" }

@@ -22,7 +22,7 @@ extension ServiceRules {
         for family in self.families {
             let watched = Self.watchedEndpoints(in: family)
             let used = Self.usedEndpoints(in: family)
-            let type = "\(family.nftAddressType) . inet_service"
+            let type = "\(family.nftAddressType) . tcp dport"
             let key = "\(family.nftHeader) daddr . th dport"
             table.collections[watched] = .init(setOf: type)
             table.collections[watched]?.isBulk = true
