@@ -80,8 +80,12 @@ struct FileBundle: Sendable {
         case .directory: try writer.directory(entry.path, attributes)
         case .symbolicLink(let target): try writer.symbolicLink(entry.path, to: target, attributes)
         case .file where (0...Self.fileBytesMax).contains(entry.size):
-            let content = UnsafeMutableRawBufferPointer.allocate(byteCount: Int(entry.size), alignment: 16)
-            defer { content.deallocate() }
+            // After malloc's buffers of this size, the process and its forks would keep 10 MiB more for good.
+            let length = max(Int(entry.size), 1)
+            let start = mmap(nil, length, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0)
+            guard start != MAP_FAILED else { throw SyscallError(call: "mmap", object: entry.path, errno: errno) }
+            defer { munmap(start, length) }
+            let content = UnsafeMutableRawBufferPointer(start: start, count: Int(entry.size))
             guard try content.isEmpty || archive.read(into: content) == content.count else {
                 throw Self.damage(of: self.program, "\(entry.path) is cut off")
             }
