@@ -152,6 +152,8 @@ DIST_PACKAGES := debian-archive-keyring binutils patchelf zstd xz-utils jq
 NATIVE := $(if $(filter aarch64,$(shell uname -m)),arm64,amd64)
 FOREIGN := $(filter-out $(NATIVE),amd64 arm64)
 ARCHITECTURES ?= amd64 arm64
+# The program as it is released, which `make package` and `make dist` leave behind.
+STATIC_PROGRAM := .build/static/$(NATIVE)/martlet
 CROSS := $(CURDIR)/.build/cross
 CROSS_TRIPLE := $(if $(filter arm64,$(FOREIGN)),aarch64,x86_64)-unknown-linux-gnu
 
@@ -187,8 +189,8 @@ docs: .build/headers/O0.pch ## Build the user guide and the libraries' reference
 	docc merge .build/archives/* --synthesized-landing-page-name Martlet --output-path .build/docs
 	@echo "Serve it with python3 -m http.server -b localhost -d .build/docs, at /documentation/martlet and /documentation/kubernetesapi."
 
-hot-symbols: release ## Record anew which functions a cluster runs; due when `make bench` shows more resident memory.
-	$(SUDO) Tests/Benchmarks/hot-symbols.py .build/release/martlet > .build/hot-symbols.new
+hot-symbols: package ## Record anew which functions a cluster runs; due when `make bench` shows more resident memory.
+	$(SUDO) Tests/Benchmarks/hot-symbols.py $(STATIC_PROGRAM) > .build/hot-symbols.new
 	gzip -9n < .build/hot-symbols.new > $(HOT_SYMBOLS)
 
 lint: ## Hold the sources against .swift-format, the shell scripts against shellcheck, and Lua against luacheck.
@@ -210,8 +212,8 @@ test-unit: peers test-build ## Build and run the quick tests, without root.
 test-long: test-deps lint test-build ## Like make test, with the tests and seeds that take minutes: run it before a release.
 	$(TEST_AS_ROOT) Tests/run.py --long
 
-test-release: test-deps test-build release-bench ## Run the cluster tests, or those of PARTS, on the optimized programs.
-	$(TEST_AS_ROOT) MARTLET_PROGRAM='$(CURDIR)/.build/release/martlet' Tests/run.py --long $(or $(PARTS),Transcripts)
+test-release: test-deps test-build package ## Run the cluster tests, or those of PARTS, on the programs as they are released.
+	$(TEST_AS_ROOT) MARTLET_PROGRAM='$(CURDIR)/$(STATIC_PROGRAM)' Tests/run.py --long $(or $(PARTS),Transcripts)
 
 ON_MACHINES = $(SUDO) env ACCELERATOR=$(ACCELERATOR) Tests/Machines
 EVERYTHING = $(if $(SYSTEMS)$(PARTS),,yes)
