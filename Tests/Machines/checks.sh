@@ -200,6 +200,12 @@ runs_as_the_unit() {
     eventually prints Ready systemctl show -P StatusText martlet
 }
 
+returns_to_the_unit() {
+    martlet stop
+    martlet up --detach
+    systemctl is-active martlet
+}
+
 notifies() {
     runs_as_the_unit
     prints notify systemctl show -P Type martlet

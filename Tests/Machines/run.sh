@@ -46,6 +46,7 @@ require "the package installs, and starts nothing" on one installs
 if is_wanted node; then
     require "the unit starts a node" on one starts
     check "the unit notifies systemd, and keeps that from its children" on one notifies
+    check "martlet up --detach hands a stopped node back to the unit" on one returns_to_the_unit
     require "the node is back after a reboot without pods" reboots_without_pods
     require "the sample answers" on one runs_the_sample
     require "a pod with a claim answers by Service name, NodePort and Ingress" on one runs_the_workload

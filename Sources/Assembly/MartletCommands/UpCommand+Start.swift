@@ -85,6 +85,9 @@ extension UpCommand {
                 guard detach else { return }
                 let arguments = CommandLine.arguments.dropFirst().filter { !["--detach", "--sample"].contains($0) }
                 try await BackgroundProcess(layout: layout, console: console).start(arguments)
+                if let unit = ServiceUnit(options), unit.isEnabled, !ServiceNotifier.isExpected {
+                    try await unit.takeOver(console: console, logger: logger)
+                }
             }
             if hasSample { try await SampleWorkload(options: options, console: console, logger: logger).run() }
         }

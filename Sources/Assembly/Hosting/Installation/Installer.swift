@@ -22,7 +22,7 @@ package struct Installer {
         _ body: (Installer) async throws -> Void
     ) async throws {
         let lock = try Descriptor(path: Self.lockPath, [.readOnly, .create], mode: 0o600)
-        guard try lock.lock(), Files.identity(of: lock)?.inode == Files.identity(of: Self.lockPath)?.inode else {
+        guard try lock.lock(), lock.isStill(at: Self.lockPath) else {
             throw BootstrapError(.notReady, "another `martlet install` or `uninstall` is at work: wait for its end")
         }
         defer { withExtendedLifetime(lock) { _ = try? Files.remove(Self.lockPath) } }
@@ -126,7 +126,7 @@ package struct Installer {
         let status = try await abandonable { try program.run(["up", "--detach"] + flags) }
         guard status == 0 else { throw ExitStatus(status) }
         guard path == InstalledFiles.program else { return }
-        try await self.unit?.takeOver(console: self.console, logger: self.logger)
+        if let unit = self.unit, !unit.isEnabled { try await unit.takeOver(console: self.console, logger: self.logger) }
         try await OpenRCService(self.options)?.enable(console: self.console)
     }
 

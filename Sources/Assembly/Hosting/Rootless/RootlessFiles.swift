@@ -47,8 +47,7 @@ struct RootlessFiles {
             try self.make()
             let file = try Descriptor(path: self.lock, [.readOnly, .create], mode: 0o600)
             try file.lockWaiting()
-            // The command that had the lock may have removed the cluster.
-            if Files.identity(of: file)?.inode == Files.identity(of: self.lock)?.inode { return file }
+            if file.isStill(at: self.lock) { return file }
         }
     }
 

@@ -27,13 +27,16 @@ package struct ServiceUnit {
         self.options = options
     }
 
+    /// True if the unit starts at each boot.
+    package var isEnabled: Bool { Files.exists("/etc/systemd/system/multi-user.target.wants/\(Self.name)") }
+
     /// Begins to stop the unit. Ending the node's process is not enough, because the unit retries a failed start.
     package func stop() async throws { try await self.manager.stop(Self.name) }
 
     /// Stops and disables the unit, which would make a new cluster at the next boot.
     package func disable(console: Console) async throws {
         try await self.stop()
-        guard Files.exists("/etc/systemd/system/multi-user.target.wants/\(Self.name)") else { return }
+        guard self.isEnabled else { return }
         try await console.step("\(Self.name) disabled") { try await self.manager.setEnabled(false, Self.name) }
     }
 }
