@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Backup
 internal import Core
+internal import Hosting
 internal import Lifecycle
 internal import Supervision
 
@@ -45,6 +46,7 @@ struct BackupCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
+            try RootlessCluster.checkLasts(self.path)
             var backup = ManualBackup(
                 path: self.path,
                 volumes: self.volumes,

@@ -61,7 +61,6 @@ package struct MartletCommand: AsyncParsableCommand {
     /// Runs the command line and exits. `martlet up` starts before the process has a second thread.
     package static func start() -> Never {
         LoggingSystem.bootstrap { LogSink().logger(component: $0).handler }
-        RootlessCluster.noteNeedlessSudo()
         do {
             if let purpose = Self.rootlessPurpose { try RootlessCluster(for: purpose)?.enter() }
         } catch {

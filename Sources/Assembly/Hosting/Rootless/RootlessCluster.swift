@@ -23,6 +23,7 @@ package struct RootlessCluster {
     /// Returns the calling user's cluster; nil for root, and if the user has none and the command makes none.
     /// - Throws: `BootstrapError` if it is more likely that `sudo` was forgotten, or if the kernel does not suffice.
     package init?(for purpose: Purpose) throws {
+        Self.noteNeedlessSudo()
         guard getuid() != 0, let files = RootlessFiles() else { return nil }
         self.files = files
         self.purpose = purpose
@@ -40,20 +41,27 @@ package struct RootlessCluster {
 
     private static var machineHasCluster: Bool {
         let usual = NodeSettings.defaults
-        return [usual.dataDirectory + "/pki", usual.stateDirectory, SettingsFile.defaultPath].contains(
-            where: Files.exists
-        )
+        let signs = [ClusterLayout.pki(in: usual.dataDirectory), usual.stateDirectory, SettingsFile.defaultPath]
+        return signs.contains(where: Files.exists)
     }
 
     /// The directory that has the node's /var/lib, as its user sees it; nil outside of such a cluster.
     package static var directory: String? { RootlessNetwork.isInUse ? RootlessFiles()?.data : nil }
 
     /// Prints a note if `sudo` keeps this command from the only cluster that its caller has.
-    package static func noteNeedlessSudo() {
+    private static func noteNeedlessSudo() {
         guard getuid() == 0, !Self.machineHasCluster, let sudoer = UserKubeconfig.sudoer,
             Files.exists(RootlessFiles(home: sudoer.home).lock)
         else { return }
         Console(standardError: true).line("Note: you have a cluster without root. For that one, leave out sudo.")
+    }
+
+    /// - Throws: `BootstrapError` if a file at this path would be hidden from the user, and end with the namespaces.
+    package static func checkLasts(_ path: String) throws {
+        let device = Files.identity(of: Files.nearestExisting(path))?.device
+        guard RootlessNetwork.isInUse, device == Files.identity(of: "/run")?.device else { return }
+        let remedy = "choose a place in your home directory"
+        throw BootstrapError(.file, "\(path) would be lost when this cluster without root stops: \(remedy)")
     }
 
     /// Records a node's data directory, if it runs without root. Commands enter the namespaces until all are reset.

@@ -101,7 +101,7 @@ package struct ClusterLayout: Hashable, Sendable {
     package static let encryptionName = "encryption.yaml"
 
     /// Returns the `pki` of a data directory.
-    static func pki(in directory: String) -> String { "\(directory)/pki" }
+    package static func pki(in directory: String) -> String { "\(directory)/pki" }
 
     /// Returns the copy of the shared keys in a `pki` directory.
     package static func spareKeys(of pki: String) -> CheckedFile { CheckedFile(path: pki + ".spare") }
