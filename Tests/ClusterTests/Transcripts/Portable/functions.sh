@@ -10,6 +10,14 @@ make_release() {
         mount -t tmpfs -o mode=755 none /run && mount -t tmpfs -o mode=755 none /usr/local
 }
 
+# configure_directories: makes the directories in $D those of the machine's own cluster.
+configure_directories() {
+    mkdir /etc/martlet && cat > /etc/martlet/config.yaml << END
+{apiVersion: martlet.io/v1, kind: ClusterConfiguration,
+ dataDirectory: $D/data, stateDirectory: $D/state, kubeconfig: $D/kubeconfig}
+END
+}
+
 # hide_host_programs: leaves the machine without the programs and the account that a node needs.
 hide_host_programs() {
     local path
