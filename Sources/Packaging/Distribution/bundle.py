@@ -22,8 +22,9 @@ PROGRAMS = {
     "fallback": "xtables-nft-multi busybox mount umount".split(),
 }
 # The other names of the fallback programs.
+KINDS = ["", "-save", "-restore", "-nft", "-nft-save"]
 LINKS = {
-    "xtables-nft-multi": [f"{family}tables{kind}" for family in ["ip", "ip6"] for kind in ["", "-nft", "-save", "-restore"]],
+    "xtables-nft-multi": [f"{family}tables{kind}" for family in ["ip", "ip6"] for kind in KINDS],
     "busybox": "sh sleep timeout touch".split(),
 }
 PLUGINS = "bridge host-local loopback portmap".split()
