@@ -14,8 +14,8 @@ package struct RuntimeInventory: Sendable {
     }
 
     /// A node without root may have no cgroups to tell by.
-    private static func hasFirstProcess(bundle: String) -> Bool {
-        Files.line("\(bundle)/init.pid").flatMap { Int32($0) }.map { Files.exists("/proc/\($0)") } ?? false
+    private static func isRunning(pidFile: String) -> Bool {
+        Files.line(pidFile).flatMap { Int32($0) }.map { Files.exists("/proc/\($0)") } ?? false
     }
 
     /// Reads the records, and leaves out those that are damaged.
@@ -38,7 +38,7 @@ package struct RuntimeInventory: Sendable {
             let groups = cgroups?.directories(record.cgroup) ?? []
             let isAlive =
                 groups.isEmpty
-                ? Self.hasFirstProcess(bundle: paths.bundle(id))
+                ? Self.isRunning(pidFile: paths.pidFile(id))
                 : groups.contains { Files.line("\($0)/cgroup.procs")?.isEmpty == false }
             self.containers.append(
                 CRI.Container {

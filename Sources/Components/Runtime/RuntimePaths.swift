@@ -44,4 +44,5 @@ struct RuntimePaths: Sendable {
 
     /// The FIFO of a container's stdin, if it has one.
     func inputPipe(_ id: String) -> String { self.bundle(id) + "/stdin" }
+    func pidFile(_ id: String) -> String { self.bundle(id) + "/init.pid" }
 }

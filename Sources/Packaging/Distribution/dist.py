@@ -71,8 +71,10 @@ class Release:
         return root
 
     def write(self, output):
-        for program in [self.martlet, self.mctl]:
-            formats.compress(program, output / f"{program.name}-linux-{self.architecture}.xz")
+        # The filter for machine code saves 7 %, but BusyBox lacks it, so that the node goes without.
+        filters = ["--x86", "--lzma2"] if self.architecture == "amd64" else []
+        formats.compress(self.martlet, output / f"martlet-linux-{self.architecture}.xz")
+        formats.compress(self.mctl, output / f"mctl-linux-{self.architecture}.xz", filters)
         formats.rpm(self, output)
         formats.image(self, output / f"martlet-image-{self.architecture}.tar")
         formats.objects(self, output / f"martlet-objects-{self.architecture}.tar.zst")

@@ -15,10 +15,8 @@ DESCRIPTION = "The control plane, the node and a command line client."
 SUGGESTED = "crun, runc, haproxy, iptables, nfs-common, open-iscsi"
 
 
-def compress(program, output):
-    # This unpacks within 10 MB of memory. The filter for machine code saves 7 %, but BusyBox lacks it, so that the
-    # node goes without.
-    filters = ["--x86", "--lzma2"] if output.name == "mctl-linux-amd64.xz" else []
+def compress(program, output, filters=()):
+    # This unpacks within 10 MB of memory.
     run("xz", "--keep", "--force", "--threads=0", "--check=crc32", *filters, program)
     shutil.move(f"{program}.xz", output)
     output.chmod(0o644)

@@ -86,10 +86,12 @@ package struct ClusterTeardown {
         }
         try await self.restoreHost(layout)
         let etcd = self.installed?.externalStore.map { ["The cluster's objects stay in \($0.name)."] } ?? []
-        let files = try await self.console.step("files") {
-            try self.removeFiles(deletingVolumes: deletingVolumes, keepsProgram: keepsProgram)
-        }
-        let left = files + etcd
+        // Pods may have written their first data since the plan was made.
+        let kept = deletingVolumes ? [] : ResetPlan.volumes(of: self.options)
+        let files = try await self.console.step("files") { try self.removeFiles(keeping: kept) }
+        let flags = "--data-dir \(self.options.dataDirectory) --state-dir \(self.options.stateDirectory)"
+        let advice = keepsProgram ? " To delete them: martlet reset --delete-volumes \(flags)" : ""
+        let left = files + kept.map { "\($0) stays, because it holds data.\(advice)" } + etcd
         for line in left { self.console.line(line) }
         if left.isEmpty { self.console.line("Nothing of the cluster is left.") }
         withExtendedLifetime(lock) {}
@@ -181,10 +183,8 @@ package struct ClusterTeardown {
         try self.options.hostPaths?.release()
     }
 
-    /// - Returns: a line for each thing that stays.
-    private func removeFiles(deletingVolumes: Bool, keepsProgram: Bool) throws -> [String] {
-        // Pods may have written their first data since the plan was made.
-        let kept = deletingVolumes ? [] : ResetPlan.volumes(of: self.options)
+    /// - Returns: a line for each other thing that stays.
+    private func removeFiles(keeping kept: [String]) throws -> [String] {
         try DataDiskRecord.remove(self.options)
         if let kubeconfig = self.plan.kubeconfig {
             try Files.remove(kubeconfig)
@@ -200,12 +200,8 @@ package struct ClusterTeardown {
         }
         try self.options.hostPaths?.remove()
         try NodeLog(self.options).remove()
-        let flags = "--data-dir \(self.options.dataDirectory) --state-dir \(self.options.stateDirectory)"
-        let advice = keepsProgram ? " To delete them: martlet reset --delete-volumes \(flags)" : ""
         // The order is reversed because the state directory may be inside the data directory.
-        let left =
-            try self.plan.parts.reversed().flatMap { try $0.remove(keeping: kept) }
-            + kept.map { "\($0) stays, because it holds data.\(advice)" }
+        let left = try self.plan.parts.reversed().flatMap { try $0.remove(keeping: kept) }
         return contexts + left
             + (self.plan.sharedKubeconfig.map { ["\($0) stays: it holds other clusters, too"] } ?? [])
     }
