@@ -9,7 +9,7 @@ outside() { ip netns exec outside "$@"; }
 from_outside() { outside curl -sm 5 "http://$1"; }
 
 gets_a_neighbour() {
-    martlet reset --force --delete-volumes
+    [ ! -e /var/lib/martlet/pki ] || martlet reset --force --delete-volumes
     apt_get install busybox-static
     mkdir -p www/bin && echo hello > www/index.html && cp /bin/busybox www/bin
     ip netns add outside

@@ -72,7 +72,8 @@ boots() { machine start && mounts_files && traces > "$MACHINES/traces"; }
 # The ways to install, and to remove
 
 downloads() { as_root busybox httpd -p 127.0.0.1:8000 -h /files && $owner MARTLET_URL=http://127.0.0.1:8000 sh /files/install.sh; }
-starts_the_unit() { as_root systemctl enable --now martlet && eventually martlet kubeconfig --merge; }
+has_a_node() { eventually mctl wait --for condition=Ready nodes --all; }
+starts_the_unit() { as_root systemctl enable --now martlet && eventually martlet kubeconfig --merge && has_a_node; }
 
 install_file() { downloads; }
 remove_file() { martlet uninstall && as_root 'grep hello /var/lib/martlet/volumes/*/data/index.html && rm -r /var/lib/martlet'; }
@@ -97,7 +98,7 @@ install_container() {
 }
 runs_container() {
     as_root "$engine" run -d --name martlet --privileged --stop-timeout 130 -v martlet:/var/lib/martlet -v /home/ada/.kube:/kube \
-        -p 127.0.0.1:6443:6443 -p 443:443 -p 30081:30081 localhost/martlet && eventually mctl get nodes
+        -p 127.0.0.1:6443:6443 -p 443:443 -p 30081:30081 localhost/martlet && has_a_node
 }
 remove_container() { as_root "$engine rm -f martlet && $engine volume rm martlet && $engine rmi localhost/martlet"; }
 leaves_no_trace() { "remove_$way" && traces | diff "$MACHINES/traces" -; }
