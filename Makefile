@@ -7,6 +7,8 @@ export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 
 # What building and running take, and what the tests and benchmarks try Martlet against.
 RUN_PACKAGES := crun runc containernetworking-plugins nftables iptables iproute2 haproxy ca-certificates tzdata
+# After Debian 12, time zones such as US/Eastern and CET have a package of their own.
+RUN_PACKAGES += $(if $(filter-out 12.%,$(file < /etc/debian_version)),tzdata-legacy)
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
     libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 busybox-static $(RUN_PACKAGES)
 PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \

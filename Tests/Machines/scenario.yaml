@@ -56,3 +56,13 @@ spec:
   timeZone: Europe/Berlin
   suspend: true
   jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: none}]}}}}
+---
+# Kubernetes knows the old names of time zones, which Debian 13 no longer installs.
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: yearly}
+spec:
+  schedule: "@yearly"
+  timeZone: US/Eastern
+  suspend: true
+  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: none, image: none}]}}}}

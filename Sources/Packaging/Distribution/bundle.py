@@ -16,7 +16,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 SHIM = "containerd-shim-martlet-v1"
 PLACEHOLDER = "/martlet-bundle-placeholder".ljust(128, "/")
 PACKAGES = """crun runc nftables haproxy iproute2 wireguard-tools slirp4netns util-linux mount iptables busybox-static
-    containernetworking-plugins ca-certificates tzdata""".split()
+    containernetworking-plugins ca-certificates tzdata tzdata-legacy""".split()
 PROGRAMS = {
     "bin": "crun runc nft haproxy ip bridge wg slirp4netns nsenter unshare".split(),
     "fallback": "xtables-nft-multi busybox mount umount".split(),
