@@ -30,6 +30,11 @@ struct PluginCommand: AsyncParsableCommand {
         @Flag(help: "Print names instead of paths.") var nameOnly = false
 
         func run() async throws {
+            for directory in UserProgram.directories where !Files.exists(directory) {
+                let cause = "open \(directory): no such file or directory"
+                let note = "Unable to read directory \"\(directory)\" from your PATH: \(cause). Skipping...\n"
+                StandardTerminal().writeError(note)
+            }
             let found = UserProgram.directories.flatMap { directory in
                 ((try? Files.names(in: directory)) ?? []).sorted()
                     .filter { name in
