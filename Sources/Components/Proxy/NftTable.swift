@@ -1,7 +1,7 @@
 /// The desired content of an nftables table, in nft's syntax.
 ///
-/// The host's nft reads these tables too, and 1.0.6 has crashed on some that the bundled 1.1.3 wrote. Before you use a new
-/// kind of set or map, run `make test-release` on Debian 12, where the two meet.
+/// The host's nft reads these tables too, and 1.0.6 has crashed on some that the bundled 1.1.3 wrote. Before you use
+/// a new kind of set or map, run `make test-release` on Debian 12, where the two meet.
 package struct NftTable: Hashable, Sendable {
     /// A chain: what it hooks into, if anything, and its rules.
     package struct Chain: Hashable, Sendable {
@@ -19,8 +19,8 @@ package struct NftTable: Hashable, Sendable {
 
     /// A set, or a map when its elements have values.
     package struct Collection: Hashable, Sendable {
-        /// Expressions of the key's type, as in `ip daddr . tcp dport`, for a map with `: verdict` behind them. Rules may
-        /// look up any other address or port.
+        /// Expressions of the key's type, as in `ip daddr . tcp dport`, for a map with `: verdict` behind them.
+        /// Rules may look up any other address or port.
         package var type: String
         /// Keys with their values; the values of a set are empty.
         package var elements: [String: String]

@@ -243,7 +243,8 @@ package final class PolicyEnforcer: Sendable {
 
     private func report(_ trouble: String?) {
         let former = self.state.withLock { exchange(&$0.trouble, with: .some(trouble)) }
-        if former != .some(trouble) { self.observer(trouble) }
+        if let former, former == trouble { return }
+        self.observer(trouble)
     }
 
     /// Enables bridge netfilter; returns true if packets between the pods of this node pass through the rules.
