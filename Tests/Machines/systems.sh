@@ -92,8 +92,9 @@ install_user() {
 }
 remove_user() { martlet reset --delete-volumes && as_ada 'rm .local/bin/*'; }
 install_container() {
+    # The directories that Docker's containerd makes are no traces of Martlet.
     as_root 'id ada || { useradd -m ada && apt-get install -y -q --no-install-recommends docker.io; }' &&
-        as_root "$engine" load -i /files/martlet-image-amd64.tar && as_ada mkdir .kube || return
+        traces > "$MACHINES/traces" && as_root "$engine" load -i /files/martlet-image-amd64.tar && as_ada mkdir .kube || return
     grep 'needs a privileged container' <<< "$(as_root "$engine" run --rm localhost/martlet 2>&1)" && runs_container
 }
 runs_container() {
