@@ -21,9 +21,13 @@ ln -sfn /run "$disk/var/run"
 for directory in etc opt; do
     mount -t overlay -o "lowerdir=/$directory,upperdir=$disk/$directory,workdir=$disk/$directory.work" none /$directory
 done
+# A debug build needs the toolchain's libraries, which the next mounts may cover.
+libraries=$(ldd "$own/local/current/martlet" 2>&1 | grep -oP ' \K/(root|usr/local)/.*(?=/libswiftCore.so)' || true)
+[ -z "$libraries" ] || mount --mkdir --bind "$libraries" /run/libraries
 mount --bind "$disk/var" /var
 mount --bind "$disk/root" /root
 mount --rbind "$own/local" /usr/local
+[ -z "$libraries" ] || mount --mkdir --move /run/libraries "$libraries"
 
 # This also drops the other machines' disks, which could otherwise not be released.
 umount --lazy /run

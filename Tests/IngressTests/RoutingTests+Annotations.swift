@@ -222,7 +222,7 @@ extension RoutingTests {
             #expect(try proxy.get("small.test", chunked, "-d1") == "401")
             #expect(try proxy.get("small.test", "-HContent-Length: 4294967297", "-d1") == "413")
             #expect(try proxy.get("ada:x@small.test", h2) == "a /")
-            #expect(try proxy.get("ada:x@small.test", h2, chunked, "-XGET", "-d123456") == "411")
+            #expect(try proxy.get("ada:x@small.test", h2, chunked, "-HContent-Length:", "-XGET", "-d123456") == "411")
         }
     }
 

@@ -156,7 +156,7 @@ extension RoutingTests {
                 "large.test/p1": "503", "large.test/other": "b /other",
             ])
             #expect(try proxy.get("web.test/" + String(repeating: "%20", count: 12_000)) == "414")
-            #expect(try proxy.get("web.test", "-XCONNECT") == "405")
+            #expect(try proxy.get("web.test", "-XCONNECT", "--request-target", "web.test:80") == "405")
             #expect(proxy.scene.translate().problems["large.test-1"] == ["GuardNotServed spec.rules"])
         }
     }

@@ -247,7 +247,9 @@ struct RoutingTests {
             proxy.scene.secret("web", try Scene.keyPair("web"))
             try proxy.scene.ingress("web", "tls: [{hosts: [web.test], secretName: web}]")
             try await proxy.apply()
-            #expect(try proxy.certificate(of: "web.test") == "web" && proxy.driver.omissions.count == 4)
+            #expect(try proxy.certificate(of: "web.test") == "web")
+            // HAProxy 2.6 names one of them in each check, and 3.0 all.
+            #expect([4, 6].contains(proxy.driver.omissions.count))
             try await proxy.apply()
             #expect(proxy.driver.omissions.count == 6)
         }

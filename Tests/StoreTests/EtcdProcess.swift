@@ -39,7 +39,8 @@ final class EtcdProcess: Sendable {
                     let data = errors.fileHandleForReading.availableData
                     if data.isEmpty { break }
                     log += String(decoding: data, as: UTF8.self)
-                    guard log.contains("serving insecure client requests") else { continue }
+                    // The line about serving clients without TLS ends like this in etcd 3.4 and 3.5.
+                    guard log.contains("this is strongly discouraged") else { continue }
                     errors.fileHandleForReading.readabilityHandler = { handle in
                         // At its end a pipe is readable for ever.
                         if handle.availableData.isEmpty { handle.readabilityHandler = nil }

@@ -5,6 +5,8 @@ use network
 
 # make_release: makes such a program at $D/martlet, and keeps what it may write outside of $D on this machine.
 make_release() {
+    # A debug build needs the toolchain's libraries, which may lie below /usr/local or in a closed home directory.
+    mkdir $D/lib && ldd $M | awk '$3 ~ "/swift/" { print $3 }' | xargs -r cp -t $D/lib && ldconfig -X $D/lib || return
     $ROOT/Sources/Packaging/Distribution/bundle.py ${M%/*} $D/martlet && chmod 755 $D &&
         overlay /opt && mount -t tmpfs -o mode=755 none /var/lib && mount -t tmpfs none /var/log &&
         mount -t tmpfs -o mode=755 none /run && mount -t tmpfs -o mode=755 none /usr/local
