@@ -53,16 +53,7 @@ kind: CronJob
 metadata: {name: needs-time-zones}
 spec:
   schedule: 0 0 1 1 *
-  timeZone: Europe/Berlin
-  suspend: true
-  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: none}]}}}}
----
-# Kubernetes knows the old names of time zones, which Debian 13 no longer installs.
-apiVersion: batch/v1
-kind: CronJob
-metadata: {name: yearly}
-spec:
-  schedule: "@yearly"
+  # Kubernetes knows the old names of time zones, which Debian 13 no longer installs.
   timeZone: US/Eastern
   suspend: true
-  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: none, image: none}]}}}}
+  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: none}]}}}}
