@@ -69,7 +69,7 @@ package struct KernelTable {
     private mutating func replace(with table: NftTable, elements: NftBatch) async throws {
         let start = try self.generation()
         var isDone = false
-        if table.collections.values.contains(where: { $0.isBulk || $0.isDynamic }), try Self.exists(table) {
+        if !table.collections.values.allSatisfy(\.isListed), try Self.exists(table) {
             // It fails if a chain or set of one of our names is of another type.
             isDone = (try? await self.takeOver(table, elements: elements)) != nil
         }
@@ -213,7 +213,7 @@ package struct KernelTable {
             // NFTA_CHAIN_USE is skipped, because it counts the elements that lead to the chain.
             for attribute in chain where attribute.type != NFTA_CHAIN_USE.netlinkValue { add(attribute.value) }
         }
-        for (name, collection) in table.collections where !collection.isDynamic && !collection.isBulk {
+        for (name, collection) in table.collections where collection.isListed {
             try NftRequest.scanElements(of: name, in: table, visit: add)
         }
         return sum

@@ -29,10 +29,8 @@ extension NftTable {
         }
         for (name, collection) in self.collections.sorted(by: { $0.key < $1.key })
         where previous.collections[name] == nil {
-            let flags =
-                collection.isDynamic ? " flags dynamic,timeout;" : collection.hasRanges ? " flags interval;" : ""
-            lines.append("add \(collection.kind) \(table) \(name) { typeof \(collection.type);\(flags) }")
-            if isTakeover, !collection.isDynamic, !collection.isBulk {
+            lines.append("add \(collection.kind) \(table) \(name) { typeof \(collection.type);\(collection.flags) }")
+            if isTakeover, collection.isListed {
                 lines.append("flush \(collection.kind) \(table) \(name)")
             }
         }
@@ -60,6 +58,14 @@ extension NftTable {
 extension NftTable.Collection {
     fileprivate var kind: String {
         self.isMap ? "map" : "set"
+    }
+
+    fileprivate var flags: String {
+        switch self.content {
+        case .keys, .bulk: ""
+        case .ranges: " flags interval;"
+        case .dynamic: " flags dynamic,timeout;"
+        }
     }
 
     /// An element with a new value is taken out and put in anew: a map's element cannot be changed.

@@ -19,6 +19,18 @@ package struct NftTable: Hashable, Sendable {
 
     /// A set, or a map when its elements have values.
     package struct Collection: Hashable, Sendable {
+        /// What a collection's elements are, and who writes them.
+        enum Content {
+            /// Single keys, which are in `elements`.
+            case keys
+            /// Ranges of keys, which are in `elements`.
+            case ranges
+            /// Single keys, which come in an `NftBatch`.
+            case bulk
+            /// Keys that rules add from the packet path. They time out, and belong to the kernel alone.
+            case dynamic
+        }
+
         /// Expressions of the key's type, as in `ip daddr . tcp dport`, for a map with `: verdict` behind them.
         /// Rules may look up any other address or port.
         package var type: String
@@ -26,13 +38,10 @@ package struct NftTable: Hashable, Sendable {
         package var elements: [String: String]
         /// True for a map, false for a set.
         package var isMap: Bool
-        /// True for a dynamic set, which rules fill from the packet path: its elements time out and belong to the
-        /// kernel alone.
-        package var isDynamic = false
-        /// True if the elements are not here, but come in an `NftBatch`.
-        var isBulk = false
-        /// True if the keys are ranges.
-        var hasRanges = false
+        var content = Content.keys
+
+        /// True if `elements` has all of the elements.
+        var isListed: Bool { self.content == .keys || self.content == .ranges }
 
         /// Makes a set of elements.
         package init(setOf type: String, _ elements: Set<String> = []) {
@@ -44,7 +53,7 @@ package struct NftTable: Hashable, Sendable {
         /// Makes a set that rules fill.
         package init(dynamicSetOf type: String) {
             self.init(setOf: type)
-            self.isDynamic = true
+            self.content = .dynamic
         }
 
         /// Makes a map.
@@ -86,14 +95,14 @@ package struct NftTable: Hashable, Sendable {
     }
 
     /// The names of the collections whose elements come in an `NftBatch`.
-    var bulkCollections: [String] { self.collections.filter(\.value.isBulk).keys.sorted() }
+    var bulkCollections: [String] { self.collections.filter { $0.value.content == .bulk }.keys.sorted() }
 
     /// Adds a chain that looks up a field in a map of disjoint ranges, and returns its name. That follows from the
     /// content, so that the ranges never change in place.
     mutating func addLookup(of field: String, in verdicts: [String: String], prefix: String) -> String {
         let name = "\(prefix)-\(NftText.fingerprint(verdicts))"
         var map = Collection(mapOf: "\(field) : verdict", verdicts)
-        map.hasRanges = true
+        map.content = .ranges
         self.collections[name] = map
         self.chains[name] = Chain(rules: ["\(field) vmap @\(name)"])
         return name

@@ -43,7 +43,7 @@ enum ServiceCollection: Hashable {
             case .endpoints(let transport): .init(mapOf: "\(address) . \(slots(transport))")
             case .nodeEndpoints(let transport): .init(mapOf: slots(transport))
             }
-        collection.isBulk = true
+        collection.content = .bulk
         return collection
     }
 }

@@ -62,7 +62,7 @@ package struct IngressPeer: Sendable {
     /// Makes a family's ingress chain judge all other packets from the nodes' addresses by `ipBlock`s alone.
     static func exemptOthers(from addresses: [PolicyAddress], words: PolicyWords, in table: inout NftTable) {
         let name = "\(words.name)-nodes"
-        table.collections[name] = .init(setOf: words.addressType, Set(words.texts(addresses)))
+        table.collections[name] = .init(setOf: words.family.nftAddressType, Set(words.texts(addresses)))
         table.chains[name] = .init(rules: ["\(words.pod) vmap @\(words.name)-pods", "drop"])
         // This node has decremented the TTL before its forward hook.
         let isNoProxy = Self.marksPackets ? "\(words.hopLimit) < 254" : "meta iif != 0"

@@ -91,14 +91,12 @@ package struct PolicyCompiler: Sendable {
                 if hasProxies { IngressPeer.exemptOthers(from: proxies.all, words: words, in: &table) }
                 guard direction == .egress else { continue }
                 let hairpins = words.texts(local.values.joined()).map { "\($0) . \($0)" }
-                let pairs = "\(words.addressType) . \(words.addressType)"
+                let address = words.family.nftAddressType
+                let pairs = "\(address) . \(address)"
                 table.collections["hairpins\(words.suffix)"] = .init(setOf: pairs, Set(hairpins))
                 guard let dns = self.dns, dns.address.family == range.family else { continue }
                 let verdicts = Self.dnsClients(of: dns, in: range, isolation: isolation, tiers: tiers.map(\.rules))
-                table.collections["dns-clients"] = .init(
-                    mapOf: "\(words.addressType) . meta l4proto : verdict",
-                    verdicts
-                )
+                table.collections["dns-clients"] = .init(mapOf: "\(address) . meta l4proto : verdict", verdicts)
             }
         }
         return table

@@ -10,8 +10,7 @@ struct PolicyWords {
     var suffix: String { self.family == .ipv4 ? "" : "6" }
     /// The name of the main chain, which is also the prefix of the other chains' names.
     var name: String { self.direction.rawValue + self.suffix }
-    var addressType: String { self.family.nftAddressType }
-    var verdictsType: String { "\(self.addressType) : verdict" }
+    var verdictsType: String { "\(self.family.nftAddressType) : verdict" }
     var source: String { "ip\(self.suffix) saddr" }
     var destination: String { "ip\(self.suffix) daddr" }
     var hopLimit: String { self.family == .ipv4 ? "ip ttl" : "ip6 hoplimit" }

@@ -25,7 +25,7 @@ extension ServiceRules {
             let type = "\(family.nftAddressType) . tcp dport"
             let key = "\(family.nftHeader) daddr . th dport"
             table.collections[watched] = .init(setOf: type)
-            table.collections[watched]?.isBulk = true
+            table.collections[watched]?.content = .bulk
             table.collections[used] = .init(dynamicSetOf: type)
             table.chains["note-use", default: .init()].rules
                 .append("\(key) @\(watched) update @\(used) { \(key) timeout \(Self.useSeconds)s }")
