@@ -156,9 +156,14 @@ extension RoutingTests {
                 "large.test/p1": "503", "large.test/other": "b /other",
             ])
             #expect(try proxy.get("web.test/" + String(repeating: "%20", count: 12_000)) == "414")
-            // HAProxy 3.0 refuses this request as malformed, before any rule sees it.
-            let tunnel = try proxy.get("web.test", "-XCONNECT")
-            #expect(["400", "405"].contains(tunnel))
+            let tunnel = try proxy.get(
+                "web.test",
+                "-XCONNECT",
+                "--request-target",
+                "web.test:22",
+                "-HHost: web.test:22"
+            )
+            #expect(tunnel == "405")
             #expect(proxy.scene.translate().problems["large.test-1"] == ["GuardNotServed spec.rules"])
         }
     }

@@ -248,8 +248,9 @@ struct RoutingTests {
             try proxy.scene.ingress("web", "tls: [{hosts: [web.test], secretName: web}]")
             try await proxy.apply()
             #expect(try proxy.certificate(of: "web.test") == "web")
-            // HAProxy 2.6 names one of them in each check, and 3.0 all.
-            #expect([4, 6].contains(proxy.driver.omissions.count))
+            // HAProxy 2.6 names one of them in each check, so that the limit for a pass is reached. 3.0 names all.
+            let namesOne = try await proxy.process.run(commands: ["show version"]).hasPrefix("2.")
+            #expect(proxy.driver.omissions.count == (namesOne ? 4 : 6))
             try await proxy.apply()
             #expect(proxy.driver.omissions.count == 6)
         }

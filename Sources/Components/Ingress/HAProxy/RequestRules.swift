@@ -36,6 +36,8 @@ struct RequestRules {
     private static let isPlainTarget = "{ url_beg / } || { fc_http_major 2 } || { url * }"
 
     private static let checks = [
+        // The requests within a tunnel would pass no rule.
+        "deny deny_status 405 if METH_CONNECT",
         // HAProxy admits raw bytes in a query only together with what these rules refuse again: a target that a backend
         // would take for another host or path than the routed one, and invalid versions and field names.
         "set-var(txn.authority) url,field(3,/?),lower unless \(Self.isPlainTarget)",
@@ -45,8 +47,6 @@ struct RequestRules {
         #"deny deny_status 400 if { req.hdr_names(:) -m reg '[^-\w:!#$%&\x27*+.^`|~]' }"#,
         // A backend could find another host or a path in it.
         #"deny deny_status 400 if { req.fhdr(host) -m reg '^(?!([-\w.]*|\[[\w:.]+\])(:\d*)?$)' }"#,
-        // The requests within a tunnel would pass no rule.
-        "deny deny_status 405 if METH_CONNECT",
         // An endpoint may lead back here (RFC 8586).
         "return status 508 if { req.hdr_cnt(cdn-loop) gt 8 }", "add-header cdn-loop martlet",
     ]
