@@ -14,8 +14,8 @@ PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compil
 PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
     openssl python3-venv shellcheck lua-check dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs \
     binutils patchelf zstd xz-utils slirp4netns uidmap
-# Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
-TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt
+# Programs that the machine may not have in the versions that tests need (Tests/Testing/TestTools.swift).
+TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/etcd .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 # sudo would drop the variables of Tests/run.py, and the way to the compilers.
 TEST_AS_ROOT = $(SUDO) env PATH='$(TOOLCHAIN)/bin:$(PATH)' $(foreach name,JOBS LOGS PATIENCE,$(if $($(name)),$(name)='$($(name))'))
@@ -80,16 +80,16 @@ deps: ## Install the Debian packages that are missing.
 peers: deps ## Install the programs that tests and benchmarks compare with.
 	$(call install,$(PEERS))
 
-test-deps: peers $(TOOLS) ## The same, and put kubectl and the Python clients into .build/tools.
+test-deps: peers $(TOOLS) ## The same, and put kubectl, etcd and the Python clients into .build/tools.
 
 .build/tools/bin/kubectl: Tests/Harness/obtain-kubectl.sh | peers
 	$< $@
 
-# It is unpacked rather than installed, since it would replace a kubectl that the machine has.
-.build/tools/debian/usr/bin/kubectl: | peers
-	rm -rf .build/tools/debian && mkdir -p .build/tools/debian
-	cd .build/tools/debian && { apt-get download -qq kubernetes-client || \
-	    { $(SUDO) apt-get update -q && apt-get download -qq kubernetes-client; }; } && dpkg-deb -x *.deb . && rm *.deb
+# Tests expect the words of Debian 12's versions, whichever the machine has.
+.build/tools/debian/usr/bin/etcd: | peers
+	[ -n "$$(apt-get indextargets)" ] || $(SUDO) apt-get update -q
+	tree=$$(Sources/Packaging/Distribution/debian.py bookworm $(NATIVE) peers kubernetes-client etcd-server etcd-client); \
+	    mkdir -p .build/tools && rm -rf .build/tools/debian && ln -sr "$$tree" .build/tools/debian
 
 .build/tools/python/requirements.txt: Tests/Harness/requirements.txt | peers
 	/usr/bin/python3 -m venv --clear $(@D)

@@ -1,6 +1,7 @@
 import RPC
 import RPCMessages
 import Store
+import TestSupport
 import Testing
 import Transport
 import Wire
@@ -253,7 +254,7 @@ import Wire
         try await withServedStore { port, _ in try await Self.check(port) }
     }
 
-    @Test(.enabled(if: StoreKind.hasEtcd, "etcd is not installed at \(StoreKind.etcdPath)"))
+    @Test(.needs(TestTools.etcd))
     func isWhatEtcdAnswers() async throws {
         let etcd = try await EtcdProcess.start()
         let cases = Self.cases.filter { !$0.isNewIn35 }

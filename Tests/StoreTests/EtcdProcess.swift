@@ -1,6 +1,7 @@
 import Foundation
+import TestSupport
 
-/// The distribution's etcd, run for a test.
+/// Debian 12's etcd, run for a test.
 final class EtcdProcess: Sendable {
     struct NotStarted: Error {}
 
@@ -22,7 +23,7 @@ final class EtcdProcess: Sendable {
                 let port = Int.random(in: 20_000..<30_000)
                 let errors = Pipe()
                 let process = Process()
-                process.executableURL = URL(fileURLWithPath: StoreKind.etcdPath)
+                process.executableURL = URL(fileURLWithPath: TestTools.etcd)
                 process.arguments = [
                     "--data-dir", dataDirectory ?? directory?.path ?? "",
                     "--listen-client-urls", "http://127.0.0.1:\(port)",
@@ -39,8 +40,7 @@ final class EtcdProcess: Sendable {
                     let data = errors.fileHandleForReading.availableData
                     if data.isEmpty { break }
                     log += String(decoding: data, as: UTF8.self)
-                    // The line about serving clients without TLS ends like this in etcd 3.4 and 3.5.
-                    guard log.contains("this is strongly discouraged") else { continue }
+                    guard log.contains("serving insecure client requests") else { continue }
                     errors.fileHandleForReading.readabilityHandler = { handle in
                         // At its end a pipe is readable for ever.
                         if handle.availableData.isEmpty { handle.readabilityHandler = nil }

@@ -1,10 +1,8 @@
 import Foundation
+import TestSupport
 
-/// Runs the distribution's `etcdctl` against a server.
+/// Runs Debian 12's `etcdctl` against a server.
 struct Etcdctl: Sendable {
-    static let path = "/usr/bin/etcdctl"
-    static var isInstalled: Bool { FileManager.default.isExecutableFile(atPath: Self.path) }
-
     struct Output: Sendable {
         var status: Int32
         var text: String
@@ -86,7 +84,7 @@ struct Etcdctl: Sendable {
 
     private func makeProcess(_ arguments: [String]) -> Process {
         let process = Process()
-        process.executableURL = URL(fileURLWithPath: Self.path)
+        process.executableURL = URL(fileURLWithPath: TestTools.etcdctl)
         // The default of two seconds includes the login. Of two flags the later counts.
         process.arguments = ["--endpoints", self.endpoint, "--dial-timeout", "30s"] + self.options + arguments
         process.environment = ProcessInfo.processInfo.environment.filter { $0.key.hasPrefix("GO") }

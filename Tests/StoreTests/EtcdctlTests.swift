@@ -1,8 +1,9 @@
 import Store
+import TestSupport
 import Testing
 
 /// Debian's etcdctl as a second opinion on the API.
-@Suite(.enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"))
+@Suite(.needs(TestTools.etcdctl))
 struct EtcdctlTests {
     private func withEtcdctl(_ body: (Etcdctl) async throws -> Void) async throws {
         try await withServedStore { port, _ in try await body(Etcdctl(endpoint: "127.0.0.1:\(port)")) }

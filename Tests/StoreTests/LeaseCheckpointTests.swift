@@ -1,6 +1,7 @@
 import RPC
 import RPCMessages
 import Store
+import TestSupport
 import Testing
 import Wire
 
@@ -59,7 +60,7 @@ import Wire
         }
     }
 
-    @Test(.enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"))
+    @Test(.needs(TestTools.etcdctl))
     func goesWithASnapshot() async throws {
         let directory = try TemporaryDirectory()
         let file = directory.path + "/snapshot.db"

@@ -2,6 +2,7 @@ import Foundation
 import RPC
 import RPCMessages
 import Store
+import TestSupport
 import Testing
 import Wire
 
@@ -67,7 +68,7 @@ struct MetricsTests {
     }
 
     /// Whoever has dashboards for etcd finds what we tell under the same names.
-    @Test(.enabled(if: StoreKind.hasEtcd, "etcd is not installed at \(StoreKind.etcdPath)"))
+    @Test(.needs(TestTools.etcd))
     func namesAreEtcds() async throws {
         let etcd = try await EtcdProcess.start()
         let theirs = try await PlainAnswer.get("/metrics", etcd.port).text
@@ -82,7 +83,7 @@ struct MetricsTests {
     }
 
     /// The rows of calls, by name and labels, with what etcd says of the same calls.
-    @Test(.enabled(if: StoreKind.hasEtcd, "etcd is not installed at \(StoreKind.etcdPath)"))
+    @Test(.needs(TestTools.etcd))
     func countsCallsAsEtcdDoes() async throws {
         func rows(_ port: Int) async throws -> Set<Substring> {
             var text = ""

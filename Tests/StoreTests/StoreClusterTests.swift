@@ -7,7 +7,7 @@ import Testing
 /// Three members, real processes on real disks, that lose each other.
 @Suite(
     .enabled(if: MartletProcess.isBuilt, "martlet is not built at \(MartletProcess.path)"),
-    .enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"),
+    .needs(TestTools.etcdctl),
     .serialized
 )
 struct StoreClusterTests {

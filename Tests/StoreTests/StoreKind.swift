@@ -1,6 +1,7 @@
 import Foundation
 import Logging
 import Store
+import TestSupport
 import Testing
 import Transport
 
@@ -12,19 +13,17 @@ enum StoreKind: String, CaseIterable, Sendable, CustomTestStringConvertible {
     case served
     /// The client with a cache, on our server.
     case cached
-    /// The client, on the distribution's etcd.
+    /// The client, on Debian 12's etcd.
     case etcd34
-    /// The client with a cache, on the distribution's etcd.
+    /// The client with a cache, on Debian 12's etcd.
     case cachedEtcd34
-
-    static let etcdPath = "/usr/bin/etcd"
 
     /// Those that can be tried here. Without etcd the last ones are left out, which their own test reports as skipped.
     static var available: [StoreKind] {
         Self.hasEtcd ? Self.allCases : [.embedded, .served, .cached]
     }
 
-    static var hasEtcd: Bool { FileManager.default.isExecutableFile(atPath: Self.etcdPath) }
+    static var hasEtcd: Bool { FileManager.default.isExecutableFile(atPath: TestTools.etcd) }
 
     var testDescription: String { self.rawValue }
 

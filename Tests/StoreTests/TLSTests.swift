@@ -2,10 +2,11 @@ import Core
 import Foundation
 import Identity
 import Store
+import TestSupport
 import Testing
 import Transport
 
-@Suite(.enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"))
+@Suite(.needs(TestTools.etcdctl))
 struct TLSTests {
     private let directory: TemporaryDirectory
     private let authority: CertificateAuthority

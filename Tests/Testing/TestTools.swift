@@ -10,8 +10,12 @@ package enum TestTools {
     package static let programs = Self.root + "/bin"
     /// The kubectl of the Kubernetes version that Martlet implements.
     package static let kubectl = Self.programs + "/kubectl"
-    /// The kubectl of Debian's `kubernetes-client` package, the oldest that users are likely to have.
+    /// The kubectl of Debian 12, the oldest that users are likely to have.
     package static let debianKubectl = Self.root + "/debian/usr/bin/kubectl"
+    /// The etcd of Debian 12, version 3.4, with whose answers those of the store are compared.
+    package static let etcd = Self.root + "/debian/usr/bin/etcd"
+    /// The client of that etcd.
+    package static let etcdctl = Self.root + "/debian/usr/bin/etcdctl"
     /// An interpreter with the packages of `Tests/Harness/requirements.txt`.
     package static let python = Self.root + "/python/bin/python"
 }

@@ -1,11 +1,12 @@
 import RPC
 import Store
+import TestSupport
 import Testing
 
 /// A member of another cluster at a member's peer port.
 @Suite(
     .enabled(if: MartletProcess.isBuilt, "martlet is not built at \(MartletProcess.path)"),
-    .enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"),
+    .needs(TestTools.etcdctl),
     .timeLimit(.minutes(1))
 )
 struct ForeignPeerTests {

@@ -1,6 +1,7 @@
 import Foundation
 import RPC
 import Store
+import TestSupport
 import Testing
 
 /// Bodies that are no messages, sent to every method that a real process serves.
@@ -125,7 +126,7 @@ struct FrameSweepTests {
     }
 
     /// What the test above expects is what the original does.
-    @Test(.enabled(if: StoreKind.hasEtcd, "etcd is not installed at \(StoreKind.etcdPath)"))
+    @Test(.needs(TestTools.etcd))
     func etcdSaysTheSame() async throws {
         let etcd = try await EtcdProcess.start()
         try await ensuring(

@@ -5,7 +5,7 @@ import Testing
 @testable import Store
 
 /// A store that is full, and the way out of it.
-@Suite(.enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"))
+@Suite(.needs(TestTools.etcdctl))
 struct QuotaTests {
     /// Puts values over and over until the store refuses one; returns the newest revision.
     private static func fill(_ member: StoreMember) async throws -> Int64 {

@@ -1,11 +1,12 @@
 import Foundation
 import Store
+import TestSupport
 import Testing
 
 /// Users, roles and tokens at every member.
 @Suite(
     .enabled(if: MartletProcess.isBuilt, "martlet is not built at \(MartletProcess.path)"),
-    .enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"),
+    .needs(TestTools.etcdctl),
     .serialized
 )
 struct AuthClusterTests {

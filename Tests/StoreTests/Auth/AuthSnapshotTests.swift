@@ -1,11 +1,12 @@
 import Foundation
 import Store
+import TestSupport
 import Testing
 
 /// Users and roles go to etcd and come back with a snapshot.
 @Suite(
     .serialized,
-    .enabled(if: Etcdctl.isInstalled && StoreKind.hasEtcd, "etcd and etcdctl are not installed in /usr/bin")
+    .needs(TestTools.etcd, TestTools.etcdctl)
 )
 struct AuthSnapshotTests {
     private func expectUsers(_ nobody: Etcdctl) async throws {

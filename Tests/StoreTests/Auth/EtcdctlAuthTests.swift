@@ -1,8 +1,9 @@
 import Store
+import TestSupport
 import Testing
 
 /// Users and roles as Debian's etcdctl sees them.
-@Suite(.enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"))
+@Suite(.needs(TestTools.etcdctl))
 struct EtcdctlAuthTests {
     @Test func usersSeeWhatTheirRolesAllow() async throws {
         try await withServedStore(auth: .quick) { port, _ in

@@ -2,7 +2,7 @@ import Foundation
 import Synchronization
 import TestSupport
 
-/// Three members of the distribution's etcd on the loopback.
+/// Three members of Debian 12's etcd on the loopback.
 final class EtcdCluster: Sendable {
     /// One member: its ports, and its process.
     struct Member: Sendable {
@@ -56,7 +56,7 @@ final class EtcdCluster: Sendable {
 
     private func start(_ member: Member) throws {
         let process = member.process
-        process.executableURL = URL(fileURLWithPath: StoreKind.etcdPath)
+        process.executableURL = URL(fileURLWithPath: TestTools.etcd)
         process.arguments = [
             "--name", member.name, "--data-dir", member.directory,
             "--listen-client-urls", "http://\(member.endpoint)",

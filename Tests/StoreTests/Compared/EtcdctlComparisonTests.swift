@@ -5,8 +5,8 @@ import Testing
 /// Debian's etcdctl, given the same commands for three members of ours and for three of Debian's etcd.
 @Suite(
     .enabled(if: MartletProcess.isBuilt, "martlet is not built at \(MartletProcess.path)"),
-    .enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"),
-    .enabled(if: StoreKind.hasEtcd, "etcd is not installed at \(StoreKind.etcdPath)"),
+    .needs(TestTools.etcdctl),
+    .needs(TestTools.etcd),
     .serialized
 )
 struct EtcdctlComparisonTests {

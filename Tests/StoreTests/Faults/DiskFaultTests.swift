@@ -6,7 +6,7 @@ import Testing
 /// Three members, real processes, one of which has a disk that is slow or broken.
 @Suite(
     .enabled(if: MartletProcess.isBuilt, "martlet is not built at \(MartletProcess.path)"),
-    .enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"),
+    .needs(TestTools.etcdctl),
     .enabled(if: FaultyDisk.obstacle == nil, "\(FaultyDisk.obstacle ?? "")"),
     .timeLimit(.minutes(3)),
     .serialized

@@ -6,7 +6,7 @@ import Testing
 /// Three members, real processes, on lines and disks that fail while clients write.
 @Suite(
     .enabled(if: MartletProcess.isBuilt, "martlet is not built at \(MartletProcess.path)"),
-    .enabled(if: Etcdctl.isInstalled, "etcdctl is not installed at \(Etcdctl.path)"),
+    .needs(TestTools.etcdctl),
     .serialized
 )
 struct StoreFaultTests {

@@ -1,11 +1,12 @@
 import Documents
 import Foundation
+import TestSupport
 import Testing
 
-/// etcd's methods as JSON over plain HTTP, asked of ours and of the distribution's etcd.
+/// etcd's methods as JSON over plain HTTP, asked of ours and of Debian 12's etcd.
 @Suite(
     .enabled(if: PlainAnswer.isInstalled, "curl is not installed at \(PlainAnswer.path)"),
-    .enabled(if: StoreKind.hasEtcd, "etcd is not installed at \(StoreKind.etcdPath)")
+    .needs(TestTools.etcd)
 )
 struct GatewayTests {
     /// Path and body, in order: later ones see what earlier ones did.

@@ -4,7 +4,7 @@ import Testing
 /// What a Python program sees of three members of ours and of three of etcd, through PyPI's `etcd3`.
 @Suite(
     .enabled(if: MartletProcess.isBuilt, "martlet is not built at \(MartletProcess.path)"),
-    .enabled(if: StoreKind.hasEtcd, "etcd is not installed at \(StoreKind.etcdPath)")
+    .needs(TestTools.etcd)
 )
 struct PythonClientTests {
     @Test(.needs(TestTools.python))

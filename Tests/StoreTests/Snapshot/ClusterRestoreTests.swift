@@ -7,7 +7,7 @@ import Testing
 @Suite(
     .serialized,
     .enabled(if: MartletProcess.isBuilt, "martlet is not built at \(MartletProcess.path)"),
-    .enabled(if: Etcdctl.isInstalled && StoreKind.hasEtcd, "etcd and etcdctl are not installed in /usr/bin")
+    .needs(TestTools.etcd, TestTools.etcdctl)
 )
 struct ClusterRestoreTests {
     private static let count = 200

@@ -4,10 +4,10 @@ import TestSupport
 import Testing
 import Transport
 
-/// Snapshots between Martlet and the distribution's etcd, in both directions.
+/// Snapshots between Martlet and Debian 12's etcd, in both directions.
 @Suite(
     .serialized,
-    .enabled(if: Etcdctl.isInstalled && StoreKind.hasEtcd, "etcd and etcdctl are not installed in /usr/bin")
+    .needs(TestTools.etcd, TestTools.etcdctl)
 )
 struct EtcdSnapshotTests {
     /// Fills a store with a history such as an API server leaves, through etcdctl and the client.
