@@ -13,6 +13,9 @@ struct IsolatedRun {
         trap : INT
         export PATH="$PATH:/usr/sbin:/sbin"
         for path in /run /var/lib /var/log; do mount -t tmpfs -o mode=755 tmpfs $path; done
+        # On a real node the bundled programs lie on a disk. From memory, crun would copy itself at each call.
+        mkdir "$TMPDIR/bundle" /var/lib/martlet-bundle
+        mount --bind "$TMPDIR/bundle" /var/lib/martlet-bundle
         for name in vm/overcommit_memory vm/panic_on_oom kernel/panic kernel/panic_on_oops \
         kernel/keys/root_maxkeys kernel/keys/root_maxbytes; do
             cat /proc/sys/$name > /run/${name##*/}
