@@ -67,7 +67,11 @@ traces() {
         -o -name kubelet -o -name crictl.yaml -o -path /var/log/pods; ls /sys/class/net /sys/fs/cgroup /run /run/* | grep martlet; \
         cat /proc/mounts /proc/[0-9]*/comm | grep -E 'martlet|kubelet|haproxy|slirp'; } 2> /dev/null | sort"
 }
-boots() { machine start && mounts_files && traces > "$MACHINES/traces"; }
+# Debian 12's image has Docker only as a download.
+has_an_engine() {
+    [ "$way" != container ] || as_root 'id ada || { useradd -m ada && apt-get install -y -q --no-install-recommends docker.io; }'
+}
+boots() { machine start && mounts_files && has_an_engine && traces > "$MACHINES/traces"; }
 
 # The ways to install, and to remove
 
@@ -92,9 +96,7 @@ install_user() {
 }
 remove_user() { martlet reset --delete-volumes && as_ada 'rm .local/bin/*'; }
 install_container() {
-    # The directories that Docker's containerd makes are no traces of Martlet.
-    as_root 'id ada || { useradd -m ada && apt-get install -y -q --no-install-recommends docker.io; }' &&
-        traces > "$MACHINES/traces" && as_root "$engine" load -i /files/martlet-image-amd64.tar && as_ada mkdir .kube || return
+    as_root "$engine" load -i /files/martlet-image-amd64.tar && as_ada mkdir .kube || return
     grep 'needs a privileged container' <<< "$(as_root "$engine" run --rm localhost/martlet 2>&1)" && runs_container
 }
 runs_container() {
