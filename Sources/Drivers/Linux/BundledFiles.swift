@@ -16,7 +16,10 @@ package enum BundledFiles {
         case timeZones = "share/zoneinfo"
     }
 
-    private static let unpack = Mutex<(@Sendable () throws -> String)?>(nil)
+    /// A function that returns the bundle's directory, and fills it first if necessary.
+    package typealias Unpacker = @Sendable (_ restoresLostFiles: Bool) throws -> String
+
+    private static let unpack = Mutex<Unpacker?>(nil)
     private static let preference = Atomic(false)
 
     /// True if the host's programs come before the bundled ones.
@@ -25,14 +28,17 @@ package enum BundledFiles {
         set { Self.preference.store(newValue, ordering: .relaxed) }
     }
 
-    /// Sets the function that returns the bundle's directory, and fills it first if necessary.
-    package static func provide(by unpack: @escaping @Sendable () throws -> String) {
+    /// Sets the source of the bundle.
+    package static func provide(by unpack: @escaping Unpacker) {
         Self.unpack.withLock { $0 = unpack }
     }
 
     /// Returns the bundle's directory; nil if this program has no bundle. The first call blocks.
+    /// - Parameter restoringLostFiles: true to look for each of its files, and to unpack those that are missing.
     /// - Throws: the reason why it cannot be unpacked.
-    package static func directory() throws -> String? { try Self.unpack.withLock { try $0?() } }
+    package static func directory(restoringLostFiles: Bool = false) throws -> String? {
+        try Self.unpack.withLock { try $0?(restoringLostFiles) }
+    }
 
     /// Returns the path of a part; nil if there is no bundle, or if it cannot be unpacked.
     package static func path(_ part: Part) -> String? { (try? Self.directory()).map { "\($0)/\(part.rawValue)" } }

@@ -142,7 +142,7 @@ extension HostFacts {
         self.trackedConnections = Self.sysctl("net.netfilter.nf_conntrack_count") ?? 0
         self.trackedConnectionsMax = Self.sysctl("net.netfilter.nf_conntrack_max") ?? 0
         self.missingCgroupControllers = KernelRequirements.missingControllers
-        self.bundle = try? BundledFiles.directory()
+        self.bundle = try? BundledFiles.directory(restoringLostFiles: true)
         self.userDirectory = RootlessCluster.directory
         let links = (try? HostLinks().links) ?? [:]
         self.uplink = links.first { $0.value.addresses.contains(options.nodeAddress) }?.key

@@ -26,24 +26,28 @@ package final class BundleStore: Sendable {
     /// - Parameter isExpected: true for a released program, which is damaged if it has none.
     package static func offerOwnBundle(isExpected: Bool) {
         if let bundle = FileBundle(in: Self.program) {
-            BundledFiles.provide { try Self.shared.directory(of: bundle) }
+            BundledFiles.provide { try Self.shared.directory(of: bundle, restoringLostFiles: $0) }
         } else if isExpected {
-            BundledFiles.provide { throw FileBundle.damage(of: Self.program, "its end is missing") }
+            BundledFiles.provide { _ in throw FileBundle.damage(of: Self.program, "its end is missing") }
         }
     }
 
     /// Returns the directory of a bundle, and unpacks it if it is not there, or no longer.
-    func directory(of bundle: FileBundle) throws -> String {
+    func directory(of bundle: FileBundle, restoringLostFiles: Bool) throws -> String {
         try self.held.withLock { held in
-            if let held, getuid() != 0 || Files.exists(held.directory) { return held.directory }
+            if let held {
+                // A process that has given up root can mend nothing.
+                guard getuid() == 0 else { return held.directory }
+                if Self.isUnpacked(held.directory, checkingEachFile: restoringLostFiles) { return held.directory }
+            }
             try HostRequirements.check()
-            let opened = try self.open(bundle)
+            let opened = try self.open(bundle, restoringLostFiles: restoringLostFiles)
             held = opened
             return opened.directory
         }
     }
 
-    private func open(_ bundle: FileBundle) throws -> (directory: String, lock: Descriptor) {
+    private func open(_ bundle: FileBundle, restoringLostFiles: Bool) throws -> (directory: String, lock: Descriptor) {
         let executable = self.places.filter { Files.allowsPrograms(at: $0) }
         let filled = executable.first { Files.exists("\($0)/\(bundle.digest)") }
         guard let place = filled ?? executable.first(where: { access(Files.nearestExisting($0), W_OK) == 0 }) else {
@@ -56,7 +60,7 @@ package final class BundleStore: Sendable {
         let turn = try Self.lockFile(in: place)
         try turn.lockWaiting()
         defer { withExtendedLifetime(turn) {} }
-        if !Self.isComplete(directory) {
+        if !Self.isUnpacked(directory, checkingEachFile: restoringLostFiles) {
             try Self.removeUnused(in: place)
             try Self.unpack(bundle, to: directory)
         }
@@ -65,8 +69,10 @@ package final class BundleStore: Sendable {
         return (directory, lock)
     }
 
-    private static func isComplete(_ directory: String) -> Bool {
-        let paths = SavedLines(path: "\(directory)/\(Self.listName)").lines
+    private static func isUnpacked(_ directory: String, checkingEachFile: Bool) -> Bool {
+        let list = "\(directory)/\(Self.listName)"
+        guard checkingEachFile else { return Files.exists(list) }
+        let paths = SavedLines(path: list).lines
         return !paths.isEmpty && paths.allSatisfy { Files.kind(of: "\(directory)/\($0)") != nil }
     }
 

@@ -102,7 +102,7 @@ package struct Installer {
 
     /// Returns the files for this machine's init system and network manager.
     private func items() throws -> [InstalledFiles.Item] {
-        guard let bundle = try BundledFiles.directory() else {
+        guard let bundle = try BundledFiles.directory(restoringLostFiles: true) else {
             throw BootstrapError(.badOption, "this build does not carry the programs that it runs: use `make install`")
         }
         guard self.options.isMachinesOwn else {

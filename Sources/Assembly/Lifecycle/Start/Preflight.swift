@@ -75,7 +75,11 @@ package struct Preflight {
         let ignored = self.options.ignoredChecks.map { $0.prefix { $0 != "-" } }
         // All other checks would only report the effects of these two.
         guard CurrentProcess.mayMount else { return [Finding(.preflight, KernelRequirements.unprivileged)] }
-        do { _ = try BundledFiles.directory() } catch { return [Finding(.preflight, "\(error)")] }
+        do {
+            _ = try BundledFiles.directory(restoringLostFiles: true)
+        } catch {
+            return [Finding(.preflight, "\(error)")]
+        }
         var findings: [Finding] = []
         for check in checks where !ignored.contains("all") && !ignored.contains(check.rawValue.lowercased()[...]) {
             let name = self.options.role == .single ? "" : "[\(check.rawValue)] "
