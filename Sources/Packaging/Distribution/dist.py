@@ -20,6 +20,8 @@ from toolchain import Linker
 COMPLETIONS = {
     "bash": "bash-completion/completions/{}", "zsh": "zsh/vendor-completions/_{}", "fish": "fish/vendor_completions.d/{}.fish",
 }
+# The sizes in MB that the downloads must not outgrow.
+DOWNLOAD_LIMITS = {"martlet": 50, "mctl": 12}
 
 
 def release_version():
@@ -110,6 +112,10 @@ def main():
         put(output / "SHA256SUMS", "".join(f"{sha256(file)}  {file.name}\n" for file in sorted(output.iterdir())))
     for file in sorted(output.iterdir()):
         print(f"{file.stat().st_size / 1e6:6.1f} MB  {options.output / file.name}")
+    for name, limit in DOWNLOAD_LIMITS.items():
+        for file in output.glob(f"{name}-linux-*.xz"):
+            if file.stat().st_size > limit * 1e6:
+                sys.exit(f"{file.name} has outgrown its limit of {limit} MB.")
 
 
 if __name__ == "__main__":
