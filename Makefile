@@ -102,7 +102,9 @@ define install
 	grep -qsxE 'ID=(debian|raspbian)' /etc/os-release || { \
 	    echo "Only on Debian does make install what it needs. Install your system's equivalents of these packages:"; \
 	    printf '  %s\n' $(sort $(1) $(if $(filter test%,$(MAKECMDGOALS)),$(PEERS))); \
-	    echo "Then run: make $(MAKECMDGOALS) INSTALLED=1"; exit 2; } >&2; \
+	    echo "Then run: make $(MAKECMDGOALS) INSTALLED=1"; \
+	    $(if $(filter test%,$(MAKECMDGOALS)),echo "Most tests also download Debian's etcd and kubectl with apt. A privileged container of Debian has that.";) \
+	    exit 2; } >&2; \
 	missing=(); for p in $(1); do \
 	    [ "$$(dpkg-query -W -f '$${db:Status-Status}' $$p 2>/dev/null)" = installed ] || missing+=($$p); done; \
 	if [ $${#missing[@]} -gt 0 ]; then \
