@@ -69,7 +69,7 @@ traces() {
 }
 # Debian 12's image has Docker only as a download.
 has_an_engine() {
-    [ "$way" != container ] || as_root 'id ada || { useradd -m ada && apt-get install -y -q --no-install-recommends docker.io; }'
+    [ "$way" != container ] || as_root 'command -v docker || apt-get install -y -q --no-install-recommends docker.io'
 }
 boots() { machine start && mounts_files && has_an_engine && traces > "$MACHINES/traces"; }
 
@@ -96,7 +96,7 @@ install_user() {
 }
 remove_user() { martlet reset --delete-volumes && as_ada 'rm .local/bin/*'; }
 install_container() {
-    as_root "$engine" load -i /files/martlet-image-amd64.tar && as_ada mkdir .kube || return
+    as_root 'id ada || useradd -m ada' && as_root "$engine" load -i /files/martlet-image-amd64.tar && as_ada mkdir .kube || return
     grep 'needs a privileged container' <<< "$(as_root "$engine" run --rm localhost/martlet 2>&1)" && runs_container
 }
 runs_container() {
