@@ -19,7 +19,7 @@ package struct NftTable: Hashable, Sendable {
 
     /// A set, or a map when its elements have values.
     package struct Collection: Hashable, Sendable {
-        /// What a collection's elements are, and who writes them.
+        /// The kind of a collection's elements, which also tells who writes them.
         enum Content {
             /// Single keys, which are in `elements`.
             case keys
