@@ -14,9 +14,9 @@ package struct ServiceUnit {
 
     /// Returns nil unless the unit is installed, and would run this program for this node.
     package init?(_ options: ClusterOptions) {
-        let program = Files.linkTarget(Program.ownPath)
-        guard options.isMachinesOwn,
-            let prefix = ["/usr", "/usr/local"].first(where: { program == "\($0)/bin/martlet" }),
+        // On Fedora CoreOS, /usr/local is a link.
+        guard options.isMachinesOwn, let program = Files.linkTarget(Program.ownPath),
+            let prefix = ["/usr", "/usr/local"].first(where: { program == Files.realPath("\($0)/bin/martlet") }),
             Files.exists("\(prefix)/lib/systemd/system/\(Self.name)"), let manager = UnitManager.system
         else { return nil }
         self.init(manager: manager, options: options)
