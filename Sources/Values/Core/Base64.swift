@@ -5,21 +5,24 @@ package enum Base64 {
     )
 
     package static func encode(_ bytes: [UInt8]) -> String {
-        var out: [UInt8] = []
-        out.reserveCapacity((bytes.count + 2) / 3 * 4)
-        var index = 0
-        while index < bytes.count {
-            let left = bytes.count - index
-            let chunk =
-                UInt32(bytes[index]) << 16 | UInt32(left > 1 ? bytes[index + 1] : 0) << 8
-                | UInt32(left > 2 ? bytes[index + 2] : 0)
-            out.append(Self.alphabet[Int(chunk >> 18)])
-            out.append(Self.alphabet[Int(chunk >> 12 & 63)])
-            out.append(left > 1 ? Self.alphabet[Int(chunk >> 6 & 63)] : UInt8(ascii: "="))
-            out.append(left > 2 ? Self.alphabet[Int(chunk & 63)] : UInt8(ascii: "="))
-            index += 3
+        let alphabet = Self.alphabet
+        return String(unsafeUninitializedCapacity: (bytes.count + 2) / 3 * 4) { out in
+            var count = 0
+            var index = 0
+            while index < bytes.count {
+                let left = bytes.count - index
+                let chunk =
+                    Int(bytes[index]) << 16 | Int(left > 1 ? bytes[index + 1] : 0) << 8
+                    | Int(left > 2 ? bytes[index + 2] : 0)
+                out[count] = alphabet[chunk >> 18]
+                out[count + 1] = alphabet[chunk >> 12 & 63]
+                out[count + 2] = left > 1 ? alphabet[chunk >> 6 & 63] : UInt8(ascii: "=")
+                out[count + 3] = left > 2 ? alphabet[chunk & 63] : UInt8(ascii: "=")
+                count += 4
+                index += 3
+            }
+            return count
         }
-        return String(decoding: out, as: UTF8.self)
     }
 
     /// Decodes Base64, skipping line breaks as Go does. For invalid text, `bytes` is nil and `invalidAt` is the offset
@@ -29,9 +32,10 @@ package enum Base64 {
         var buffer: UInt32 = 0
         var count = 0
         var padding = 0
-        var offset = 0
-        for (index, byte) in text.utf8.enumerated() {
-            offset = index
+        let input = Array(text.utf8)
+        out.reserveCapacity(input.count / 4 * 3)
+        for index in input.indices {
+            let byte = input[index]
             if byte == 0x0A || byte == 0x0D { continue }
             if byte == UInt8(ascii: "="), count % 4 >= 2 {
                 padding += 1
@@ -43,11 +47,12 @@ package enum Base64 {
                 count += 1
             }
             guard count % 4 == 0 else { continue }
-            let chunk = [UInt8(buffer >> 16 & 255), UInt8(buffer >> 8 & 255), UInt8(buffer & 255)]
-            out.append(contentsOf: chunk.prefix(3 - padding))
+            out.append(UInt8(truncatingIfNeeded: buffer >> 16))
+            if padding < 2 { out.append(UInt8(truncatingIfNeeded: buffer >> 8)) }
+            if padding < 1 { out.append(UInt8(truncatingIfNeeded: buffer)) }
             buffer = 0
         }
-        return count % 4 == 0 ? (out, 0) : (nil, offset)
+        return count % 4 == 0 ? (out, 0) : (nil, input.count - 1)
     }
 
     /// Base64 without padding, as gRPC writes binary metadata.
@@ -70,7 +75,14 @@ package enum Base64 {
 
     /// Decodes base64url, with or without padding; nil if the text is invalid.
     package static func decodeURL(_ text: Substring) -> [UInt8]? {
-        Self.decode(Self.padded(String(text.map { $0 == "-" ? "+" : $0 == "_" ? "/" : $0 }))).bytes
+        let standard = text.utf8.map { byte in
+            switch byte {
+            case UInt8(ascii: "-"): UInt8(ascii: "+")
+            case UInt8(ascii: "_"): UInt8(ascii: "/")
+            default: byte
+            }
+        }
+        return Self.decode(Self.padded(String(decoding: standard, as: UTF8.self))).bytes
     }
 
     private static func padded(_ text: String) -> String {
