@@ -128,6 +128,8 @@ import Testing
         var found: [ChangeEvent] = []
         while cursor <= model.revision {
             let batch = try space.changes(from: cursor, in: range, recordsMax: 3)
+            let light = try space.changes(from: cursor, in: range, recordsMax: .max, weightMax: 1)
+            #expect(Set(light.events.map(\.current.modRevision)).count <= 1)
             found += batch.events
             #expect(batch.next > cursor)
             cursor = batch.next

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Core
 internal import Identity
+internal import Linux
 internal import Node
 internal import Store
 internal import Supervision
@@ -44,6 +45,8 @@ struct StoreCommand: AsyncParsableCommand {
         configuration.advertisedURLs = self.advertiseClientUrls?.split(separator: ",").map(String.init) ?? urls
         var member = StoreMemberConfiguration(dataDirectory: self.dataDir)
         if let quotaBackendBytes { member.quotaBytes = quotaBackendBytes }
+        // The clients of an etcd may have thousands of watches.
+        member.watchWindowBytes = MachineMemory.fit(16 << 20)
         member.forcesNewCluster = self.forceNewCluster
         member.forcesAsEtcd = true
         member.startCommand = CommandLine.arguments.joined(separator: " ")

@@ -1,22 +1,25 @@
 extension KeyspaceReader {
     /// Returns the changes in `range` from `start` on, for a watcher that is behind the changes kept in memory.
     ///
-    /// Scans up to `recordsMax` records, always whole revisions. `next` is the revision to resume from: everything
-    /// before it has been scanned. Throws `.compacted` if some changes from `start` on have been compacted.
+    /// Scans up to `recordsMax` records, or until the events weigh `weightMax`, but always whole revisions. `next` is
+    /// the revision to resume from: everything before it has been scanned.
+    /// Throws `.compacted` if some changes from `start` on have been compacted.
     package func changes(
         from start: Int64,
         in range: KeyRange,
-        recordsMax: Int
+        recordsMax: Int,
+        weightMax: Int = .max
     ) throws(MVCCError) -> (events: [ChangeEvent], next: Int64) {
         guard start >= self.compactRevision else {
             throw MVCCError(.compacted, "changes from \(start), compacted at \(self.compactRevision)")
         }
         var events: [ChangeEvent] = []
         var seen = 0
+        var weight = 0
         var next = max(start, self.currentRevision + 1)
         var last: Int64 = 0
         try self.visitRecords(from: Revision(main: start)) { revision, bytes throws(MVCCError) in
-            if seen >= recordsMax, revision.main != last {
+            if seen >= recordsMax || weight >= weightMax, revision.main != last {
                 next = revision.main
                 return false
             }
@@ -24,7 +27,9 @@ extension KeyspaceReader {
             last = revision.main
             let record = try RevisionRecord(bytes)
             guard range.contains(record.keyValue.key) else { return true }
-            events.append(try self.makeEvent(record))
+            let event = try self.makeEvent(record)
+            events.append(event)
+            weight += event.weight
             return true
         }
         return (events, next)

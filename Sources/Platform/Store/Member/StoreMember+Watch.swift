@@ -25,7 +25,12 @@ extension StoreMember {
     private func changes(from cursor: Int64, in range: KeyRange) throws -> (events: [ChangeEvent], next: Int64) {
         let view = try self.view()
         do {
-            return try view.changes(from: cursor, in: range, recordsMax: Self.recordsMax)
+            return try view.changes(
+                from: cursor,
+                in: range,
+                recordsMax: Self.recordsMax,
+                weightMax: WatchHub.batchWeightMax
+            )
         } catch {
             // A watcher that cannot get a damaged event must relist, as after a compaction.
             if error.code == .damaged {
