@@ -6,7 +6,7 @@ struct ServiceAccountKeyTests {
     private let now = Instant(nanosecondsSinceEpoch: 1_767_225_600 * 1_000_000_000)
     private let issuer = "https://kubernetes.default.svc.cluster.local"
 
-    private var claims: ServiceAccountClaims {
+    var claims: ServiceAccountClaims {
         ServiceAccountClaims(
             issuer: self.issuer,
             audiences: [self.issuer, "vault"],

@@ -22,6 +22,7 @@ package struct ServiceAccountKey: Sendable {
     package let jsonWebKeySet: String
     private let signer: JWTKeyCollection
     private let verifiers: JWTKeyCollection
+    private let verified = VerifiedTokens()
 
     /// Makes a new key (ECDSA P-256).
     package init() async throws(IdentityError) {
@@ -99,7 +100,9 @@ package struct ServiceAccountKey: Sendable {
         }
         let payload: ServiceAccountPayload
         do {
-            payload = try await self.verifiers.verify(token, as: ServiceAccountPayload.self, iteratingKeys: true)
+            payload = try await self.verified.payload(of: token) {
+                try await self.verifiers.verify(token, as: ServiceAccountPayload.self, iteratingKeys: true)
+            }
         } catch {
             // The cause is left out: it may quote the token.
             throw IdentityError(.invalidToken, "verify a token: malformed, or not signed by this cluster")

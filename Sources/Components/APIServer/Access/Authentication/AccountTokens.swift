@@ -84,8 +84,8 @@ struct AccountTokens: TokenVerifier {
         namespace: String,
         reference: ServiceAccountClaims.Reference
     ) async throws {
-        let found = try await self.stored.of(type)?.find(namespace: namespace, name: reference.name)
-        guard let meta = found?.objectMeta, meta.uid == reference.uid, self.isThere(meta) else {
+        let found = try await self.stored.of(type)?.metadata(namespace: namespace, name: reference.name)
+        guard let meta = found, meta.uid == reference.uid, self.isThere(meta) else {
             throw StatusError.unauthorized()
         }
     }

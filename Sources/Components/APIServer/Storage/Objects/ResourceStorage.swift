@@ -60,6 +60,12 @@ struct ResourceStorage: Sendable {
         try await self.recent(self.codec.keys.key(namespace: namespace, name: name)).map { try self.codec.decode($0) }
     }
 
+    /// Like `find`, but without decoding more than the metadata.
+    func metadata(namespace: String, name: String) async throws -> MetaV1.ObjectMeta? {
+        let stored = try await self.recent(self.codec.keys.key(namespace: namespace, name: name))
+        return try stored.map { try self.codec.decodeMetadata($0).objectMeta }
+    }
+
     /// Returns an object's labels, possibly slightly stale, without decoding the rest; nil if there is no such object.
     func labels(namespace: String, name: String) async throws -> [String: String]? {
         let key = self.codec.keys.key(namespace: namespace, name: name)
