@@ -36,37 +36,61 @@ import Wire
         return isMade
     }
 
-    @Test func theOldestChangesGoWhenTheirBytesAreTooMany() throws {
-        let limits = EventWindow.Limits(eventsMax: 1_000, bytesMax: 100, readyMax: 1_000)
-        var window = EventWindow(startingAt: 1, limits: limits)
-        // Up to twice the size all are there.
-        for revision in 2...6 { window.append([try Self.event(Int64(revision), bytes: 40)], revision: Int64(revision)) }
-        #expect(self.revisions(window.read(after: 1)) == [2, 3, 4, 5, 6])
-        window.append([try Self.event(7, bytes: 40)], revision: 7)
-        #expect(window.floor == 5)
+    /// Appends a change for each size, each in a batch of its own.
+    private func append(_ sizes: [Int], to window: inout EventWindow, freeBytes: Int = 1 << 20) throws {
+        for size in sizes {
+            let revision = window.revision + 1
+            window.append([try Self.event(revision, bytes: size)], revision: revision, freeBytes: freeBytes)
+        }
+    }
+
+    @Test func theOldestChangesGoWhenTheBudgetIsSpent() throws {
+        var window = EventWindow(startingAt: 1, limits: EventWindow.Limits(bytesMin: 80))
+        try self.append([40, 40, 40, 40], to: &window)
+        try self.append([40], to: &window, freeBytes: 0)
+        #expect(self.revisions(window.read(after: 2)) == [3, 4, 5, 6])
+        try self.append([40], to: &window, freeBytes: -1_000)
         #expect(self.revisions(window.read(after: 5)) == [6, 7])
-        guard case .expired(oldest: 5) = window.read(after: 4) else {
+        #expect(window.floor == 5 && window.bytes == 80)
+        guard case .dropped = window.read(after: 4), case .expired = window.read(after: 0) else {
             Issue.record("a cursor before the window is not told so")
             return
         }
     }
 
+    @Test func largeChangesHaveALimitOfTheirOwn() throws {
+        var window = EventWindow(startingAt: 1, limits: EventWindow.Limits(largeBytesMin: 50, largeBytesMax: 100))
+        try self.append([50, 40, 40, 40, 50], to: &window)
+        #expect(window.floor == 1)
+        try self.append([50], to: &window)
+        #expect(window.floor == 2)
+        try self.append([500], to: &window)
+        #expect(self.revisions(window.read(after: 7)) == [8] && window.bytes == 500, "the newest stays in any case")
+    }
+
     @Test func changesOfOneRevisionGoTogether() throws {
-        var window = EventWindow(startingAt: 1, limits: EventWindow.Limits(eventsMax: 2, bytesMax: 1_000, readyMax: 2))
-        window.append([try Self.event(2), try Self.event(3), try Self.event(3)], revision: 3)
-        window.append([try Self.event(4), try Self.event(5)], revision: 5)
+        var window = EventWindow(startingAt: 1, limits: EventWindow.Limits(eventsMax: 3, readyMax: 2))
+        window.append([try Self.event(2), try Self.event(3), try Self.event(3)], revision: 3, freeBytes: 1_000)
+        window.append([try Self.event(4), try Self.event(5)], revision: 5, freeBytes: 1_000)
         #expect(window.floor == 3)
         #expect(self.revisions(window.read(after: 3)) == [4, 5])
+    }
+
+    @Test func theNewestChangesStayOnlyIfTheyAreSmall() throws {
+        var window = EventWindow(startingAt: 1, limits: EventWindow.Limits(bytesMin: 100, ageMax: 1))
+        try self.append([40, 40, 40, 40], to: &window)
+        for _ in 0..<2 { window.age() }
+        #expect(window.bytes == 80)
     }
 
     @Test func whatWasMadeOfOldChangesIsLetGo() throws {
         var window = EventWindow(
             startingAt: 1,
-            limits: EventWindow.Limits(eventsMax: 100, bytesMax: 1_000, readyMax: 2)
+            limits: EventWindow.Limits(eventsMax: 100, readyMax: 2)
         )
         let events = try (2...5).map { try Self.event($0) }
         #expect(events.allSatisfy { self.encodes($0) && !self.encodes($0) })
-        for event in events { window.append([event], revision: event.revision) }
+        for event in events { window.append([event], revision: event.revision, freeBytes: 0) }
         #expect(events.map { self.encodes($0) } == [true, true, false, false])
         #expect(self.encodes(events[0]), "nothing is kept of an old change")
     }
@@ -75,9 +99,9 @@ import Wire
         var window = EventWindow(startingAt: 1, limits: EventWindow.Limits(eventsMin: 2, ageMax: 2))
         let events = try (2...7).map { try Self.event($0) }
         #expect(events.allSatisfy { self.encodes($0) })
-        window.append(Array(events[..<3]), revision: 4)
+        window.append(Array(events[..<3]), revision: 4, freeBytes: 0)
         window.age()
-        window.append(Array(events[3...]), revision: 7)
+        window.append(Array(events[3...]), revision: 7, freeBytes: 0)
         window.age()
         #expect(events.map { self.encodes($0) } == [true, true, true, false, false, false])
         #expect(self.revisions(window.read(after: 1)) == [2, 3, 4, 5, 6, 7])

@@ -17,6 +17,7 @@ struct ReadCostTests {
     private static let tabs = CustomDefinition.tabs
     private static let deployments = "/apis/apps/v1/namespaces/default/deployments"
     private static let pods = "/api/v1/namespaces/default/pods"
+    private static let encrypted = "/api/v1/namespaces/default/secrets"
     private static let metadata = #"""
         ,"namespace":"default","uid":"u","generation":2,"finalizers":["f"],"annotations":{"a":"{\"labels\":<é>"},
         "ownerReferences":[{"apiVersion":"v1","kind":"K","name":"n","uid":"o","controller":true}],
@@ -30,16 +31,17 @@ struct ReadCostTests {
 
     init() throws {
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
+        let encryption = try EncryptionAtRestTests.ofSecrets(clock: self.clock, logger: logger)
         self.service = ResourceService(
             stored: StoredObjects(
                 catalog: ResourceCatalog(),
-                store: self.store,
+                store: EncryptedStore(base: self.store, encryption: encryption),
                 eventLeases: EventLeases(clock: self.clock),
                 servers: RemoteServers(logger: logger),
                 routesToEndpoints: false,
                 clock: self.clock
             ),
-            watchCaches: WatchCaches(store: self.store, clock: self.clock, logger: logger),
+            watchCaches: WatchCaches(store: self.store, budget: CacheBudget(), clock: self.clock, logger: logger),
             admission: AdmissionChain(steps: []),
             features: FeatureGates(),
             clock: self.clock,
@@ -53,7 +55,8 @@ struct ReadCostTests {
         let text = CustomDefinition.cronTab(spec: spec, version: #","selectableFields":[{"jsonPath":".spec.image"}]"#)
         var definition = try APIExtensionsV1.CustomResourceDefinition(json: Array(text.utf8))
         definition.status = DefinitionStatus.accepting(definition, among: [], now: self.clock.now())
-        self.service.stored.catalog.replace(custom: [try #require(ResourceDefinition.stored(by: definition))])
+        let schemas = CompressedSchemas(of: definition).makeSchemas()
+        self.service.stored.catalog.replace(custom: ResourceDefinition.custom(definition, schemas: schemas))
     }
 
     private func call(_ target: String) throws -> ResourceCall {
@@ -70,7 +73,7 @@ struct ReadCostTests {
         object.objectMeta.labels = ["app": app]
         object.objectMeta.creationTimestamp = MetaV1.Time(self.clock.now())
         let key = codec.keys.key(namespace: "default", name: name)
-        _ = try await self.store.put(key, codec.encode(object))
+        _ = try await self.service.store.put(key, codec.encode(object))
         return try #require(try await self.store.get(key).value)
     }
 
@@ -110,7 +113,7 @@ struct ReadCostTests {
         #expect(whole.names == ["a", "b", "c"] && named.names == ["a", "c"])
     }
 
-    @Test(arguments: [Self.tabs, Self.deployments])
+    @Test(arguments: [Self.tabs, Self.deployments, Self.encrypted])
     func selectorsLoadOnlyWhatMatchesOrHasChanged(_ path: String) async throws {
         try await self.fill(path)
         let first = try await self.list(path + "?labelSelector=app%3Da")
@@ -183,8 +186,23 @@ struct ReadCostTests {
         }
     }
 
+    @Test func itemsGoWhenNoListAsksForThem() async throws {
+        let cache = self.service.stored.listCache
+        let share = self.service.stored.budget.lists
+        try await self.fill(Self.tabs)
+        _ = try await self.list(Self.tabs + "?labelSelector=none")
+        let labelBytes = share.usedBytes
+        for _ in 0..<2 {
+            _ = try await self.list(Self.tabs)
+            cache.sweep()
+            #expect(share.usedBytes > labelBytes)
+        }
+        cache.sweep()
+        #expect(share.usedBytes == labelBytes && labelBytes > 0)
+    }
+
     @Test func theCacheStaysWithinItsLimit() throws {
-        let cache = ListCache(bytesMax: 90_000)
+        let cache = ListCache(budget: CacheBudget.Share(bytesMax: 90_000))
         let definition = try self.call(Self.tabs).definition
         func kept(_ field: String) -> Int {
             let section: ListCache.Section<Int> = cache.section(.field(field), of: definition)

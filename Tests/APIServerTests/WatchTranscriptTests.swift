@@ -48,7 +48,7 @@ private final class WatchDriver {
 
     init() throws {
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
-        let watchCaches = WatchCaches(store: self.store, clock: self.clock, logger: logger)
+        let watchCaches = WatchCaches(store: self.store, budget: CacheBudget(), clock: self.clock, logger: logger)
         let stored = StoredObjects(
             catalog: ResourceCatalog(),
             store: self.store,
@@ -124,9 +124,9 @@ private final class WatchDriver {
         let key = self.codec.keys.key(namespace: pod.metadata.namespace, name: pod.metadata.name)
         guard command.name != "delete" else { return _ = try await self.store.delete(key, expectedModRevision: nil) }
         let isFlood = command.name == "flood"
-        if isFlood { pod.status.message = String(repeating: "x", count: EventWindow.Limits().bytesMax / 16) }
+        if isFlood { pod.status.message = String(repeating: "x", count: EventWindow.Limits().largeBytesMax / 2) }
         let bytes = try self.codec.encode(pod.underlying)
-        for _ in 0..<(isFlood ? 20 : 1) {
+        for _ in 0..<(isFlood ? 3 : 1) {
             _ = try await self.store.put(key, bytes, expectedModRevision: nil, lease: 0)
             self.executor.runUntilIdle()
         }

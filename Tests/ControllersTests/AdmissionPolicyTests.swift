@@ -1,6 +1,7 @@
 import Controllers
 import KubernetesAPI
 import KubernetesClient
+import TestSupport
 import Testing
 import Wire
 
@@ -56,28 +57,42 @@ struct AdmissionPolicyTests {
         )
     }
 
-    @Test func customResourcesAndParametersAreCheckedToo() throws {
+    @Test func customResourcesAndParametersAreCheckedToo() async throws {
         let definition = """
-            {"metadata": {"name": "boxes.apps"}, "spec": {"group": "apps", "names": {"kind": "Box", "plural": "boxes"},
-             "versions": [{"name": "v1", "served": true,
-              "schema": {"openAPIV3Schema": {"type": "object", "properties": {"width": {"type": "integer"}}}}}]}}
+            {"metadata": {"name": "boxes.example.org"},
+             "spec": {"group": "example.org", "scope": "Cluster", "names": {"kind": "Box", "plural": "boxes"},
+              "versions": [{"name": "v1", "served": true, "storage": true,
+               "schema": {"openAPIV3Schema": {"type": "object", "properties": {"width": {"type": "integer"}}}}}]}}
             """
-        var simulation = Simulation([AdmissionPolicyStatusController()])
-        simulation.create(try APIExtensionsV1.CustomResourceDefinition(json: Array(definition.utf8)))
         let expressions = [
             "object.width < params.width && 'a' in object.metadata.labels", "object.witdh < 10", "params.witdh < 10",
         ]
         var policy = Self.policy(expressions, resources: ["boxes"])
+        policy.spec.matchConstraints?.resourceRules[0].ruleWithOperations.rule.apiGroups = ["example.org"]
         policy.spec.paramKind = AdmissionRegistrationV1.ParamKind {
-            $0.apiVersion = "apps/v1"
+            $0.apiVersion = "example.org/v1"
             $0.kind = "Box"
         }
-        simulation.create(policy)
-        simulation.settle()
-        let status = simulation.world.list(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self).first?.status
-        let warnings = status?.typeChecking?.expressionWarnings ?? []
-        #expect(warnings.map(\.fieldRef) == ["spec.validations[1].expression", "spec.validations[2].expression"])
-        let text = "apps/v1, Kind=Box: ERROR: <input>:1:7: undefined field 'witdh'"
-        #expect(warnings.allSatisfy { $0.warning.hasPrefix(text) })
+        try await ControlPlane.run(nodes: 0) { [policy] plane in
+            let client = plane.client
+            try await client.create(try APIExtensionsV1.CustomResourceDefinition(json: Array(definition.utf8)))
+            try await client.create(policy)
+            var warnings: [AdmissionRegistrationV1.ExpressionWarning] = []
+            var attempts = 0
+            try await eventually {
+                var current = try await client.get(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self, name: "p")
+                guard current.status.observedGeneration == current.metadata.generation else { return false }
+                warnings = current.status.typeChecking?.expressionWarnings ?? []
+                guard warnings.isEmpty else { return true }
+                // The policy was checked before the controller knew the CRD. Only a change repeats that.
+                attempts += 1
+                current.spec.validations[0].message = "attempt \(attempts)"
+                _ = try await client.update(current)
+                return false
+            }
+            #expect(warnings.map(\.fieldRef) == ["spec.validations[1].expression", "spec.validations[2].expression"])
+            let text = "example.org/v1, Kind=Box: ERROR: <input>:1:7: undefined field 'witdh'"
+            #expect(warnings.allSatisfy { $0.warning.hasPrefix(text) })
+        }
     }
 }

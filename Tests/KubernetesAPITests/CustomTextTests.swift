@@ -19,7 +19,8 @@ struct CustomTextTests {
     private static func kind() throws -> CustomKind {
         let definition = try APIExtensionsV1.CustomResourceDefinition(json: Array(Self.definition.utf8))
         let version = try #require(definition.spec.versions.first)
-        return CustomKind(definition, version, schemas: CustomKind.schemas(of: definition))
+        let schemas = definition.declaredSchemas.mapValues { schema in VersionSchema { schema } }
+        return CustomKind(definition, version, schemas: schemas)
     }
 
     /// Every deletion of a member or a byte, and every change of a byte, is either noticed or harmless.

@@ -11,6 +11,9 @@ public struct Watch<Key: Hashable & Comparable & Sendable>: Sendable {
     package let keys: @Sendable (GroupVersionResource, ObjectChange, borrowing World) -> [Key]
     /// The type of the objects, unless only their resource is known.
     package private(set) var objectType: (any KubernetesObject.Type)?
+    /// Says whether the controller reads more of an object than its outline, which is a Secret's metadata and type, a
+    /// ConfigMap's metadata, and a CRD without its schemas.
+    package private(set) var needsWhole: @Sendable (Message) -> Bool = { _ in true }
     private(set) var role = Role.read
     private(set) var versions: [String] = []
 
@@ -66,6 +69,14 @@ public struct Watch<Key: Hashable & Comparable & Sendable>: Sendable {
     package func served(inAnyOf versions: [String]) -> Watch {
         var watch = self
         watch.versions = versions
+        return watch
+    }
+
+    /// Returns this watch for a controller that reads only the outlines of its objects, and never writes one back.
+    /// - Parameter needsWhole: chooses the objects to which that does not apply.
+    package func outlines(except needsWhole: @escaping @Sendable (Message) -> Bool = { _ in false }) -> Watch {
+        var watch = self
+        watch.needsWhole = needsWhole
         return watch
     }
 

@@ -18,7 +18,8 @@ struct CustomOpenAPITests {
              "status":{"acceptedNames":\(names),"conditions":[{"type":"Established","status":"True"}]}}
             """
         let definition = try APIExtensionsV1.CustomResourceDefinition(json: Array(text.utf8))
-        let resources = ResourceRegistry.builtIn.adding(ResourceDefinition.custom(definition))
+        let schemas = CompressedSchemas(of: definition).makeSchemas()
+        let resources = ResourceRegistry.builtIn.adding(ResourceDefinition.custom(definition, schemas: schemas))
         return OpenAPIDocuments(resources: resources, version: ServerVersion())
     }
 

@@ -1,5 +1,8 @@
+import Core
 import Documents
 import Foundation
+import KubernetesAPI
+import Logging
 import Store
 import TestSupport
 import Testing
@@ -28,10 +31,23 @@ struct EncryptionAtRestTests {
         return "{\(name): {keys: [{name: \(key), secret: \(secret)}]}}"
     }
 
-    /// Runs a server whose configuration file holds `text`; `body` may replace it.
-    private static func run(_ text: String, _ body: (TestServer, String) async throws -> Void) async throws {
+    /// Writes a temporary configuration file, and returns its path.
+    private static func write(_ text: String) throws -> String {
         let path = FileManager.default.temporaryDirectory.path + "/encryption-\(UUID().uuidString).yaml"
         try text.write(toFile: path, atomically: true, encoding: .utf8)
+        return path
+    }
+
+    /// Returns the encryption of Secrets with one key, for a test without a server.
+    static func ofSecrets(clock: any WallClock, logger: Logger) throws -> EncryptionAtRest {
+        let path = try Self.write(Self.file(Self.provider("aesgcm", key: "key1", fill: 1)))
+        defer { try? FileManager.default.removeItem(atPath: path) }
+        return try EncryptionAtRest(path: path, resources: .builtIn, clock: clock, logger: logger) { "" }
+    }
+
+    /// Runs a server whose configuration file holds `text`; `body` may replace it.
+    private static func run(_ text: String, _ body: (TestServer, String) async throws -> Void) async throws {
+        let path = try Self.write(text)
         defer { try? FileManager.default.removeItem(atPath: path) }
         try await TestServer.run(store: MemoryStore()) { configuration in
             configuration.encryptionProviderConfig = path

@@ -15,7 +15,8 @@ struct CustomKindTests {
             """
         let definition = try APIExtensionsV1.CustomResourceDefinition(json: Array(text.utf8))
         let version = try #require(definition.spec.versions.first)
-        return CustomKind(definition, version, schemas: CustomKind.schemas(of: definition))
+        let schemas = definition.declaredSchemas.mapValues { schema in VersionSchema { schema } }
+        return CustomKind(definition, version, schemas: schemas)
     }
 
     private static func version(_ name: String, _ properties: String) -> String {

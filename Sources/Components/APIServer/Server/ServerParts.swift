@@ -50,7 +50,7 @@ final class ServerParts: Sendable {
         let servers = RemoteServers(logger: logger, metrics: registry)
         let recorded: any KeyValueStore = self.history.isOn ? RecordedStore(history: self.history) : plain
         let stored = Self.objects(configuration, in: recorded, servers: servers)
-        let caches = WatchCaches(store: recorded, clock: clock, logger: logger)
+        let caches = WatchCaches(store: recorded, budget: stored.budget, clock: clock, logger: logger)
 
         self.allocation = try APIServer.allocation(configuration, stored: stored, makeUID: Self.makeUID)
         self.access = try Access(

@@ -17,7 +17,7 @@ package struct AdmissionPolicyStatusController: Controller {
     package var watches: [Watch<ObjectKey>] {
         [
             .objects(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self),
-            .reading(APIExtensionsV1.CustomResourceDefinition.self),
+            .reading(APIExtensionsV1.CustomResourceDefinition.self).outlines(),
         ]
     }
 
@@ -26,10 +26,48 @@ package struct AdmissionPolicyStatusController: Controller {
             policy.status.typeChecking == nil || policy.status.observedGeneration != policy.metadata.generation
         else { return Reconciliation() }
         let definitions = world.list(APIExtensionsV1.CustomResourceDefinition.self)
-        let warnings = PolicyTypeCheck.warnings(policy, .builtIn, definitions: definitions).map(\.underlying.jsonValue)
+        // A CRD that has come with the policy is served in a moment, and each generation is checked only once.
+        guard definitions.allSatisfy({ !$0.status.conditions.isEmpty }) else {
+            var later = Reconciliation()
+            later.requeue(at: now + .seconds(1))
+            return later
+        }
+        let check = PolicyTypeCheck(policy, .builtIn, definitions: definitions)
+        let versions = Set(check.customKinds.map(\.apiVersion)).sorted()
+        guard !versions.isEmpty else { return Self.report(check.warnings(schemas: [:]), on: policy) }
+        // The cache has no schemas. As in Kubernetes, they come from the OpenAPI documents.
+        return Reconciliation(asking: versions.map { APIRequest(path: "/openapi/v3/apis/\($0)") }) { answers in
+            do {
+                let schemas = Self.schemas(in: try answers.map { try $0.get() })
+                return Self.report(check.warnings(schemas: schemas), on: policy)
+            } catch {
+                return Reconciliation(
+                    failure: "cannot read the schemas of \(versions.joined(separator: ", ")): \(error)"
+                )
+            }
+        }
+    }
+
+    /// Returns the schemas of the kinds that OpenAPI 3 documents describe.
+    private static func schemas(in documents: [JSONValue]) -> [GroupVersionKind: JSONValue] {
+        var schemas: [GroupVersionKind: JSONValue] = [:]
+        for schema in documents.flatMap({ $0["components"]?["schemas"]?.object ?? [:] }).map(\.value) {
+            guard let name = schema["x-kubernetes-group-version-kind"]?.array?.first,
+                let group = name["group"]?.string, let version = name["version"]?.string,
+                let kind = name["kind"]?.string
+            else { continue }
+            schemas[GroupVersionKind(group: group, version: version, kind: kind)] = schema
+        }
+        return schemas
+    }
+
+    private static func report(
+        _ warnings: [AdmissionRegistrationV1.ExpressionWarning],
+        on policy: AdmissionRegistrationV1.ValidatingAdmissionPolicy
+    ) -> Reconciliation {
         let status: JSONValue = [
             "observedGeneration": .integer(policy.metadata.generation),
-            "typeChecking": ["expressionWarnings": .array(warnings)],
+            "typeChecking": ["expressionWarnings": .array(warnings.map(\.underlying.jsonValue))],
         ]
         return Reconciliation([
             .apply(["status": status], to: policy, subresource: "status", manager: Self.fieldManager)

@@ -1,10 +1,11 @@
 internal import CEL
+package import Documents
 package import KubernetesAPI
 internal import Wire
 
 /// Type-checks a policy's expressions against the schemas of the resources that it matches. The warnings go into the
 /// policy's status and do not affect its behavior.
-package enum PolicyTypeCheck {
+package struct PolicyTypeCheck: Sendable {
     /// The maximum number of types that are checked for one policy.
     private static let typesMax = 10
 
@@ -14,24 +15,42 @@ package enum PolicyTypeCheck {
         var type: CELType
     }
 
-    /// The warnings, in the order of the expressions.
-    /// - Parameter definitions: the CRDs of the cluster.
-    package static func warnings(
+    private let policy: AdmissionRegistrationV1.ValidatingAdmissionPolicy
+    private let resources: ResourceRegistry
+    /// The kinds that the policy's rules name.
+    private let kinds: [GroupVersionKind]
+    private let paramKind: GroupVersionKind?
+    /// The custom kinds whose schemas the check needs.
+    package let customKinds: [GroupVersionKind]
+
+    /// - Parameters:
+    ///   - resources: the built-in resources.
+    ///   - definitions: the CRDs of the cluster, which need no schemas.
+    package init(
         _ policy: AdmissionRegistrationV1.ValidatingAdmissionPolicy,
         _ resources: ResourceRegistry,
         definitions: [APIExtensionsV1.CustomResourceDefinition]
-    ) -> [AdmissionRegistrationV1.ExpressionWarning] {
-        let targets = Self.targets(policy) { name in
-            resources.resource(name).map(Self.target)
-                ?? definitions.first { $0.spec.group == name.group && $0.spec.names.plural == name.resource }
-                .flatMap { Self.target($0, version: name.version) }
+    ) {
+        let all = resources.adding(definitions.flatMap { ResourceDefinition.custom($0, schemas: [:]) })
+        let kinds = Self.kinds(of: policy, among: all)
+        let paramKind = policy.spec.paramKind.map { GroupVersionKind(apiVersion: $0.apiVersion, kind: $0.kind) }
+        self.policy = policy
+        self.resources = resources
+        self.kinds = kinds
+        self.paramKind = paramKind
+        self.customKinds = (kinds + [paramKind].compactMap(\.self)).filter { all.resource(of: $0)?.custom != nil }
+    }
+
+    /// The warnings, in the order of the expressions.
+    /// - Parameter schemas: the OpenAPI schemas of `customKinds`.
+    package func warnings(schemas: [GroupVersionKind: JSONValue]) -> [AdmissionRegistrationV1.ExpressionWarning] {
+        let policy = self.policy
+        func type(of kind: GroupVersionKind) -> CELType {
+            if let resource = self.resources.resource(of: kind) { return CELType(resource.schema) }
+            return schemas[kind].map { Self.type(of: kind, schema: StructuralSchema($0, isRoot: true)) } ?? .dyn
         }
-        let params = policy.spec.paramKind.map { reference -> CELType in
-            let kind = GroupVersionKind(apiVersion: reference.apiVersion, kind: reference.kind)
-            let definition = definitions.first { $0.spec.group == kind.group && $0.spec.names.kind == kind.kind }
-            let custom = definition.flatMap { Self.target($0, version: kind.version) }
-            return (resources.resource(of: kind).map(Self.target) ?? custom)?.type ?? .dyn
-        }
+        let targets = self.kinds.map { Target(kind: $0, type: type(of: $0)) }
+        let params = self.paramKind.map(type(of:))
         var warnings: [AdmissionRegistrationV1.ExpressionWarning] = []
         for (index, validation) in policy.spec.validations.enumerated() {
             let path = FieldPath("spec.validations").index(index)
@@ -73,11 +92,11 @@ package enum PolicyTypeCheck {
     }
 
     /// The kinds that the policy's rules name, without those that a wildcard stands for.
-    private static func targets(
-        _ policy: AdmissionRegistrationV1.ValidatingAdmissionPolicy,
-        find: (GroupVersionResource) -> Target?
-    ) -> [Target] {
-        var found: [GroupVersionKind: Target] = [:]
+    private static func kinds(
+        of policy: AdmissionRegistrationV1.ValidatingAdmissionPolicy,
+        among resources: ResourceRegistry
+    ) -> [GroupVersionKind] {
+        var found: Set<GroupVersionKind> = []
         for named in policy.spec.matchConstraints?.resourceRules ?? [] {
             let rule = named.ruleWithOperations.rule
             guard !(rule.apiGroups + rule.apiVersions).contains(where: { $0.contains("*") }) else { continue }
@@ -86,35 +105,21 @@ package enum PolicyTypeCheck {
                 for version in rule.apiVersions.sorted() {
                     for plural in plurals.sorted() where found.count < Self.typesMax {
                         let name = GroupVersionResource(group: group, version: version, resource: plural)
-                        guard let target = find(name) else { continue }
-                        found[target.kind] = target
+                        if let resource = resources.resource(name) { found.insert(resource.groupVersionKind) }
                     }
                 }
             }
         }
-        return found.sorted {
-            ($0.key.group, $0.key.version, $0.key.kind) < ($1.key.group, $1.key.version, $1.key.kind)
-        }
-        .map(\.value)
+        return found.sorted { ($0.group, $0.version, $0.kind) < ($1.group, $1.version, $1.kind) }
     }
 
-    private static func target(_ resource: ResourceDefinition) -> Target {
-        Target(kind: resource.groupVersionKind, type: CELType(resource.schema))
-    }
-
-    /// Returns nil if the CRD does not serve the version.
-    private static func target(_ definition: APIExtensionsV1.CustomResourceDefinition, version: String) -> Target? {
-        guard definition.spec.versions.contains(where: { $0.name == version && $0.served }),
-            let schema = CustomKind.schemas(of: definition)[version]
-        else { return nil }
-        let kind = GroupVersionKind(group: definition.spec.group, version: version, kind: definition.spec.names.kind)
+    private static func type(of kind: GroupVersionKind, schema: StructuralSchema) -> CELType {
         guard case .object(let declared)? = RuleTypes.type(schema, named: kind.kind, isResource: true) else {
-            return Target(kind: kind, type: .dyn)
+            return .dyn
         }
         // A policy sees all of the metadata, unlike a CRD's own rules.
-        let type = CELObjectType(kind.kind) {
-            $0 == "metadata" ? CELType(MetaV1.ObjectMeta.schema) : declared.field($0)
-        }
-        return Target(kind: kind, type: .object(type))
+        return .object(
+            CELObjectType(kind.kind) { $0 == "metadata" ? CELType(MetaV1.ObjectMeta.schema) : declared.field($0) }
+        )
     }
 }

@@ -36,7 +36,7 @@ extension CustomKind {
 
     private func schema(ofStored value: JSONValue) -> StructuralSchema {
         let version = GroupVersionKind(apiVersion: value["apiVersion"]?.string ?? "", kind: "").version
-        return self.schemas[version] ?? self.schema
+        return self.schemas[version]?.structural ?? self.schema
     }
 
     /// Converts a stored object to this version, without applying this version's defaults.

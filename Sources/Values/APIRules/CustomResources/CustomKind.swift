@@ -15,9 +15,9 @@ package final class CustomKind: CustomFields {
     }
 
     /// The schema of the version.
-    package let schema: StructuralSchema
+    package let versionSchema: VersionSchema
     /// The schemas of all versions, in any of which objects may be stored.
-    let schemas: [String: StructuralSchema]
+    let schemas: [String: VersionSchema]
     /// True if the version has a `status` subresource.
     package let hasStatus: Bool
     /// The paths of the `scale` subresource; nil if the version has none.
@@ -35,10 +35,10 @@ package final class CustomKind: CustomFields {
     init(
         _ definition: APIExtensionsV1.CustomResourceDefinition,
         _ version: APIExtensionsV1.CustomResourceDefinitionVersion,
-        schemas: [String: StructuralSchema]
+        schemas: [String: VersionSchema]
     ) {
         self.schemas = schemas
-        self.schema = schemas[version.name] ?? .open
+        self.versionSchema = schemas[version.name] ?? .open
         self.hasStatus = version.subresources?.status != nil
         self.scale = version.subresources?.scale.map { scale in
             let selector = scale.labelSelectorPath ?? ""
@@ -63,14 +63,8 @@ package final class CustomKind: CustomFields {
         self.columns = columns.isEmpty ? [.age] : Array(columns.prefix { $0.path != nil })
     }
 
-    /// Builds the schemas of a CRD's versions, by name. They are built once and shared by the kinds of all versions.
-    static func schemas(of definition: APIExtensionsV1.CustomResourceDefinition) -> [String: StructuralSchema] {
-        let schemas = definition.spec.versions.map { version in
-            let schema = version.schema?.openAPIV3Schema
-            return (version.name, schema.map { StructuralSchema($0.underlying.jsonValue, isRoot: true) } ?? .open)
-        }
-        return Dictionary(schemas) { first, _ in first }
-    }
+    /// The structural schema of the version.
+    package var schema: StructuralSchema { self.versionSchema.structural }
 
     /// Splits a simple path such as `.spec.replicas` into its names.
     private static func names(_ path: String) -> [String] {

@@ -24,7 +24,17 @@ package final class SchemaRuleSet: Sendable {
     package let oneOf: [StructuralSchema]
     package let not: StructuralSchema?
 
-    init(_ json: JSONValue) {
+    private static let unconstrained = SchemaRuleSet([:])
+    /// Keywords that are common in schemas without any value validation.
+    private static let structuralKeywords = ["type", "description", "properties", "items", "additionalProperties"]
+
+    /// Returns a schema's value validations. Most schemas have none, and share one instance.
+    static func of(_ json: JSONValue) -> SchemaRuleSet {
+        let isPlain = json.object?.allSatisfy { Self.structuralKeywords.contains($0.key) } == true
+        return isPlain ? Self.unconstrained : SchemaRuleSet(json)
+    }
+
+    private init(_ json: JSONValue) {
         self.format = json["format"]?.string
         self.pattern = json["pattern"]?.string
         self.expression = self.pattern.flatMap { SchemaPattern($0) }

@@ -56,14 +56,11 @@ package final class StructuralSchema: Sendable {
     let programs: [SchemaRule]
     /// True if the value, or one inside it, has CEL validation rules.
     let hasRules: Bool
-    /// The schema as it is written in the CRD.
-    package let json: JSONValue
 
     /// - Parameters:
     ///   - json: a `JSONSchemaProps`.
     ///   - isRoot: whether it is the schema of whole objects.
     package init(_ json: JSONValue, isRoot: Bool = false) {
-        self.json = json
         self.type = json["type"]?.string ?? ""
         self.properties = Self.schemas(json["properties"])
         self.sortedProperties = self.properties.sorted { $0.key < $1.key }.map { name, schema in
@@ -86,7 +83,7 @@ package final class StructuralSchema: Sendable {
         self.listType = json["x-kubernetes-list-type"]?.string
         self.listMapKeys = json["x-kubernetes-list-map-keys"]?.array?.compactMap(\.string) ?? []
         self.mapType = json["x-kubernetes-map-type"]?.string
-        self.rules = SchemaRuleSet(json)
+        self.rules = SchemaRuleSet.of(json)
         let rules = json["x-kubernetes-validations"]?.array ?? []
         if rules.isEmpty {
             self.programs = []
@@ -101,9 +98,6 @@ package final class StructuralSchema: Sendable {
         self.hasRules = !self.programs.isEmpty || inner.contains(where: \.hasRules)
         self.hasEmbedded = self.isEmbedded || inner.contains(where: \.hasEmbedded)
     }
-
-    /// The schema for versions that have none: it allows and keeps every field.
-    package static let open = StructuralSchema(["type": "object", "x-kubernetes-preserve-unknown-fields": true])
 
     private static func schemas(_ json: JSONValue?) -> TextMap<StructuralSchema> {
         var schemas: TextMap<StructuralSchema> = [:]

@@ -13,10 +13,12 @@ struct CustomResourceCleanup: Sendable {
     let objects: ResourceStorage
 
     /// Cleans up after one CRD. Throws if objects remain.
-    func run(_ definition: Definition) async throws {
+    func run(_ definition: Definition, schemas: CompressedSchemas) async throws {
         guard definition.metadata.finalizers.contains(DefinitionStatus.finalizer) else { return }
         let name = definition.metadata.name
-        guard definition.isTrue(.established), let stored = ResourceDefinition.stored(by: definition) else {
+        guard definition.isTrue(.established),
+            let stored = ResourceDefinition.stored(by: definition, schemas: schemas.makeSchemas())
+        else {
             return try await self.finish(name, reason: "NeverEstablished", message: "resource was never established")
         }
         _ = try await self.change(name) { definition in

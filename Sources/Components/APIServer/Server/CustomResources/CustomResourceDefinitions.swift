@@ -13,8 +13,20 @@ internal import Synchronization
 final class CustomResourceDefinitions: Sendable {
     typealias Definition = APIExtensionsV1.CustomResourceDefinition
 
-    private struct Known {
+    /// A CRD in the small form in which it is kept.
+    private struct Compact {
+        /// The CRD without its schemas.
         var definition: Definition
+        var schemas: CompressedSchemas
+
+        init(_ whole: Definition) {
+            self.definition = whole.outline
+            self.schemas = CompressedSchemas(of: whole)
+        }
+    }
+
+    private struct Known {
+        var current: Compact
         /// The CRD that the resources were built from: the current one, or its upcoming state.
         var basis: Definition
         var resources: [ResourceDefinition]
@@ -51,15 +63,17 @@ final class CustomResourceDefinitions: Sendable {
     }
 
     private func follow() async {
-        await self.follower.run { all in
+        await self.follower.run { stored in
+            Compact(Definition(underlying: try self.objects.codec.decode(stored)))
+        } reset: { all in
             self.known.withLock { known in
-                known = all.mapValues { Self.known(Definition(underlying: $0), before: nil) }
+                known = all.mapValues { Self.known($0, before: nil) }
             }
             self.publish()
             self.filled.open()
         } change: { key, object in
             self.known.withLock { known in
-                known[key] = object.map { Self.known(Definition(underlying: $0), before: known[key]) }
+                known[key] = object.map { Self.known($0, before: known[key]) }
             }
             self.publish()
         }
@@ -81,34 +95,37 @@ final class CustomResourceDefinitions: Sendable {
     }
 
     /// Returns a CRD with its resources, which are reused unless something that they depend on has changed.
-    private static func known(_ definition: Definition, before: Known?) -> Known {
-        if let before, before.basis.spec == definition.spec,
+    private static func known(_ current: Compact, before: Known?) -> Known {
+        let definition = current.definition
+        if let before, before.basis.spec == definition.spec, before.current.schemas == current.schemas,
             before.basis.status.acceptedNames == definition.status.acceptedNames,
             before.basis.isTrue(.established) == definition.isTrue(.established),
             before.basis.metadata.uid == definition.metadata.uid
         {
-            var known = Known(definition: definition, basis: definition, resources: before.resources)
+            var known = Known(current: current, basis: definition, resources: before.resources)
             for index in known.resources.indices {
                 known.resources[index].isTerminating = definition.metadata.deletionTimestamp != nil
             }
             return known
         }
-        let resources = ResourceDefinition.custom(definition).map { resource in
+        let resources = ResourceDefinition.custom(definition, schemas: current.schemas.makeSchemas()).map { resource in
             var resource = resource
             let name = "\(resource.storageVersion)/\(resource.kind)"
             resource.storageVersionHash = Data(SHA256.hash(data: Array(name.utf8)).prefix(8)).base64EncodedString()
             return resource
         }
-        return Known(definition: definition, basis: definition, resources: resources)
+        return Known(current: current, basis: definition, resources: resources)
     }
 
     private func reconcile() async {
-        let definitions = self.known.withLock { $0.values.map(\.definition) }
-            .sorted { $0.metadata.name < $1.metadata.name }
-        for definition in definitions {
+        let all = self.known.withLock { $0.values.map(\.current) }
+            .sorted { $0.definition.metadata.name < $1.definition.metadata.name }
+        let definitions = all.map(\.definition)
+        let cleanup = CustomResourceCleanup(service: self.service, objects: self.objects)
+        for (definition, schemas) in zip(definitions, all.map(\.schemas)) {
             do {
                 if definition.metadata.deletionTimestamp != nil {
-                    try await CustomResourceCleanup(service: self.service, objects: self.objects).run(definition)
+                    try await cleanup.run(definition, schemas: schemas)
                 } else {
                     try await self.accept(definition, definitions)
                 }
@@ -144,16 +161,14 @@ final class CustomResourceDefinitions: Sendable {
 
     /// Serves a CRD by the status about to be written, so that a client that sees `Established` can use it at once.
     private func anticipate(_ status: APIExtensionsV1.CustomResourceDefinitionStatus, of definition: Definition) {
-        var accepted = definition
-        accepted.status = status
         let key = self.objects.codec.keys.key(namespace: "", name: definition.metadata.name)
         self.known.withLock { known in
             // A CRD that has changed in the meantime is reconciled again anyway.
-            guard var current = known[key], current.definition == definition else { return }
-            let next = Self.known(accepted, before: current)
-            current.basis = next.basis
-            current.resources = next.resources
-            known[key] = current
+            guard let before = known[key], before.current.definition == definition else { return }
+            var accepted = before.current
+            accepted.definition.status = status
+            known[key] = Self.known(accepted, before: before)
+            known[key]?.current = before.current
         }
         self.serve()
     }

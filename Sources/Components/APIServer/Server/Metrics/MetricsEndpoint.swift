@@ -8,6 +8,7 @@ struct MetricsEndpoint: Sendable {
     let registry: MetricRegistry
     let requests: RequestMetrics
     let counts: ObjectCounts
+    let budget: CacheBudget
     let flow: FlowController?
     let audit: AuditTrail?
     let files: ReloadedFiles
@@ -51,6 +52,7 @@ struct MetricsEndpoint: Sendable {
             "Deprecated: use apiserver_resource_objects.",
             self.counts.all.map { (MetricsWriter.label("resource", $0.key.description), $0.value) }
         )
+        self.budget.write(to: &writer)
         if let flow = self.flow { FlowMetrics.write(flow.snapshot(), to: &writer) }
         if let audit = self.audit { Self.write(audit, to: &writer) }
         self.files.writeMetrics(to: &writer)

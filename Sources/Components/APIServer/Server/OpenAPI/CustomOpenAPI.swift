@@ -16,7 +16,7 @@ struct CustomOpenAPI {
         return "\(group).\(definition.version).\(kind)"
     }
 
-    /// The kind and its list, by name.
+    /// The kind and its list, by name. The kind is null: `object(of:)` describes it.
     func definitions(of definition: ResourceDefinition) -> [(String, JSONValue)] {
         guard let custom = definition.custom else { return [] }
         let kind = Self.name(of: definition, kind: definition.kind)
@@ -39,14 +39,17 @@ struct CustomOpenAPI {
             "x-kubernetes-group-version-kind": Self.kind(definition, definition.listKind),
         ]
         list["x-kubernetes-selectable-fields"] = Self.selectableFields(custom)
-        return [(kind, self.object(custom, definition)), (listKind, .object(list))]
+        return [(kind, .null), (listKind, .object(list))]
     }
 
-    private func object(_ custom: CustomKind, _ definition: ResourceDefinition) -> JSONValue {
+    /// Describes the objects of a custom resource.
+    func object(of definition: ResourceDefinition) -> JSONValue {
+        guard let custom = definition.custom else { return .null }
+        let declared = custom.versionSchema.declared
         var object: JSONObject = ["type": "object"]
         // kubectl would reject any field that an OpenAPI 2 schema does not name.
-        if self.schemas.version == .v3 || !custom.schema.keepsUnknown {
-            object = self.translated(custom.schema.json).object ?? object
+        if self.schemas.version == .v3 || declared["x-kubernetes-preserve-unknown-fields"] != true {
+            object = self.translated(declared).object ?? object
             self.addTypeMembers(to: &object)
         }
         object["x-kubernetes-group-version-kind"] = Self.kind(definition, definition.kind)

@@ -4,7 +4,8 @@ internal import Documents
 ///
 /// Only what clients look at is written: the kinds' definitions, and of operations their kind and their parameters.
 enum GnosticDocument {
-    static func encode(_ document: JSONValue) -> [UInt8] {
+    static func encode(_ whole: OpenAPIDocument) -> [UInt8] {
+        let document = whole.outline
         var bytes: [UInt8] = []
         bytes.appendText(1, document["swagger"]?.string)
         var info: [UInt8] = []
@@ -18,7 +19,7 @@ enum GnosticDocument {
         bytes.appendField(8, paths)
         var definitions: [UInt8] = []
         for definition in document["definitions"]?.object ?? [:] {
-            definitions.appendField(1, Self.named(definition.key, Self.schema(definition.value)))
+            definitions.appendField(1, Self.named(definition.key, Self.schema(whole.value(of: definition))))
         }
         bytes.appendField(9, definitions)
         return bytes

@@ -32,26 +32,37 @@ struct OpenAPIDocuments: Sendable {
     }
 
     /// The OpenAPI 3 document of one version; nil where there is none.
-    func v3(_ name: String) -> JSONValue? {
+    func v3(_ name: String) -> OpenAPIDocument? {
         guard let definitions = self.definitions(name) else { return nil }
         let schemas = OpenAPISchemas(version: .v3)
-        return [
+        let outline: JSONValue = [
             "openapi": "3.0.0",
             "info": ["title": "Kubernetes", "version": .string(self.version.gitVersion)],
             "paths": .object(self.paths(of: definitions, schemas)),
             "components": ["schemas": Self.descriptions(of: definitions, schemas)],
         ]
+        return OpenAPIDocument(outline: outline, custom: Self.customKinds(in: definitions), schemas: schemas)
     }
 
     /// The OpenAPI 2 document of everything.
-    func v2() -> JSONValue {
+    func v2() -> OpenAPIDocument {
         let schemas = OpenAPISchemas(version: .v2)
-        return [
+        let outline: JSONValue = [
             "swagger": "2.0",
             "info": ["title": "Kubernetes", "version": .string(self.version.gitVersion)],
             "paths": .object(self.paths(of: self.resources.resources, schemas)),
             "definitions": Self.descriptions(of: self.resources.resources, schemas),
         ]
+        return OpenAPIDocument(
+            outline: outline,
+            custom: Self.customKinds(in: self.resources.resources),
+            schemas: schemas
+        )
+    }
+
+    private static func customKinds(in definitions: [ResourceDefinition]) -> [String: ResourceDefinition] {
+        let named = definitions.filter { $0.custom != nil }.map { (CustomOpenAPI.name(of: $0, kind: $0.kind), $0) }
+        return Dictionary(named) { _, last in last }
     }
 
     private static func descriptions(of definitions: [ResourceDefinition], _ schemas: OpenAPISchemas) -> JSONValue {

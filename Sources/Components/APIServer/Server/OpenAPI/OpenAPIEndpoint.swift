@@ -2,15 +2,36 @@ internal import Core
 internal import Crypto
 internal import Documents
 internal import KubernetesAPI
+internal import NIOCore
+internal import Streams
 internal import Synchronization
 internal import Transport
 
-/// Serves the API's description. Documents are made when they are first asked for, and kept until what they describe
-/// changes.
+/// Serves the API's description. Documents are made when they are first asked for, and kept compressed until what they
+/// describe changes.
 final class OpenAPIEndpoint: Sendable {
+    /// Passes a document's bytes in pieces to a function.
+    private typealias Writer = (_ write: ([UInt8]) -> Void) -> Void
+
     private struct Document {
-        var bytes: [UInt8]
-        var tag: String
+        let source: Source
+        let tag: String
+        /// Nil if the budget had no room, so that it is made again for each client that does not have it.
+        var content: Gzipped?
+
+        init(of source: Source, _ writer: @escaping Writer) {
+            var hash = SHA256()
+            self.source = source
+            self.content = Gzipped { write in
+                writer { piece in
+                    hash.update(data: piece)
+                    write(piece)
+                }
+            }
+            self.tag = Hexadecimal.encode(hash.finalize()).uppercased()
+        }
+
+        var bytes: Int { self.content?.compressed.storageCapacity ?? 0 }
     }
 
     /// The protobuf media types that clients ask for. Responses always use the first, because the `@` in the older
@@ -31,13 +52,13 @@ final class OpenAPIEndpoint: Sendable {
     private let catalog: ResourceCatalog
     /// The APIServices; nil if they are not served.
     private let services: APIServices?
-    private let version: ServerVersion
-    private let kept = Mutex<[String: (source: Source, document: Document)]>([:])
+    private let budget: CacheBudget.Share
+    private let kept = Mutex<[String: Document]>([:])
 
-    init(catalog: ResourceCatalog, services: APIServices?, version: ServerVersion) {
+    init(catalog: ResourceCatalog, services: APIServices?, budget: CacheBudget) {
         self.catalog = catalog
         self.services = services
-        self.version = version
+        self.budget = budget.openAPI
     }
 
     private var everything: Source {
@@ -45,20 +66,20 @@ final class OpenAPIEndpoint: Sendable {
     }
 
     private var documents: OpenAPIDocuments {
-        OpenAPIDocuments(resources: self.catalog.resources, version: self.version)
+        OpenAPIDocuments(resources: self.catalog.resources, version: ServerVersion())
     }
 
     func respond(_ request: ServerRequest) async throws -> ServerResponse? {
         let path = request.info.path
         guard request.method == "GET" || request.method == "HEAD", path.hasPrefix("/openapi/") else { return nil }
         if path == "/openapi/v3" || path == "/openapi/v3/" {
-            return self.document("v3", of: self.everything) { self.index().encoded }
+            return self.document("v3", of: self.everything, for: request) { Self.writer(of: self.index().encoded) }
                 .map { self.answer($0, type: "application/json", request: request) }
         }
         if path == "/openapi/v2" { return self.v2(request) }
         guard path.hasPrefix("/openapi/v3/") else { return nil }
         let name = String(path.dropFirst("/openapi/v3/".count))
-        guard let document = self.v3(name) else { return nil }
+        guard let document = self.v3(name, for: request) else { return nil }
         var response = self.answer(document, type: "application/json", request: request)
         // The document for a given hash never changes. A request with an outdated hash is redirected.
         if let hash = request.query["hash"], !hash.isEmpty {
@@ -88,12 +109,14 @@ final class OpenAPIEndpoint: Sendable {
         let names = self.documents.names.sorted()
         let keys = Set(names.map(Self.key))
         self.kept.withLock { kept in
-            kept = kept.filter { key, known in
-                if case .custom = known.source { keys.contains(key) } else { true }
+            for (key, document) in kept where !keys.contains(key) {
+                guard case .custom = document.source else { continue }
+                self.budget.give(document.bytes)
+                kept[key] = nil
             }
         }
         for name in names {
-            guard let document = self.v3(name) else { continue }
+            guard let document = self.v3(name, for: nil) else { continue }
             paths[name] = ["serverRelativeURL": .string(Self.url(name, document))]
         }
         for remote in self.services?.remote ?? [] {
@@ -105,9 +128,11 @@ final class OpenAPIEndpoint: Sendable {
 
     private static func key(_ name: String) -> String { "v3 \(name)" }
 
-    private func v3(_ name: String) -> Document? {
+    private func v3(_ name: String, for request: ServerRequest?) -> Document? {
         let documents = self.documents
-        return self.document(Self.key(name), of: .custom(documents.custom(name))) { documents.v3(name)?.encoded }
+        return self.document(Self.key(name), of: .custom(documents.custom(name)), for: request) {
+            documents.v3(name)?.writeJSON
+        }
     }
 
     private func v2(_ request: ServerRequest) -> ServerResponse? {
@@ -115,41 +140,58 @@ final class OpenAPIEndpoint: Sendable {
             range.matches("application/json") || Self.v2Protobuf.contains(range.name)
         }
         guard let accepted, Self.v2Protobuf.contains(accepted.name) else {
-            return self.document("v2 json", of: self.everything) { self.mergedV2().encoded }
+            return self.document("v2 json", of: self.everything, for: request) { self.mergedV2().writeJSON }
                 .map { self.answer($0, type: "application/json", request: request) }
         }
-        return self.document("v2 protobuf", of: self.everything) { GnosticDocument.encode(self.mergedV2()) }
-            .map { self.answer($0, type: Self.v2Protobuf[0], request: request) }
+        let document = self.document("v2 protobuf", of: self.everything, for: request) {
+            Self.writer(of: GnosticDocument.encode(self.mergedV2()))
+        }
+        return document.map { self.answer($0, type: Self.v2Protobuf[0], request: request) }
     }
 
     /// Returns one OpenAPI 2 document for this server's groups and the aggregated ones.
-    private func mergedV2() -> JSONValue {
-        OpenAPIPart.merge(self.services?.remote.compactMap(\.offer?.openAPI) ?? [], into: self.documents.v2())
-    }
-
-    /// Returns the cached document, or makes it again if its source has changed.
-    /// - Parameter source: taken before `make` runs, so that a concurrent change is noticed the next time.
-    private func document(_ key: String, of source: Source, _ make: () -> [UInt8]?) -> Document? {
-        if let known = self.kept.withLock({ $0[key] }), known.source == source { return known.document }
-        let document = make().map { Document(bytes: $0, tag: Self.tag($0)) }
-        self.kept.withLock { $0[key] = document.map { (source, $0) } }
+    private func mergedV2() -> OpenAPIDocument {
+        var document = self.documents.v2()
+        let parts = self.services?.remote.compactMap(\.offer?.openAPI) ?? []
+        document.outline = OpenAPIPart.merge(parts, into: document.outline)
         return document
     }
 
-    private static func tag(_ bytes: [UInt8]) -> String {
-        Hexadecimal.encode(SHA256.hash(data: bytes)).uppercased()
+    /// Returns the cached document, or makes it again if its source has changed or its content is needed.
+    /// - Parameters:
+    ///   - source: taken before `find` runs, so that a concurrent change is noticed the next time.
+    ///   - request: the request to answer; nil if only the tag is needed.
+    ///   - find: returns nil if there is no such document.
+    private func document(_ key: String, of source: Source, for request: ServerRequest?, _ find: () -> Writer?)
+        -> Document?
+    {
+        if let known = self.kept.withLock({ $0[key] }), known.source == source {
+            let needsContent = request.map { !Self.client(of: $0, has: known) } ?? false
+            if known.content != nil || !needsContent { return known }
+        }
+        let document = find().map { Document(of: source, $0) }
+        self.kept.withLock { kept in
+            self.budget.give(kept[key]?.bytes ?? 0)
+            kept[key] = document
+            if !self.budget.take(document?.bytes ?? 0) { kept[key]?.content = nil }
+        }
+        return document
+    }
+
+    private static func writer(of bytes: [UInt8]) -> Writer {
+        { write in write(bytes) }
+    }
+
+    private static func client(of request: ServerRequest, has document: Document) -> Bool {
+        request.headers.first("if-none-match") == "\"\(document.tag)\""
     }
 
     private func answer(_ document: Document, type: String, request: ServerRequest) -> ServerResponse {
-        let tag = "\"\(document.tag)\""
-        let isKnown = request.headers.first("if-none-match") == tag
-        var response = ServerResponse(
-            status: isKnown ? 304 : 200,
-            contentType: type,
-            bytes: isKnown ? [] : document.bytes
-        )
-        response.headers.append("etag", tag)
-        response.headers.append("vary", "Accept")
-        return response
+        var headers: HTTPHeaders = ["content-type": type, "etag": "\"\(document.tag)\"", "vary": "Accept"]
+        guard let content = document.content, !Self.client(of: request, has: document) else {
+            return ServerResponse(status: 304, headers: headers, body: .whole(ByteBuffer()))
+        }
+        let body = ContentCoding.body(content, for: request, headers: &headers)
+        return ServerResponse(headers: headers, body: .whole(body))
     }
 }

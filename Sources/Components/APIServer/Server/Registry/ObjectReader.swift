@@ -200,14 +200,7 @@ struct ObjectReader: Sendable {
             return true
         } _: { key, value, modRevision in
             guard !isFull else { return false }
-            let stored = StoredValue(
-                key: key.withUnsafeBufferPointer { Array($0) },
-                value: value.withUnsafeBufferPointer { Array($0) },
-                createRevision: 0,
-                modRevision: modRevision,
-                version: 0
-            )
-            values.append(stored)
+            values.append(StoredValue(key: key, value: value, modRevision: modRevision))
             bytes += value.count
             isFull = values.count >= limit || bytes >= Self.pieceBytes || skipped >= skippedMax
             hasLaterKeys = false

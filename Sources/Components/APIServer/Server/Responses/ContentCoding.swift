@@ -21,6 +21,13 @@ enum ContentCoding {
         return bytes
     }
 
+    /// Returns a body that is kept compressed in the coding that the client gets, and sets the headers for it.
+    static func body(_ kept: Gzipped, for request: ServerRequest, headers: inout HTTPHeaders) -> ByteBuffer {
+        guard Self.compresses(request, bytes: kept.count) else { return kept.decompressed() }
+        Self.tell(&headers)
+        return kept.compressed
+    }
+
     /// Sends all pieces compressed as one stream.
     static func compress(_ pieces: any ResponsePieces, into response: HTTPResponseWriter) async throws {
         var pieces = pieces

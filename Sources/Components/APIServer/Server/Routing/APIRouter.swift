@@ -63,11 +63,12 @@ final class APIRouter: Sendable {
             issuer: configuration.serviceAccountIssuer,
             keysURL: configuration.serviceAccountKeysURL ?? configuration.serviceAccountIssuer + IssuerEndpoint.keysPath
         )
-        self.openAPI = OpenAPIEndpoint(catalog: stored.catalog, services: services, version: ServerVersion())
+        self.openAPI = OpenAPIEndpoint(catalog: stored.catalog, services: services, budget: stored.budget)
         self.metrics = MetricsEndpoint(
             registry: parts.registry,
             requests: requests,
             counts: parts.counts,
+            budget: stored.budget,
             flow: parts.flow,
             audit: parts.audit,
             files: parts.files,

@@ -127,7 +127,8 @@ struct HTTPAPIHandler: HTTPHandler {
         case .whole(let bytes):
             var bytes = bytes
             var headers = answer.headers
-            if ContentCoding.compresses(request, bytes: bytes.readableBytes) {
+            let isPlain = headers.first("content-encoding") == nil
+            if isPlain, ContentCoding.compresses(request, bytes: bytes.readableBytes) {
                 bytes = ContentCoding.compress(bytes)
                 ContentCoding.tell(&headers)
             }

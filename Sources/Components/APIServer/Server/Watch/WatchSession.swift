@@ -37,6 +37,7 @@ struct WatchSession: Sendable {
     let namespacePrefix: [UInt8]?
 
     private var call: ResourceCall { self.encoder.call }
+    private var range: WatchCache.KeyRange { self.selector.range(in: self.call.codec.keys) }
     private var encoding: Representation.Encoding { self.encoder.representation.encoding }
 
     /// Reads the session's starting state. A thrown error becomes the response instead of a stream.
@@ -94,10 +95,11 @@ struct WatchSession: Sendable {
         var cursor = try await self.catchUp(from: start, stream)
         var bookmarked = self.clock.steady()
         let interest = WatchInterest(self.selector, conditions: self.conditions, of: self.call)
+        let range = self.range
         let session = self
         async let _ = session.wake(interest, at: lastBookmark)
         while true {
-            let batch = try await self.watchCache.next(after: cursor, interest, isForClient: true)
+            let batch = try await self.watchCache.next(after: cursor, interest, in: range, isForClient: true)
             try await self.tell(batch.events, stream)
             cursor = batch.revision
             let now = self.clock.steady()
@@ -124,22 +126,16 @@ struct WatchSession: Sendable {
         if SuccessorRevision.isOfSuccessor(start, current: target),
             SuccessorRevision.isOfSuccessor(start, current: try await self.objects.store.currentRevision())
         {
-            throw WatchCache.Expired(oldest: target)
+            throw WatchCache.Expired()
         }
-        do {
-            try self.watchCache.peek(after: start)
-            return start
-        } catch is WatchCache.Expired {
-            let range = self.selector.range(in: self.call.codec.keys)
-            let watch = try await self.objects.store.watch(start: range.start, end: range.end, from: start + 1)
-            defer { watch.cancel() }
-            watch.requestProgress()
-            for try await batch in watch {
-                try await self.tell(batch.events.map { WatchCacheEvent($0, codec: self.call.codec) }, stream)
-                if batch.revision >= target { return batch.revision }
-            }
-            throw CancellationError()
+        if self.watchCache.hasChanges(after: start) { return start }
+        let watch = try await self.watchCache.watchStore(after: start, in: self.range)
+        defer { watch.cancel() }
+        for try await batch in watch {
+            try await self.tell(self.watchCache.events(ofPast: batch), stream)
+            if batch.revision >= target { return batch.revision }
         }
+        throw CancellationError()
     }
 
     private mutating func tell(_ events: [WatchCacheEvent], _ stream: any ResponseStream) async throws {

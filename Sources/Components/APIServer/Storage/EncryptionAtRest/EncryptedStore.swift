@@ -3,6 +3,9 @@ internal import Store
 /// A store layer that encrypts values according to the encryption rules. Its users see plaintext, while the underlying
 /// store keeps, logs and replicates only ciphertext.
 struct EncryptedStore: StoreLayer {
+    /// The number of values that are examined for one error about a lost key.
+    private static let examinedMax = 64
+
     let base: any KeyValueStore
     let encryption: EncryptionAtRest
 
@@ -29,8 +32,34 @@ struct EncryptedStore: StoreLayer {
         skipping isSkipped: (_ key: Span<UInt8>, _ modRevision: Int64) -> Bool,
         _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ modRevision: Int64) -> Bool
     ) async throws -> Int64? {
-        guard !self.rules.touches(start: start, end: end) else { return nil }
-        return try await self.base.show(start: start, end: end, revision: revision, skipping: isSkipped, body)
+        guard self.rules.touches(start: start, end: end) else {
+            return try await self.base.show(start: start, end: end, revision: revision, skipping: isSkipped, body)
+        }
+        var start = start
+        var revision = revision
+        // Decrypting may have to wait for a KMS plugin, so the store is read anew for each value that is not skipped.
+        while true {
+            var sealed: StoredValue?
+            let shown = try await self.base.show(start: start, end: end, revision: revision, skipping: isSkipped) {
+                sealed = StoredValue(key: $0, value: $1, modRevision: $2)
+                return false
+            }
+            guard let shown, let sealed else { return shown }
+            revision = shown
+            let plain = try await self.open(sealed, listingTo: end, revision: revision)
+            guard body(plain.key.span, plain.value.span, plain.modRevision) else { return revision }
+            start = plain.key + [0]
+        }
+    }
+
+    /// Decrypts a value of a list. If its key is lost, the error also names those of the next values whose keys are.
+    private func open(_ sealed: StoredValue, listingTo end: [UInt8], revision: Int64) async throws -> StoredValue {
+        do {
+            return try await self.rules.open(sealed)
+        } catch let error as StoreError where error.isOfLostKey {
+            _ = try await self.list(start: sealed.key, end: end, limit: Self.examinedMax, revision: revision)
+            throw error
+        }
     }
 
     func put(

@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Core
 internal import KubernetesAPI
-internal import Linux
 internal import Store
 internal import Synchronization
 
@@ -10,6 +9,7 @@ internal import Synchronization
 /// An entry is valid for one revision of its key and one version of its CRD. The store still decides which revisions a
 /// list shows, so nothing has to be invalidated. A full cache takes no more entries: lists are scans, which would evict
 /// each entry before its next use. Instead it is emptied regularly, which also frees the entries of deleted objects.
+/// Items are as large as their objects, so they go earlier if no list has asked for them.
 final class ListCache: Sendable {
     /// The thing that is derived from each object.
     enum Content: Hashable {
@@ -34,12 +34,12 @@ final class ListCache: Sendable {
             var isCleared = false
         }
 
-        private let budget: Budget
+        private let budget: CacheBudget.Share
         /// True if a webhook converts the objects, which may give another result for the same revision.
         private let isConverted: Bool
         private let state = Mutex(State())
 
-        fileprivate init(budget: Budget, isConverted: Bool) {
+        fileprivate init(budget: CacheBudget.Share, isConverted: Bool) {
             self.budget = budget
             self.isConverted = isConverted
         }
@@ -86,24 +86,6 @@ final class ListCache: Sendable {
         func clear()
     }
 
-    /// The memory that all sections share.
-    fileprivate final class Budget: Sendable {
-        let bytesMax: Int
-        private let used = Mutex(0)
-
-        init(bytesMax: Int) { self.bytesMax = bytesMax }
-
-        func take(_ bytes: Int) -> Bool {
-            self.used.withLock { used in
-                guard used + bytes <= self.bytesMax else { return false }
-                used += bytes
-                return true
-            }
-        }
-
-        func give(_ bytes: Int) { self.used.withLock { $0 -= bytes } }
-    }
-
     /// No part of it is a client's free choice, so the served resources limit the number of sections.
     private struct SectionKey: Hashable {
         var resource: GroupVersionResource
@@ -111,43 +93,65 @@ final class ListCache: Sendable {
         var content: Content
     }
 
-    private static let lifetime = Duration.seconds(600)
+    /// A section, and whether a list has asked for it since the last sweep.
+    private struct Slot {
+        var section: any Clearable
+        var isUsed = true
+    }
 
-    private let budget: Budget
-    private let sections = Mutex<[SectionKey: any Clearable]>([:])
+    private static let sweepInterval = Duration.seconds(30)
+    /// The number of sweeps after which the cache is emptied.
+    private static let lifetimeSweeps = 20
 
-    init(bytesMax: Int = MachineMemory.fit(64 << 20)) { self.budget = Budget(bytesMax: bytesMax) }
+    private let budget: CacheBudget.Share
+    private let sections = Mutex<[SectionKey: Slot]>([:])
+
+    init(budget: CacheBudget.Share) { self.budget = budget }
 
     /// Returns the section for a content. All callers must ask for one content with the same type of value.
     /// - Parameter definition: the resource in the version that was asked for.
     func section<Value>(_ content: Content, of definition: ResourceDefinition) -> Section<Value> {
         let key = SectionKey(resource: definition.groupVersionResource, custom: definition.custom, content: content)
         return self.sections.withLock { sections in
-            if let section = sections[key] as? Section<Value> { return section }
+            sections[key]?.isUsed = true
+            if let section = sections[key]?.section as? Section<Value> { return section }
             let section = Section<Value>(budget: self.budget, isConverted: key.custom?.converter != nil)
-            sections.updateValue(section, forKey: key)?.clear()
+            sections.updateValue(Slot(section: section), forKey: key)?.section.clear()
             return section
         }
     }
 
     /// Frees the entries of custom resources whose CRDs were deleted or have changed.
     func keep(custom kinds: Set<CustomKind>) {
-        self.clear { key in key.custom.map { !kinds.contains($0) } ?? false }
+        self.clear { key, _ in key.custom.map { !kinds.contains($0) } ?? false }
     }
 
     /// Frees all entries.
-    func clear() { self.clear { _ in true } }
+    func clear() { self.clear { _, _ in true } }
 
-    /// Empties the cache regularly until the task is cancelled.
-    func run(clock: any WallClock) async {
-        while (try? await clock.tick(every: Self.lifetime)) != nil { self.clear() }
+    /// Frees the items that no list has asked for since the last sweep.
+    func sweep() {
+        self.clear { key, slot in
+            if case .item = key.content { !slot.isUsed } else { false }
+        }
+        self.sections.withLock { sections in
+            for key in sections.keys { sections[key]?.isUsed = false }
+        }
     }
 
-    private func clear(where isOver: (SectionKey) -> Bool) {
-        let over = self.sections.withLock { sections in
-            sections.keys.filter(isOver).compactMap { sections.removeValue(forKey: $0) }
+    /// Sweeps and empties the cache regularly until the task is cancelled.
+    func run(clock: any WallClock) async {
+        for round in 1... {
+            guard (try? await clock.tick(every: Self.sweepInterval)) != nil else { return }
+            if round.isMultiple(of: Self.lifetimeSweeps) { self.clear() } else { self.sweep() }
         }
-        for section in over { section.clear() }
+    }
+
+    private func clear(where isOver: (SectionKey, Slot) -> Bool) {
+        let over = self.sections.withLock { sections in
+            sections.filter(isOver).keys.compactMap { sections.removeValue(forKey: $0) }
+        }
+        for slot in over { slot.section.clear() }
     }
 
     private static func hash(of bytes: Span<UInt8>) -> Int {

@@ -15,7 +15,8 @@ struct StoredObjects: Sendable {
     let clock: any WallClock
     /// Nil where pods are not served.
     let podsByNode: FieldIndex?
-    let listCache = ListCache()
+    let budget = CacheBudget()
+    let listCache: ListCache
 
     init(
         catalog: ResourceCatalog,
@@ -31,6 +32,7 @@ struct StoredObjects: Sendable {
         self.servers = servers
         self.routesToEndpoints = routesToEndpoints
         self.clock = clock
+        self.listCache = ListCache(budget: self.budget.lists)
         let pods = catalog.resources.resource(of: CoreV1.Pod.groupVersionKind)
         self.podsByNode = FieldIndex("spec.nodeName", of: pods, in: store, clock: clock)
     }

@@ -36,7 +36,7 @@ struct CacheFollower: Sendable {
             do {
                 try await self.follow(keeping: reduce, reset: reset, change: change)
             } catch {
-                // The follower has fallen behind, or the store failed: start over.
+                // The store has failed, or no longer has the changes: start over.
                 try? await self.clock.sleep(for: .milliseconds(100))
             }
         }

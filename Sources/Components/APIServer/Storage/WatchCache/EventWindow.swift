@@ -1,5 +1,5 @@
 internal import Core
-internal import Linux
+internal import DequeModule
 
 /// The recent changes of one resource, in order: what watchers read from, each with a cursor of its own.
 struct EventWindow {
@@ -9,36 +9,45 @@ struct EventWindow {
         case events([WatchCacheEvent], revision: Int64)
         /// Nothing is new.
         case upToDate
-        /// The cursor has fallen out of the window.
-        case expired(oldest: Int64)
+        /// The window has dropped a change after the cursor.
+        case dropped
+        /// The cursor is from before the window's start.
+        case expired
     }
 
-    /// The capacity of an event window.
+    /// The capacity of an event window. Its sizes are those of the stored objects, before and after their changes.
     struct Limits {
         /// The maximum number of changes.
-        var eventsMax = 4096
-        /// The maximum size in bytes of the stored objects, before and after their changes.
-        var bytesMax = MachineMemory.fit(16 << 20)
+        var eventsMax = 8192
+        /// The size from which a change is large, as those of CRDs and of Helm's Secrets are.
+        var largeBytesMin = 32 << 10
+        /// The maximum size of all large changes. They have few watchers, which can read them from the store.
+        var largeBytesMax = 1 << 20
         /// The number of newest changes that keep their decoded and encoded forms. Older ones are decoded again for the
         /// few watchers that still need them.
         var readyMax = 512
-        /// The number of newest changes that are kept regardless of their age.
+        /// The number of newest changes that are kept regardless of their age, as far as they fit into `bytesMin`.
         var eventsMin = 100
+        /// The size that the window may always have.
+        var bytesMin = 128 << 10
         /// The number of calls of `age()` that an older change survives.
         var ageMax = 4
     }
 
     private let limits: Limits
-    private var events: [WatchCacheEvent] = []
-    private var bytes = 0
+    private var events: Deque<WatchCacheEvent> = []
+    private(set) var bytes = 0
+    private var largeBytes = 0
     /// The revisions at the last calls of `age()`, the oldest first.
     private var marks: [Int64] = []
+    private let start: Int64
     /// Every change after this revision is in the window.
     private(set) var floor: Int64
     /// Every change up to this revision has arrived.
     private(set) var revision: Int64
 
     init(startingAt revision: Int64, limits: Limits = Limits()) {
+        self.start = revision
         self.floor = revision
         self.revision = revision
         self.limits = limits
@@ -47,16 +56,23 @@ struct EventWindow {
     /// A revision after which no change has arrived.
     var lastChange: Int64 { self.events.last?.revision ?? self.floor }
 
-    /// Appends a batch. All events of one revision must be in the same batch.
-    mutating func append(_ batch: [WatchCacheEvent], revision: Int64) {
+    /// Appends a batch, which stays whatever its size, so that its watchers share it. Older changes make room.
+    /// - Parameters:
+    ///   - batch: all events of one or more revisions.
+    ///   - freeBytes: the size by which the window may grow; negative if it should shrink.
+    mutating func append(_ batch: [WatchCacheEvent], revision: Int64, freeBytes: Int) {
+        let earlier = self.revision
+        let bytesMax = max(self.limits.bytesMin, self.bytes + freeBytes)
         let ready = max(0, self.events.count - self.limits.readyMax)
         self.events.append(contentsOf: batch)
-        self.bytes += batch.reduce(0) { $0 + $1.storedBytes }
+        for event in batch { self.count(event, times: 1) }
         self.revision = max(self.revision, revision)
         for event in self.events[ready..<max(ready, self.events.count - self.limits.readyMax)] { event.release() }
-        // The window grows to twice its limit before it is trimmed, so that trimming costs little per event.
-        guard self.events.count > self.limits.eventsMax * 2 || self.bytes > self.limits.bytesMax * 2 else { return }
-        self.cut()
+        while self.events.count > self.limits.eventsMax || self.bytes > bytesMax
+            || self.largeBytes > self.limits.largeBytesMax
+        {
+            guard self.dropOldestRevision(through: earlier) else { return }
+        }
     }
 
     /// Lets go of what no watcher is likely to ask for any more; to be called at a steady pace. The limits alone would
@@ -66,30 +82,33 @@ struct EventWindow {
             for event in self.events.suffix(self.limits.readyMax) where event.revision <= previous { event.release() }
         }
         self.marks.append(self.revision)
-        if self.marks.count > self.limits.ageMax { self.cut(through: self.marks.removeFirst()) }
+        guard self.marks.count > self.limits.ageMax else { return }
+        let stale = self.marks.removeFirst()
+        while self.events.count > self.limits.eventsMin || self.bytes > self.limits.bytesMin {
+            guard self.dropOldestRevision(through: stale) else { return }
+        }
     }
 
-    /// Drops the oldest changes, whole revisions at a time: as many as the limits demand, and the stale ones.
-    private mutating func cut(through stale: Int64 = 0) {
-        var excess = 0
-        while excess < self.events.count,
-            self.events.count - excess > self.limits.eventsMax || self.bytes > self.limits.bytesMax
-                || self.events.count - excess > self.limits.eventsMin && self.events[excess].revision <= stale
-                || self.events[excess].revision == self.floor
-        {
-            self.bytes -= self.events[excess].storedBytes
-            self.floor = self.events[excess].revision
-            excess += 1
-        }
-        self.events.removeFirst(excess)
+    /// Drops the changes of the oldest revision. Returns false if there is none up to `limit`.
+    private mutating func dropOldestRevision(through limit: Int64) -> Bool {
+        guard let oldest = self.events.first?.revision, oldest <= limit else { return false }
+        while self.events.first?.revision == oldest { self.count(self.events.removeFirst(), times: -1) }
+        self.floor = oldest
         precondition(
             self.events.isEmpty ? self.bytes == 0 : self.bytes >= 0,
             "\(self.events.count) events are counted as \(self.bytes) bytes"
         )
+        return true
+    }
+
+    private mutating func count(_ event: WatchCacheEvent, times: Int) {
+        self.bytes += event.storedBytes * times
+        if event.storedBytes >= self.limits.largeBytesMin { self.largeBytes += event.storedBytes * times }
     }
 
     func read(after cursor: Int64) -> Read {
-        if cursor < self.floor { return .expired(oldest: self.floor) }
+        if cursor < self.start { return .expired }
+        if cursor < self.floor { return .dropped }
         if cursor >= self.revision { return .upToDate }
         let first = self.events.partitionPoint { $0.revision <= cursor }
         // A slice would make the next append copy the whole window.

@@ -7,12 +7,15 @@ internal import Synchronization
 /// Follows one resource in the store, once for all who watch it.
 ///
 /// A watcher is a cursor in the cache's window of recent events: it costs nothing while it is idle, and one that reads
-/// too slowly falls out of the window and is told so; it never holds up another.
+/// too slowly continues from the store; it never holds up another.
 final class WatchCache: Sendable {
-    /// The error for a cursor that is older than the window.
-    struct Expired: Error {
-        var oldest: Int64
-    }
+    /// Changes, and the revision up to which they are complete.
+    typealias Batch = (events: [WatchCacheEvent], revision: Int64)
+    /// The first key and the exclusive end.
+    typealias KeyRange = (start: [UInt8], end: [UInt8])
+
+    /// The error for a cursor after which the cache cannot tell all changes.
+    struct Expired: Error {}
 
     /// The error when the server stops, or the resource is removed or redefined. Clients must start a new watch.
     struct Ended: Error {}
@@ -29,11 +32,24 @@ final class WatchCache: Sendable {
 
     private let store: any KeyValueStore
     let codec: StorageCodec
+    private let budget: CacheBudget.Share
     private let state = Mutex(State())
 
-    init(store: any KeyValueStore, codec: StorageCodec) {
+    init(store: any KeyValueStore, codec: StorageCodec, budget: CacheBudget.Share) {
         self.store = store
         self.codec = codec
+        self.budget = budget
+    }
+
+    deinit { self.budget.give(self.state.withLock { $0.window?.bytes ?? 0 }) }
+
+    /// Changes the state, and counts the change of the window's size in the budget.
+    private func changeWindow<Result: Sendable>(_ body: (inout State) -> Result) -> Result {
+        self.state.withLock { state in
+            let before = state.window?.bytes ?? 0
+            defer { self.budget.overdraw((state.window?.bytes ?? 0) - before) }
+            return body(&state)
+        }
     }
 
     /// Follows the store until the task is cancelled or `end()` is called. When the store fails, the window is given
@@ -61,7 +77,7 @@ final class WatchCache: Sendable {
         let range = self.codec.keys.range(namespace: nil)
         let revision = try await self.store.currentRevision()
         let watch = try await self.store.watch(start: range.start, end: range.end, from: revision + 1)
-        let waiters = self.state.withLock { state in
+        let waiters = self.changeWindow { state in
             state.window = EventWindow(startingAt: revision)
             state.watch = state.isOver ? nil : watch
             return state.waiters.takeAll()
@@ -97,9 +113,11 @@ final class WatchCache: Sendable {
             }
             concerned?.formUnion(interests)
         }
-        let (waiters, passed) = self.state.withLock { state in
+        let (waiters, passed) = self.changeWindow { state in
             let passed = state.window?.revision
-            state.window?.append(events, revision: batch.revision)
+            // One busy resource leaves room for the others.
+            let freeBytes = min(self.budget.freeBytes, self.budget.bytesMax / 2 - (state.window?.bytes ?? 0))
+            state.window?.append(events, revision: batch.revision, freeBytes: freeBytes)
             if events.isEmpty { return (state.waiters.removeAll(), passed) }
             // A watcher that has arrived meanwhile with another attribute was not considered, so all are woken.
             guard let concerned, state.waiters.attributes == attributes else {
@@ -112,7 +130,7 @@ final class WatchCache: Sendable {
     }
 
     private func reset() {
-        let (waiters, passed) = self.state.withLock { state in
+        let (waiters, passed) = self.changeWindow { state in
             let passed = state.window?.revision
             state.window = nil
             state.watch = nil
@@ -137,7 +155,7 @@ final class WatchCache: Sendable {
 
     /// Lets the window forget what has grown old.
     func age() {
-        self.state.withLock { $0.window?.age() }
+        self.changeWindow { $0.window?.age() }
     }
 
     /// The revision up to which the window is complete; waits until the cache follows the store.
@@ -172,12 +190,15 @@ final class WatchCache: Sendable {
     }
 
     /// Returns the changes after `cursor`, as soon as there are any of interest or the store reports progress.
-    /// - Parameter isForClient: if true, `Ended` is thrown as soon as the server stops.
+    /// - Parameters:
+    ///   - range: the keys that can matter, to which a read of the store is limited; nil for all.
+    ///   - isForClient: if true, `Ended` is thrown as soon as the server stops.
     func next(
         after cursor: Int64,
         _ interest: WatchInterest = .everything,
+        in range: KeyRange? = nil,
         isForClient: Bool = false
-    ) async throws -> (events: [WatchCacheEvent], revision: Int64) {
+    ) async throws -> Batch {
         var cursor = cursor
         var isConfirmed = false
         while true {
@@ -186,7 +207,9 @@ final class WatchCache: Sendable {
             let (read, isOver) = self.state.withLock { ($0.window?.read(after: cursor), $0.isOver) }
             switch read {
             case .events(let events, let revision): return (events, revision)
-            case .expired(let oldest): throw Expired(oldest: oldest)
+            case .dropped:
+                return try await self.readStore(after: cursor, in: range ?? self.codec.keys.range(namespace: nil))
+            case .expired: throw Expired()
             case .upToDate, nil:
                 if isOver { throw Ended() }
                 // Progress without a new revision is still the occasion for a bookmark.
@@ -204,11 +227,39 @@ final class WatchCache: Sendable {
         }
     }
 
-    /// Throws `Expired` when the changes after `cursor` are no longer in the window.
-    func peek(after cursor: Int64) throws {
-        if case .expired(let oldest) = self.state.withLock({ $0.window?.read(after: cursor) }) {
-            throw Expired(oldest: oldest)
+    /// Returns the next of the changes that the window has dropped.
+    private func readStore(after cursor: Int64, in range: KeyRange) async throws -> Batch {
+        do {
+            let watch = try await self.watchStore(after: cursor, in: range)
+            defer { watch.cancel() }
+            for try await batch in watch where batch.revision > cursor {
+                return (try self.events(ofPast: batch), batch.revision)
+            }
+        } catch {
+            // The watcher lists again, which overcomes a compaction and reports any other failure.
         }
+        try Task.checkCancellation()
+        throw Expired()
+    }
+
+    /// Opens a watch of the store itself, which also reports when it has reached the present.
+    func watchStore(after cursor: Int64, in range: KeyRange) async throws -> StoreWatch {
+        let watch = try await self.store.watch(start: range.start, end: range.end, from: cursor + 1)
+        watch.requestProgress()
+        return watch
+    }
+
+    /// Returns the events of a batch from `watchStore`.
+    /// - Throws: `Expired` if a compaction has taken an object's former state, which a `DELETED` event must carry.
+    func events(ofPast batch: StoreWatchBatch) throws(Expired) -> [WatchCacheEvent] {
+        guard batch.events.allSatisfy({ $0.isCreation || $0.previous != nil }) else { throw Expired() }
+        return batch.events.map { WatchCacheEvent($0, codec: self.codec) }
+    }
+
+    /// True unless the changes after `cursor` are known not to be in the window.
+    func hasChanges(after cursor: Int64) -> Bool {
+        guard let floor = self.state.withLock({ $0.window?.floor }) else { return true }
+        return cursor >= floor
     }
 
     /// Suspends until something of interest changes; returns at once when `condition`, checked under the lock, does not

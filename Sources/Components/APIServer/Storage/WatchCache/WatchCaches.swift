@@ -17,14 +17,16 @@ final class WatchCaches: Sendable {
     }
 
     private let store: any KeyValueStore
+    private let budget: CacheBudget.Share
     let clock: any WallClock
     private let logger: Logger
     private let watchCaches = Mutex<[CacheKey: WatchCache]>([:])
     private let started: AsyncStream<WatchCache>
     private let starter: AsyncStream<WatchCache>.Continuation
 
-    init(store: any KeyValueStore, clock: any WallClock, logger: Logger) {
+    init(store: any KeyValueStore, budget: CacheBudget, clock: any WallClock, logger: Logger) {
         self.store = store
+        self.budget = budget.watches
         self.clock = clock
         self.logger = logger
         (self.started, self.starter) = AsyncStream.makeStream()
@@ -37,7 +39,8 @@ final class WatchCaches: Sendable {
         let isConverted = codec.definition.custom?.converter != nil
         let (watchCache, isNew) = self.watchCaches.withLock { watchCaches in
             if let watchCache = watchCaches[key] { return (watchCache, false) }
-            let watchCache = WatchCache(store: isConverted ? objects.store : self.store, codec: codec)
+            let store = isConverted ? objects.store : self.store
+            let watchCache = WatchCache(store: store, codec: codec, budget: self.budget)
             watchCaches[key] = watchCache
             return (watchCache, true)
         }
