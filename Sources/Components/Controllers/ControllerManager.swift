@@ -88,10 +88,11 @@ package struct ControllerManager: Sendable {
         manager.queueOfController = { QueueName.of(controller: $0) }
         // Some watches depend on settings. Reading a kind that one leaves out must not stop a controller.
         manager.checksReads = false
+        manager.transforms = CachedForm.transforms(for: controllers)
         try await manager.run()
     }
 
-    private func controllers() throws -> [any Controller] {
+    func controllers() throws -> [any Controller] {
         let monitor = NodeMonitor(self.configuration.nodeLifecycle)
         let resources = ResourceRegistry.builtIn(with: self.configuration.features)
         var controllers: [any Controller] = [

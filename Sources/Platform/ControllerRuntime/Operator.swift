@@ -54,6 +54,8 @@ public struct Operator: Service {
     package var queueOfController: @Sendable (_ name: String) -> String = { $0 }
     /// True to fail a reconcile that reads a kind which its controller does not watch.
     package var checksReads = true
+    /// The functions that trim objects before they are cached.
+    package var transforms: [InformerScope: SharedInformers.Transform] = [:]
     /// Called when the controllers are cancelled.
     var willStop: @Sendable () -> Void = {}
 
@@ -135,6 +137,7 @@ public struct Operator: Service {
     }
 
     private func runControllers(on informers: SharedInformers) async throws {
+        for (scope, transform) in self.transforms { informers.transform(scope, by: transform) }
         let runs = self.controllers.map { self.prepare($0, on: informers) }
         let metrics = informers.client.metrics
         metrics.collect("workqueue") { writer in

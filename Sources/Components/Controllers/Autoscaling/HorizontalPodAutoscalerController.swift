@@ -34,7 +34,7 @@ package final class HorizontalPodAutoscalerController: Controller {
                 return specs[0] == specs[1] ? [] : [ObjectKey(change.metadata)]
             },
             .reading(CoreV1.Pod.self, indexes: [.namespace]),
-            .reading(APIExtensionsV1.CustomResourceDefinition.self),
+            .reading(APIExtensionsV1.CustomResourceDefinition.self).outlines(),
         ]
     }
 

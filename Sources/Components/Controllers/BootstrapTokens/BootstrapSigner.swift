@@ -17,10 +17,12 @@ package struct BootstrapSigner: Controller {
         [
             Watch(CoreV1.ConfigMap.resource) { change, _ in
                 ObjectKey(change.metadata) == Self.clusterInfo ? [Self.clusterInfo] : []
-            },
+            }
+            .outlines { ObjectKey(ObjectMetadata.of($0)) == Self.clusterInfo },
             Watch(CoreV1.Secret.resource, indexes: [.namespace]) { change, _ in
                 change.metadata.namespace == BootstrapToken.namespace ? [Self.clusterInfo] : []
-            },
+            }
+            .outlines(except: CoreV1.Secret.isBootstrapToken),
         ]
     }
 

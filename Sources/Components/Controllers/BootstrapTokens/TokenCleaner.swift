@@ -16,6 +16,7 @@ package struct TokenCleaner: Controller {
             Watch(CoreV1.Secret.resource) { change, _ in
                 change.metadata.namespace == BootstrapToken.namespace ? [ObjectKey(change.metadata)] : []
             }
+            .outlines(except: CoreV1.Secret.isBootstrapToken)
         ]
     }
 
@@ -32,6 +33,10 @@ package struct TokenCleaner: Controller {
 }
 
 extension CoreV1.Secret {
+    @Sendable static func isBootstrapToken(_ secret: Message) -> Bool {
+        Self(underlying: secret).type == .bootstrapToken
+    }
+
     /// The bootstrap token that this Secret holds, unless it is being deleted.
     package var bootstrapToken: BootstrapToken.Record? {
         guard self.type == .bootstrapToken, !self.metadata.isDeleting else { return nil }

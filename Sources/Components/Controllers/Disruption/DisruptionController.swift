@@ -28,7 +28,7 @@ package struct DisruptionController: Controller {
             .reading(AppsV1.ReplicaSet.self),
             .reading(AppsV1.Deployment.self),
             .reading(AppsV1.StatefulSet.self),
-            .reading(APIExtensionsV1.CustomResourceDefinition.self),
+            .reading(APIExtensionsV1.CustomResourceDefinition.self).outlines(),
         ]
     }
 

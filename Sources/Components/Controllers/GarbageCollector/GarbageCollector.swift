@@ -28,7 +28,7 @@ package struct GarbageCollector: Controller {
 
     package var watches: [Watch<GarbageKey>] {
         self.graph.builtIn.map { resource in
-            Watch(resource, indexes: [.owner]) { self.work(resource, change: $0, in: $1) }
+            Watch(resource, indexes: [.owner]) { self.work(resource, change: $0, in: $1) }.outlines()
         } + [.custom(indexes: [.owner]) { self.work($0, change: $1, in: $2) }]
     }
 

@@ -64,6 +64,7 @@ package struct BalancerAddressController: Controller {
         let record = Watch<ObjectKey>(CoreV1.ConfigMap.resource) { change, world in
             ObjectKey(change.metadata) == self.ingressRecord ? Self.work(in: world) : []
         }
+        .outlines { ObjectKey(ObjectMetadata.of($0)) == self.ingressRecord }
         return [services, nodes, slices, pods, record]
     }
 

@@ -54,7 +54,7 @@ package struct ResourceQuotaController: Controller {
                 world.list(CoreV1.ResourceQuota.self).map { .recount(ObjectKey($0.metadata)) }
             },
             .custom { self.work(CountedKind(resource: $0), change: $1, in: $2) },
-        ] + self.builtIn.map { kind in Watch(kind.resource) { self.work(kind, change: $0, in: $1) } }
+        ] + self.builtIn.map { kind in Watch(kind.resource) { self.work(kind, change: $0, in: $1) }.outlines() }
     }
 
     private func work(_ kind: CountedKind, change: ObjectChange, in world: borrowing World) -> [Key] {

@@ -21,7 +21,8 @@ package struct AccountTokenController: Controller {
                     return []
                 }
                 return [ObjectKey(secret.metadata)]
-            },
+            }
+            .outlines(),
             Watch(CoreV1.ServiceAccount.resource) { change, world in
                 let secrets = world.list(CoreV1.Secret.self, namespace: change.metadata.namespace)
                 return secrets.filter {

@@ -28,12 +28,14 @@ package struct LegacyTokenCleaner: Controller {
             Watch(CoreV1.Secret.resource) { change, _ in
                 let type = change.new.map { CoreV1.Secret(underlying: $0).type }
                 return type == .serviceAccountToken ? [ObjectKey(change.metadata)] : []
-            },
+            }
+            .outlines(),
             Watch(CoreV1.ServiceAccount.resource) { change, _ in
                 let secrets = change.new.map { CoreV1.ServiceAccount(underlying: $0).secrets } ?? []
                 return secrets.map { ObjectKey(namespace: change.metadata.namespace, name: $0.name) }
             },
-            .reading(CoreV1.ConfigMap.self), .reading(CoreV1.Pod.self),
+            .reading(CoreV1.ConfigMap.self).outlines { ObjectKey(ObjectMetadata.of($0)) == Self.tracking },
+            .reading(CoreV1.Pod.self),
         ]
     }
 

@@ -22,7 +22,8 @@ package struct RootCAController: Controller {
             Watch(CoreV1.ConfigMap.resource) { change, _ in
                 let metadata = change.metadata
                 return metadata.name == Self.configMapName ? [ObjectKey(name: metadata.namespace)] : []
-            },
+            }
+            .outlines { ObjectMetadata.of($0).name == Self.configMapName },
         ]
     }
 

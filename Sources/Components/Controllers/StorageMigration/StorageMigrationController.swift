@@ -22,7 +22,7 @@ struct StorageMigrationController: Controller {
             Watch(Migration.resource) { change, _ in
                 [(change.new ?? change.old)?.as(Migration.self)?.target.description].compactMap(\.self)
             },
-            Watch(Definition.resource) { change, _ in [change.metadata.name] },
+            Watch(Definition.resource) { change, _ in [change.metadata.name] }.outlines(),
         ]
     }
 

@@ -37,8 +37,10 @@ public final class SharedInformers: Sendable {
 
     /// The least time for which the cache remembers a deletion: several times the timeout of a request.
     private static let deletionMemory = Duration.seconds(240)
-    /// The most objects that are held as the server sent them, before they are trimmed.
-    private static let pageSize = 5_000
+    /// The resources whose objects often have hundreds of kilobytes.
+    private static let largeResources = [
+        CoreV1.Secret.resource, CoreV1.ConfigMap.resource, APIExtensionsV1.CustomResourceDefinition.resource,
+    ]
 
     /// The client for all lists and watches.
     package let client: KubernetesClient
@@ -170,6 +172,12 @@ public final class SharedInformers: Sendable {
         }
     }
 
+    /// The most objects that are held as the server sent them, before they are trimmed.
+    private static func pageSize(of scope: InformerScope) -> Int {
+        guard scope.customType == nil else { return ObjectFeed<CachedObject>.smallPageSize }
+        return Self.largeResources.contains(scope.resource) ? 64 : 5_000
+    }
+
     func feed(of scope: InformerScope, version: String) -> ObjectFeed<CachedObject> {
         let transform = self.transform(of: scope)
         var requested = scope
@@ -178,8 +186,7 @@ public final class SharedInformers: Sendable {
             version: version,
             resource: scope.resource.resource
         )
-        let pageSize = scope.customType == nil ? Self.pageSize : ObjectFeed<CachedObject>.smallPageSize
-        return ObjectFeed(requested, pageSize: pageSize, client: self.client) {
+        return ObjectFeed(requested, pageSize: Self.pageSize(of: scope), client: self.client) {
             CachedObject(transform($0), as: scope.customType)
         }
     }
@@ -257,7 +264,7 @@ public final class SharedInformers: Sendable {
         let isCustom = object.schema == Unstructured.Object.schema
         for scope in self.scopes(of: resource, typed: isCustom)
         where scope.surelyContains(ObjectMetadata.of(object)) {
-            self.apply(.upsert(CachedObject(object, as: scope.customType)), to: scope)
+            self.apply(.upsert(CachedObject(self.transform(of: scope)(object), as: scope.customType)), to: scope)
         }
     }
 
