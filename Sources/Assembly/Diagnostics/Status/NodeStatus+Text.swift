@@ -25,6 +25,9 @@ extension NodeStatus {
         let components = self.components.map { "\($0.failure == nil ? "✓" : "✗") \($0.name)" }
         let grid = stride(from: 0, to: components.count, by: 4).map { Array(components[$0...].prefix(4)) }
         let privileges = self.components.compactMap { process in process.privileges.map { [process.name, $0.summary] } }
+        let memory = self.components.compactMap { process in
+            process.anonymousBytes.map { "\(process.name) \($0 >> 20) MiB" }
+        }
         let nodes = self.nodes.prefix(Self.nodesMax).map {
             [$0.name, ([$0.isReady ? "Ready" : "NotReady"] + $0.pressures).joined(separator: ","), $0.version]
         }
@@ -44,6 +47,7 @@ extension NodeStatus {
                 self.host.userDirectory.map { ["has users and PIDs of its own, and /var in \($0)"] } ?? []
             ),
             ("privileges", TextColumns(rows: privileges).lines),
+            ("memory", memory.isEmpty ? [] : [memory.joined(separator: ", ")]),
             ("API", self.process == nil ? [] : [self.apiFailure == nil ? "ready" : "does not serve"]),
             ("store", TextColumns(rows: self.store.map(Self.row)).lines),
             ("history", self.history.map { [self.text($0)] } ?? []),

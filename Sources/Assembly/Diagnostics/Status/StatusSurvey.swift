@@ -201,7 +201,7 @@ package struct StatusSurvey: Sendable {
             guard !process.isStopped else { return [.init(name: name, failure: "its process is stopped")] }
             // Components of these names only run others, and are worth naming only if they fail.
             let parts = ComponentRecord(prefix: self.node.layout.health, role: role).read(now: SystemWallClock().now())
-            return [.init(name: name, privileges: ProcessPrivileges(of: process.pid))]
+            return [.init(name: name, process: process.pid)]
                 + parts.filter { $0.failure != nil || !["node", "control-plane"].contains($0.name) }
         }
     }

@@ -38,10 +38,19 @@ package struct ComponentHealth: Codable, Sendable {
     package var failure: String?
     /// Nil unless it is a process that runs.
     package var privileges: ProcessPrivileges?
+    /// The resident memory that no file backs. Nil unless it is a process that runs.
+    package var anonymousBytes: Int?
 
-    package init(name: String, failure: String? = nil, privileges: ProcessPrivileges? = nil) {
+    package init(name: String, failure: String? = nil) {
         self.name = name
         self.failure = failure
-        self.privileges = privileges
+    }
+
+    /// Looks at a process that runs.
+    package init(name: String, process pid: Int32) {
+        let status = ProcessStatus(of: pid)
+        self.name = name
+        self.privileges = ProcessPrivileges(status)
+        self.anonymousBytes = status.bytes("RssAnon")
     }
 }

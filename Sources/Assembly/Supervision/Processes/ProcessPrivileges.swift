@@ -9,14 +9,14 @@ package struct ProcessPrivileges: Codable, Hashable, Sendable {
     package var capabilities: UInt64
     var hasSeccompFilter: Bool
 
-    /// Looks at a process; nil if it has ended.
-    package init?(of pid: Int32) {
-        let rows = (Files.line("/proc/\(pid)/status") ?? "").split(separator: "\n").map { $0.split(separator: "\t") }
-        func field(_ name: String) -> Substring { rows.first { $0.first == "\(name):"[...] }?.dropFirst().first ?? "" }
-        guard let user = UInt32(field("Uid")), let capabilities = UInt64(field("CapEff"), radix: 16) else { return nil }
+    /// Returns nil if the process has ended.
+    init?(_ status: ProcessStatus) {
+        guard let user = UInt32(status["Uid"]), let capabilities = UInt64(status["CapEff"], radix: 16) else {
+            return nil
+        }
         self.userID = user
         self.capabilities = capabilities
-        self.hasSeccompFilter = field("Seccomp") == "2"
+        self.hasSeccompFilter = status["Seccomp"] == "2"
     }
 
     /// The privileges in words, for `martlet status`.
