@@ -336,8 +336,8 @@ bench-scheduler: release-bench ## Print the scheduler's rates and costs on NODES
 bench-scale: release-bench ## Print the control plane's costs and latencies with 5,000 hollow nodes and 150,000 pods; QUICK=1 for a tenth, FLAGS=--help for more.
 	.build/release/martlet-bench scale $(if $(QUICK),--nodes 500 --seconds 30) $(FLAGS)
 
-bench-node: peers release-bench ## Print the costs and times of a node and its runtime, beside those of containerd, the programs in KUBERNETES=directory and the martlet FORMER.
-	$(SUDO) .build/release/martlet-bench node $(if $(QUICK),--pods 5 --cri-together 10 --pulls 1) $(COMPARISON)
+bench-node: test-deps release-bench ## Print the costs and times of a node and its runtime, beside those of containerd, the programs in KUBERNETES=directory and the martlet FORMER.
+	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" .build/release/martlet-bench node $(if $(QUICK),--pods 5 --cri-together 10 --pulls 1) $(COMPARISON)
 
 bench-cli: test-deps release ## Print the time and memory that mctl needs beside kubectl, and what the dashboard costs; QUICK=1 spares the idle minutes.
 	$(call install,time)

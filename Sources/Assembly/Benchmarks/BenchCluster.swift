@@ -17,7 +17,7 @@ final class BenchCluster {
     private let stateDirectory: String
     private let program: String
     private var process: ServerProcess?
-    private let kubeconfig: String
+    let kubeconfig: String
 
     /// The name of the image that `addSampleImage` adds.
     let sampleImage = SampleImage.name

@@ -87,6 +87,7 @@ final class KubernetesServers {
         let server = [
             "--etcd-servers", Self.storeURL, "--bind-address", "127.0.0.1", "--secure-port", Self.port,
             "--advertise-address", "192.0.2.1", "--authorization-mode", "Node,RBAC",
+            "--kubelet-preferred-address-types", "InternalIP",
             "--tls-cert-file", "\(directory)/server.crt", "--tls-private-key-file", "\(directory)/server.key",
             "--client-ca-file", "\(directory)/ca.crt", "--service-account-issuer", "https://kubernetes.default.svc",
             "--service-account-key-file", "\(directory)/sa.pub",

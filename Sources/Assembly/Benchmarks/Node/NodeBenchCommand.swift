@@ -10,8 +10,15 @@ struct NodeBenchCommand: AsyncParsableCommand {
     enum Part: String, CaseIterable, ExpressibleByArgument {
         case node
         case runtime
+        case day
 
-        var rows: [String] { self == .node ? ["start", "resize", "together"] : ["cri", "cri-pull", "cri-together"] }
+        var rows: [String] {
+            switch self {
+            case .node: ["start", "resize", "together"]
+            case .runtime: ["cri", "cri-pull", "cri-together"]
+            case .day: NodeTurn.dayRows
+            }
+        }
     }
 
     static let configuration = CommandConfiguration(
@@ -24,6 +31,7 @@ struct NodeBenchCommand: AsyncParsableCommand {
     @Option(help: "Number of pods to start concurrently.") var together = 100
     @Option(help: "Number of pods to start concurrently through the CRI alone.") var criTogether = 100
     @Option(help: "Number of 32 MiB images to pull in each round.") var pulls = 2
+    @Option(help: "The script of the rows about a running cluster's day.") var dayScript = "Tests/Benchmarks/day.py"
     /// These two tell the copy of this program in an `IsolatedRun` whose turn it is.
     @Option(help: .private) var contender: Contender?
     @Option(help: .private) var part: Part?
@@ -40,8 +48,13 @@ struct NodeBenchCommand: AsyncParsableCommand {
         try await ComponentRun.untilDone {
             guard let contender, let part else { return try await self.compare(rows) }
             let keeper = try Scorekeeper(path: IsolatedRun.current.results)
-            let turn = NodeTurn(options: self, contender: contender, rows: rows, keeper: keeper)
-            try await part == .node ? turn.measureNode() : turn.measureRuntime()
+            let turn = NodeTurn(
+                options: self,
+                contender: contender,
+                rows: rows.filter(part.rows.contains),
+                keeper: keeper
+            )
+            try await part == .runtime ? turn.measureRuntime() : turn.measureNode()
         }
     }
 
