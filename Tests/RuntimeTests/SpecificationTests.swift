@@ -34,7 +34,7 @@ import Wire
     }
 
     @Test func capabilitiesThatTheHostWithholdsAreNotHad() throws {
-        let known = CapabilityNames.held(status: "Name:\tx\nCapBnd:\t0000000000000005\nCapAmb:\t0\n")
+        let known = CapabilityNames.held(status: .init(text: "Name:\tx\nCapBnd:\t0000000000000005\nCapAmb:\t0\n"))
         #expect(known == ["CHOWN", "DAC_READ_SEARCH"])
         let all = try CapabilityNames.sets(CRI.Capability(), isPrivileged: true, known: known)
         #expect(all.bounding == ["CAP_CHOWN", "CAP_DAC_READ_SEARCH"])
@@ -43,7 +43,7 @@ import Wire
             try CapabilityNames.sets(named, isPrivileged: false, known: known)
         }
         #expect(error?.message == "capability SYS_RAWIO is not available on this host")
-        #expect(CapabilityNames.held(status: "").count == CapabilityNames.all.count)
+        #expect(CapabilityNames.held(status: .init(text: "")).count == CapabilityNames.all.count)
     }
 
     /// Whether the usual filter lets `socket(2)` through with this first argument.
@@ -74,9 +74,9 @@ import Wire
     }
 
     @Test func scoresBelowOnesOwnNeedACapability() {
-        #expect(OOMScore.lowest(status: "Uid:\t0\nCapEff:\t000001ffffffffff\n", own: 0) == nil)
-        #expect(OOMScore.lowest(status: "Uid:\t0\nCapEff:\t000001fffeffffff\n", own: -5) == -5)
-        #expect(OOMScore.lowest(status: "", own: nil) == nil)
+        #expect(OOMScore.lowest(status: .init(text: "Uid:\t0\nCapEff:\t000001ffffffffff\n"), own: 0) == nil)
+        #expect(OOMScore.lowest(status: .init(text: "Uid:\t0\nCapEff:\t000001fffeffffff\n"), own: -5) == -5)
+        #expect(OOMScore.lowest(status: .init(text: ""), own: nil) == nil)
     }
 
     @Test func resourcesMapOnlyWhatIsSet() throws {

@@ -42,10 +42,7 @@ package enum CurrentProcess {
 
     /// True if the process has CAP_SYS_ADMIN, which mounting needs and root lacks in many containers.
     package static var mayMount: Bool {
-        let lines = Files.line("/proc/self/status")?.split(separator: "\n") ?? []
-        guard let digits = lines.first(where: { $0.hasPrefix("CapEff:") })?.split(separator: "\t").last,
-            let capabilities = UInt64(digits, radix: 16)
-        else { return false }
+        let capabilities = ProcessStatus.current.capabilities("CapEff") ?? 0
         return capabilities >> 21 & 1 == 1
     }
 

@@ -151,6 +151,9 @@ package final class Descriptor: Sendable {
         }
     }
 
+    /// False if this file was removed or replaced since it was opened, as by the former holder of its lock.
+    package func isStill(at path: String) -> Bool { Files.identity(of: self)?.inode == Files.identity(of: path)?.inode }
+
     /// Another descriptor of the same open file.
     package convenience init(duplicating number: Int32) throws(SyscallError) {
         let copy = retried { fcntl(number, F_DUPFD_CLOEXEC, 3) }

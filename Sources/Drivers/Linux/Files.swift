@@ -63,7 +63,7 @@ package enum Files {
             // A file system without locks must still be written to.
             try? file.lockWaiting()
             // The writer that had the lock has renamed or removed the file.
-        } while Self.identity(of: file)?.inode != Self.identity(of: temporary)?.inode
+        } while !file.isStill(at: temporary)
         defer { withExtendedLifetime(file) {} }
         do throws(SyscallError) {
             // A writer that was killed may have left bytes.

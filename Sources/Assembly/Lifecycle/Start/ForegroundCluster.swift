@@ -49,7 +49,7 @@ package struct ForegroundCluster {
     private func supervise() throws {
         OOMAdjustment.current = ProcessRole.api.oomScore
         // The processes that give up root cannot unpack the bundle.
-        _ = try BundledFiles.directory(restoringLostFiles: true)
+        _ = try BundledFiles.directory()
         try ControlGroups.delegateNamespaceRoot()
         SystemCgroup.join(self.options.systemCgroupName)
         let role = self.options.isWorker ? "worker" : self.options.role == .single ? "cluster" : "control plane"

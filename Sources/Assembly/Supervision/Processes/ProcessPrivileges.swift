@@ -11,9 +11,7 @@ package struct ProcessPrivileges: Codable, Hashable, Sendable {
 
     /// Returns nil if the process has ended.
     init?(_ status: ProcessStatus) {
-        guard let user = UInt32(status["Uid"]), let capabilities = UInt64(status["CapEff"], radix: 16) else {
-            return nil
-        }
+        guard let user = UInt32(status["Uid"]), let capabilities = status.capabilities("CapEff") else { return nil }
         self.userID = user
         self.capabilities = capabilities
         self.hasSeccompFilter = status["Seccomp"] == "2"

@@ -19,15 +19,9 @@ enum CapabilityNames {
     ]
 
     /// Returns the capabilities that this process can grant: its bounding set, which a host may restrict even for root.
-    static func held(status: String = Files.line("/proc/self/status") ?? "") -> [String] {
-        let mask = Self.mask("CapBnd", in: status) ?? .max
+    static func held(status: ProcessStatus = .current) -> [String] {
+        let mask = status.capabilities("CapBnd") ?? .max
         return self.all.enumerated().filter { mask >> $0.offset & 1 == 1 }.map(\.element)
-    }
-
-    /// Parses one capability set, as a bit mask, from a text like `/proc/self/status`.
-    static func mask(_ set: String, in status: String) -> UInt64? {
-        let line = status.split(separator: "\n").first { $0.hasPrefix(set + ":") }
-        return line?.split(whereSeparator: \.isWhitespace).last.flatMap { UInt64($0, radix: 16) }
     }
 
     /// Returns the capability sets for a container.

@@ -7,8 +7,8 @@ enum OOMScore {
 
     /// The lowest score this process may give; nil when it may give any. Without the capability the kernel refuses
     /// scores below one's own, and the OCI runtime would fail.
-    static func lowest(status: String, own: Int?) -> Int? {
-        guard let effective = CapabilityNames.mask("CapEff", in: status), effective & (1 << Self.capability) == 0 else {
+    static func lowest(status: ProcessStatus, own: Int?) -> Int? {
+        guard let effective = status.capabilities("CapEff"), effective & (1 << Self.capability) == 0 else {
             return nil
         }
         return own ?? 0
@@ -18,6 +18,6 @@ enum OOMScore {
     static func lowest() -> Int? {
         // The capability counts only in the initial user namespace.
         guard UserNamespace.current == nil else { return OOMAdjustment.current ?? 0 }
-        return Self.lowest(status: Files.line("/proc/self/status") ?? "", own: OOMAdjustment.current)
+        return Self.lowest(status: .current, own: OOMAdjustment.current)
     }
 }
