@@ -19,8 +19,6 @@ package final class PolicyEnforcer: Sendable {
         var inputs = PolicyInputs()
         /// Grows with every change that may change the rules.
         var version = 0
-        /// The last value that the observer got; nil before the first.
-        var trouble: String??
     }
 
     /// The time for which changes are batched before a transaction.
@@ -41,7 +39,7 @@ package final class PolicyEnforcer: Sendable {
     /// An enforcer that watches through `client`, for one `run`.
     /// - Parameters:
     ///   - pods: the resource that lists all pods. It need only have the fields that `PolicyPod` reads.
-    ///   - observer: gets the reason why policies do not hold, or nil if they do, at first and whenever it changes.
+    ///   - observer: gets the reason why policies do not hold, or nil if they do, after each attempt and check.
     package init(
         compiler: PolicyCompiler,
         attachments: AttachedPods,
@@ -139,7 +137,7 @@ package final class PolicyEnforcer: Sendable {
             let table = NftTable(name: self.compiler.tableName, family: .inet)
             if try KernelTable.exists(table) { try await nft.remove(table: table.name, family: table.family) }
         }
-        self.report(nil)
+        self.observer(nil)
         while true {
             try Task.checkCancellation()
             let sandboxes = self.attachments.snapshot
@@ -203,7 +201,7 @@ package final class PolicyEnforcer: Sendable {
                 self.attachments.didEnforce(sandboxes)
                 kept = versions
             }
-            self.report(isBridgeFiltered ? nil : "the kernel lacks br_netfilter, which `sudo modprobe` loads")
+            self.observer(isBridgeFiltered ? nil : "the kernel lacks br_netfilter, which `sudo modprobe` loads")
             let version = kept?.inputs
             await self.attachments.wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
             if self.state.withLock({ $0.version != version }) { try await self.clock.sleep(for: Self.gatheringTime) }
@@ -235,16 +233,10 @@ package final class PolicyEnforcer: Sendable {
                 try Task.checkCancellation()
                 self.logger.failed(to: "sync network policies", cause: error, level: .error, logAfter: .zero)
                 self.attachments.didFail(error)
-                self.report("\(error)")
+                self.observer("\(error)")
                 try await self.clock.sleep(for: backoff.next())
             }
         }
-    }
-
-    private func report(_ trouble: String?) {
-        let former = self.state.withLock { exchange(&$0.trouble, with: .some(trouble)) }
-        if let former, former == trouble { return }
-        self.observer(trouble)
     }
 
     /// Enables bridge netfilter; returns true if packets between the pods of this node pass through the rules.
