@@ -182,7 +182,7 @@ extension ControlPlaneNode {
             // The earlier backups may have what a forced start discards.
             try BackupSeries.end(of: options)
         }
-        var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)
+        var configuration = StoreMemberConfiguration.embedded(dataDirectory: self.layout.store)
         configuration.quotaBytes = self.options.store.quotaBytes
         configuration.forcesNewCluster = options.forcesNewCluster
         if self.options.isMultiNode { configuration.cluster = StoreClusterConfiguration(self.identity) }

@@ -109,7 +109,7 @@ struct APIServerCommand: AsyncParsableCommand {
                 try await body(store)
             }
         }
-        var configuration = StoreMemberConfiguration(dataDirectory: self.dataDir ?? "")
+        var configuration = StoreMemberConfiguration.embedded(dataDirectory: self.dataDir ?? "")
         if let quotaBackendBytes { configuration.quotaBytes = quotaBackendBytes }
         let member = try await StoreMember.open(configuration, logger: logger)
         let result = await withThrowingTaskGroup(of: Void.self) { group in

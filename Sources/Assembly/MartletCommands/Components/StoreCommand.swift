@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import Core
 internal import Identity
-internal import Linux
 internal import Node
 internal import Store
 internal import Supervision
@@ -45,8 +44,6 @@ struct StoreCommand: AsyncParsableCommand {
         configuration.advertisedURLs = self.advertiseClientUrls?.split(separator: ",").map(String.init) ?? urls
         var member = StoreMemberConfiguration(dataDirectory: self.dataDir)
         if let quotaBackendBytes { member.quotaBytes = quotaBackendBytes }
-        // The clients of an etcd may have thousands of watches.
-        member.watchWindowBytes = MachineMemory.fit(16 << 20)
         member.forcesNewCluster = self.forceNewCluster
         member.forcesAsEtcd = true
         member.startCommand = CommandLine.arguments.joined(separator: " ")

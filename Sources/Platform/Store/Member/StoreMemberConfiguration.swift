@@ -13,9 +13,8 @@ package struct StoreMemberConfiguration: Sendable {
     /// The bytes written to the state file that also trigger a checkpoint. The file can be this much larger than its
     /// data.
     package var stateWrittenBytes: Int = MachineMemory.fit(32 << 20)
-    /// The bytes of recent history kept in memory for watchers; those that lag further read the state file. This is
-    /// enough for an API server, which has one watch for each resource and windows of its own.
-    package var watchWindowBytes: Int = 1 << 20
+    /// The bytes of recent history kept in memory for watchers; those that lag further read the state file.
+    package var watchWindowBytes: Int = MachineMemory.fit(16 << 20)
     /// The maximum number of revisions in that history.
     package var watchWindowRevisions: Int = 10_000
     /// The maximum number of pending writes; more are refused.
@@ -43,5 +42,13 @@ package struct StoreMemberConfiguration: Sendable {
     package init(dataDirectory: String) {
         self.dataDirectory = dataDirectory
         self.startCommand = "martlet store --data-dir \(dataDirectory)"
+    }
+
+    /// The settings for a member in the process of an API server, which has only one watch for each resource, and
+    /// keeps recent changes itself.
+    package static func embedded(dataDirectory: String) -> Self {
+        var configuration = Self(dataDirectory: dataDirectory)
+        configuration.watchWindowBytes = 1 << 20
+        return configuration
     }
 }
