@@ -52,7 +52,7 @@ import Wire
         try self.append([40], to: &window, freeBytes: -1_000)
         #expect(self.revisions(window.read(after: 5)) == [6, 7])
         #expect(window.floor == 5 && window.bytes == 80)
-        guard case .dropped = window.read(after: 4), case .expired = window.read(after: 0) else {
+        guard case .behind = window.read(after: 4), case .behind = window.read(after: 0) else {
             Issue.record("a cursor before the window is not told so")
             return
         }

@@ -92,7 +92,8 @@ struct WatchSession: Sendable {
     }
 
     private mutating func follow(from start: Int64, lastBookmark: Instant, _ stream: any ResponseStream) async throws {
-        var cursor = try await self.catchUp(from: start, stream)
+        try await self.requireReachable(start)
+        var cursor = start
         var bookmarked = self.clock.steady()
         let interest = WatchInterest(self.selector, conditions: self.conditions, of: self.call)
         let range = self.range
@@ -118,8 +119,8 @@ struct WatchSession: Sendable {
         self.watchCache.wake(interest)
     }
 
-    /// A session that starts before the cache's window reads the store itself until it meets the window.
-    private mutating func catchUp(from start: Int64, _ stream: any ResponseStream) async throws -> Int64 {
+    /// Throws `Expired` for a revision that this store will never have.
+    private func requireReachable(_ start: Int64) async throws {
         let target = try await self.watchCache.currentRevision()
         // A former store serves again if its successor was lost, and would never reach the awaited revision. The cache
         // of a quiet resource may be far behind the store, so it only spares the question.
@@ -128,14 +129,6 @@ struct WatchSession: Sendable {
         {
             throw WatchCache.Expired()
         }
-        if self.watchCache.hasChanges(after: start) { return start }
-        let watch = try await self.watchCache.watchStore(after: start, in: self.range)
-        defer { watch.cancel() }
-        for try await batch in watch {
-            try await self.tell(self.watchCache.events(ofPast: batch), stream)
-            if batch.revision >= target { return batch.revision }
-        }
-        throw CancellationError()
     }
 
     private mutating func tell(_ events: [WatchCacheEvent], _ stream: any ResponseStream) async throws {

@@ -9,10 +9,8 @@ struct EventWindow {
         case events([WatchCacheEvent], revision: Int64)
         /// Nothing is new.
         case upToDate
-        /// The window has dropped a change after the cursor.
-        case dropped
-        /// The cursor is from before the window's start.
-        case expired
+        /// The window may lack a change after the cursor.
+        case behind
     }
 
     /// The capacity of an event window. Its sizes are those of the stored objects, before and after their changes.
@@ -40,14 +38,12 @@ struct EventWindow {
     private var largeBytes = 0
     /// The revisions at the last calls of `age()`, the oldest first.
     private var marks: [Int64] = []
-    private let start: Int64
     /// Every change after this revision is in the window.
     private(set) var floor: Int64
     /// Every change up to this revision has arrived.
     private(set) var revision: Int64
 
     init(startingAt revision: Int64, limits: Limits = Limits()) {
-        self.start = revision
         self.floor = revision
         self.revision = revision
         self.limits = limits
@@ -107,8 +103,7 @@ struct EventWindow {
     }
 
     func read(after cursor: Int64) -> Read {
-        if cursor < self.start { return .expired }
-        if cursor < self.floor { return .dropped }
+        if cursor < self.floor { return .behind }
         if cursor >= self.revision { return .upToDate }
         let first = self.events.partitionPoint { $0.revision <= cursor }
         // A slice would make the next append copy the whole window.

@@ -201,16 +201,19 @@ final class WatchCache: Sendable {
     ) async throws -> Batch {
         var cursor = cursor
         var isConfirmed = false
+        var hasFailed = false
         while true {
             try Task.checkCancellation()
             if isForClient, self.state.withLock({ $0.endsClients }) { throw Ended() }
             let (read, isOver) = self.state.withLock { ($0.window?.read(after: cursor), $0.isOver) }
             switch read {
             case .events(let events, let revision): return (events, revision)
-            case .dropped:
+            case .behind:
+                // A store that has just come back must not get a watch for each watcher.
+                if hasFailed { throw Expired() }
                 return try await self.readStore(after: cursor, in: range ?? self.codec.keys.range(namespace: nil))
-            case .expired: throw Expired()
             case .upToDate, nil:
+                hasFailed = read == nil
                 if isOver { throw Ended() }
                 // Progress without a new revision is still the occasion for a bookmark.
                 if isForClient, isConfirmed { return ([], cursor) }
@@ -227,39 +230,23 @@ final class WatchCache: Sendable {
         }
     }
 
-    /// Returns the next of the changes that the window has dropped.
+    /// Returns the next of the changes that the window lacks.
     private func readStore(after cursor: Int64, in range: KeyRange) async throws -> Batch {
         do {
-            let watch = try await self.watchStore(after: cursor, in: range)
+            let watch = try await self.store.watch(start: range.start, end: range.end, from: cursor + 1)
             defer { watch.cancel() }
+            // Without this, a range that has not changed would give no answer.
+            watch.requestProgress()
             for try await batch in watch where batch.revision > cursor {
-                return (try self.events(ofPast: batch), batch.revision)
+                // A compaction may have taken an object's former state, which a `DELETED` event must carry.
+                guard batch.events.allSatisfy({ $0.isCreation || $0.previous != nil }) else { break }
+                return (batch.events.map { WatchCacheEvent($0, codec: self.codec) }, batch.revision)
             }
         } catch {
             // The watcher lists again, which overcomes a compaction and reports any other failure.
         }
         try Task.checkCancellation()
         throw Expired()
-    }
-
-    /// Opens a watch of the store itself, which also reports when it has reached the present.
-    func watchStore(after cursor: Int64, in range: KeyRange) async throws -> StoreWatch {
-        let watch = try await self.store.watch(start: range.start, end: range.end, from: cursor + 1)
-        watch.requestProgress()
-        return watch
-    }
-
-    /// Returns the events of a batch from `watchStore`.
-    /// - Throws: `Expired` if a compaction has taken an object's former state, which a `DELETED` event must carry.
-    func events(ofPast batch: StoreWatchBatch) throws(Expired) -> [WatchCacheEvent] {
-        guard batch.events.allSatisfy({ $0.isCreation || $0.previous != nil }) else { throw Expired() }
-        return batch.events.map { WatchCacheEvent($0, codec: self.codec) }
-    }
-
-    /// True unless the changes after `cursor` are known not to be in the window.
-    func hasChanges(after cursor: Int64) -> Bool {
-        guard let floor = self.state.withLock({ $0.window?.floor }) else { return true }
-        return cursor >= floor
     }
 
     /// Suspends until something of interest changes; returns at once when `condition`, checked under the lock, does not
