@@ -1,4 +1,5 @@
 import NIOCore
+import Synchronization
 import TestSupport
 import Testing
 
@@ -72,5 +73,22 @@ struct ListReaderTests {
         #expect(informer.list() == [pods[1]] && informer.undecodable.map(\.metadata) == [pods[0].metadata])
         let single = UnreadableObject(try ResponseReader.object(spoiled(pods[0].underlying), allowsStandIns: true))
         #expect(single?.error.kind == "Pod" && single?.error.reason.contains("PodSpec") == true)
+    }
+
+    @Test func anItemIsTrimmedBeforeTheNextHasArrived() throws {
+        let list = CoreV1.PodList { $0.items = ["a", "b"].map { CoreV1.Pod(metadata: .init(name: $0)) } }
+        let bytes = ObjectEnvelope(list.underlying).bytes()
+        let cut = try #require(bytes.lastIndex(of: UInt8(ascii: "b")))
+        let trimmed = CoreV1.Pod().underlying
+        let calls = Mutex(0)
+        var reader = ListReader()
+        reader.transform = { _ in
+            calls.withLock { $0 += 1 }
+            return trimmed
+        }
+        try reader.append(ByteBuffer(bytes: bytes[..<cut]))
+        #expect(calls.withLock { $0 } == 1)
+        try reader.append(ByteBuffer(bytes: bytes[cut...]))
+        #expect(try reader.finish().items == [trimmed, trimmed])
     }
 }

@@ -20,11 +20,14 @@ package struct SharingDecoder {
     private typealias Bytes = UnsafeRawBufferPointer
 
     private static let memoBits = 10
+    /// The size of the items after which all memos are dropped, since each of them holds on to its whole item.
+    private static let rememberedBytesMax = 2 << 20
     /// The length up to which a string needs no memory of its own.
     private static let smallStringBytesMax = 15
 
     /// A hash table in which a new entry replaces the one in its place.
     private var memos: [Memo?] = []
+    private var rememberedBytes = 0
     private var item: [UInt8] = []
     /// The fields of the messages under way, so that each gets memory of its exact size.
     private var entries: [Message.Entry] = []
@@ -33,7 +36,11 @@ package struct SharingDecoder {
 
     /// - Throws: `WireError` when the bytes are not a message of the schema.
     package mutating func decode(_ item: [UInt8], as schema: MessageSchema) throws(WireError) -> Message {
-        if self.memos.isEmpty { self.memos = Array(repeating: nil, count: 1 << Self.memoBits) }
+        if self.memos.isEmpty || self.rememberedBytes > Self.rememberedBytesMax {
+            self.memos = Array(repeating: nil, count: 1 << Self.memoBits)
+            self.rememberedBytes = 0
+        }
+        self.rememberedBytes += item.count
         self.item = item
         if let message = item.withUnsafeBytes({ self.message(schema, at: 0..<$0.count, of: $0, depth: 1) }) {
             return message

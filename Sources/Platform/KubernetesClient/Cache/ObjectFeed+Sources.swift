@@ -4,22 +4,28 @@ extension ObjectFeed {
     static var smallPageSize: Int { 500 }
 
     /// A feed of a scope, which is listed in pages of `pageSize` objects, or at once if that is 0.
+    /// - Parameter transform: trims each object as it arrives.
     package init(
         _ scope: InformerScope,
         pageSize: Int = 0,
         client: KubernetesClient,
+        transform: @escaping SharedInformers.Transform = { $0 },
         digest: @escaping @Sendable (Message) -> Digest
     ) {
         self.scope = scope
         self.pageSize = pageSize
         let client = scope.customType == nil ? client : client.inJSON
-        self.page = { try await client.list(scope.resource, namespace: scope.namespace, $0).map { digest($0) } }
+        self.page = { options in
+            let page = try await client.list(scope.resource, namespace: scope.namespace, options, transform: transform)
+            return try await page.map { digest($0) }
+        }
         self.watch = { options in
             var events = try await client.watch(scope.resource, namespace: scope.namespace, options).makeAsyncIterator()
             return {
                 switch try await events.next() {
-                case .added(let object), .modified(let object): (Self.version(of: object), .upsert(digest(object)))
-                case .deleted(let object): (Self.version(of: object), .remove(digest(object)))
+                case .added(let object), .modified(let object):
+                    (Self.version(of: object), .upsert(digest(transform(object))))
+                case .deleted(let object): (Self.version(of: object), .remove(digest(transform(object))))
                 case .bookmark(let version, _): (version, nil)
                 case nil: nil
                 }

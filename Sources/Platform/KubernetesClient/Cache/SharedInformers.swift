@@ -37,10 +37,6 @@ public final class SharedInformers: Sendable {
 
     /// The least time for which the cache remembers a deletion: several times the timeout of a request.
     private static let deletionMemory = Duration.seconds(240)
-    /// The resources whose objects often have hundreds of kilobytes.
-    private static let largeResources = [
-        CoreV1.Secret.resource, CoreV1.ConfigMap.resource, APIExtensionsV1.CustomResourceDefinition.resource,
-    ]
 
     /// The client for all lists and watches.
     package let client: KubernetesClient
@@ -172,12 +168,6 @@ public final class SharedInformers: Sendable {
         }
     }
 
-    /// The most objects that are held as the server sent them, before they are trimmed.
-    private static func pageSize(of scope: InformerScope) -> Int {
-        guard scope.customType == nil else { return ObjectFeed<CachedObject>.smallPageSize }
-        return Self.largeResources.contains(scope.resource) ? 64 : 5_000
-    }
-
     func feed(of scope: InformerScope, version: String) -> ObjectFeed<CachedObject> {
         let transform = self.transform(of: scope)
         var requested = scope
@@ -186,8 +176,10 @@ public final class SharedInformers: Sendable {
             version: version,
             resource: scope.resource.resource
         )
-        return ObjectFeed(requested, pageSize: Self.pageSize(of: scope), client: self.client) {
-            CachedObject(transform($0), as: scope.customType)
+        // Custom types come as JSON, of which a whole page is parsed at once.
+        let pageSize = scope.customType == nil ? 5_000 : ObjectFeed<CachedObject>.smallPageSize
+        return ObjectFeed(requested, pageSize: pageSize, client: self.client, transform: transform) {
+            CachedObject($0, as: scope.customType)
         }
     }
 

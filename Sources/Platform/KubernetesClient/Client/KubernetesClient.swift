@@ -97,18 +97,25 @@ public struct KubernetesClient: Sendable {
     }
 
     /// Lists objects: of all namespaces when `namespace` is nil. One page when `options.limit` is set.
+    /// - Parameter transform: trims each object. In protobuf it does so before the next one is decoded.
     package func list(
         _ resource: GroupVersionResource,
         namespace: String?,
-        _ options: ListOptions = ListOptions()
+        _ options: ListOptions = ListOptions(),
+        transform: @escaping SharedInformers.Transform = { $0 }
     ) async throws -> ObjectList<Message> {
         var request = APIRequest(.list, resource, namespace: namespace)
         request.query = options.query
         let page =
             if self.speaksJSON {
                 try await ResponseReader.list(json: Self.value(self.jsonText(request), objectDepth: 3))
+                    .map { transform($0) }
             } else {
-                try await ResponseReader.list(self.stream(request), allowsStandIns: self.allowsStandIns)
+                try await ResponseReader.list(
+                    self.stream(request),
+                    allowsStandIns: self.allowsStandIns,
+                    transform: transform
+                )
             }
         guard page.continueToken.isEmpty || page.continueToken != options.continueToken else {
             throw ClientError(.malformedResponse, "read a list: the server has sent the same page again")

@@ -6,6 +6,8 @@ internal import NIOCore
 struct ListReader {
     /// True to take an item that does not decode as an `UnreadableObject`, instead of failing.
     var allowsStandIns = false
+    /// Applied to each item as soon as it is decoded, so that the parts which it removes do not add up.
+    var transform: SharedInformers.Transform = { $0 }
     private var buffer = ByteBuffer()
     private var decoder = SharingDecoder()
     private var hasPrefix = false
@@ -71,7 +73,7 @@ struct ListReader {
         case (1, _) where self.remainingBytes == nil:
             self.itemSchema = try Self.itemSchema(of: APIRuntime.TypeMeta(protobuf: bytes))
         case (1, _): self.metadata = try MetaV1.ListMeta(protobuf: bytes)
-        case (2, let schema?): self.items.append(try self.item(bytes, of: schema))
+        case (2, let schema?): self.items.append(self.transform(try self.item(bytes, of: schema)))
         default: break
         }
         return true

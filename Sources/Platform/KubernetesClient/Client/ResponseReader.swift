@@ -80,10 +80,15 @@ enum ResponseReader {
     }
 
     /// Decodes a list in protobuf as it arrives.
-    static func list(_ body: APIBody, allowsStandIns: Bool = false) async throws -> ObjectList<Message> {
+    static func list(
+        _ body: APIBody,
+        allowsStandIns: Bool = false,
+        transform: @escaping SharedInformers.Transform = { $0 }
+    ) async throws -> ObjectList<Message> {
         var reader = ListReader()
         var slice = TimeSlice()
         reader.allowsStandIns = allowsStandIns
+        reader.transform = transform
         while let chunk = try await body.next() {
             do {
                 try reader.append(chunk)
