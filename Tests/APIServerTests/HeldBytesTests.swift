@@ -69,4 +69,21 @@ struct HeldBytesTests {
         }
         #expect(budget.openAPI.usedBytes == 0)
     }
+
+    @Test func aDeletedCollectionIsAnsweredInPieces() async throws {
+        try await TestServer.run { server in
+            let data = String(repeating: "QUJD", count: 50_000)
+            let names = (0..<8).map { "s\($0)" }
+            for name in names {
+                let secret = #"{"metadata":{"name":"\#(name)"},"data":{"release":"\#(data)"}}"#
+                #expect(try await server.send("POST", Self.secrets, secret).status == 201)
+            }
+            let deleted = try await server.send("DELETE", Self.secrets)
+            let items = try #require(deleted["items"]?.array)
+            #expect(deleted.headers.first("content-length") == nil)
+            #expect(items.map { $0["metadata"]?["name"]?.string } == names)
+            #expect(items.allSatisfy { $0["data"]?["release"]?.string == data })
+            #expect(try await server.send("GET", Self.secrets)["items"] == [])
+        }
+    }
 }

@@ -151,20 +151,22 @@ extension ResourceService {
             objects: self.objects(of: call),
             options: options
         )
-        let page = try await reader.rest()
-        var deleted: [Message] = []
-        for value in page.items {
-            let object = try call.codec.decode(value)
-            let single = call.addressed(toNamespace: object.objectMeta.namespace, name: object.objectMeta.name)
-            do {
-                try await self.delete(single, request)
-                deleted.append(object)
-            } catch let error as StatusError where error.reason == .notFound {
-                continue
+        let first = try await reader.next()
+        // The response reads the rest once more at the same revision, so that only one batch is ever in memory.
+        let rest = reader
+        var batch = first
+        while !batch.isEmpty {
+            for value in batch {
+                let meta = try call.codec.decodeMetadata(value).objectMeta
+                do {
+                    try await self.delete(call.addressed(toNamespace: meta.namespace, name: meta.name), request)
+                } catch let error as StatusError where error.reason == .notFound {
+                    continue
+                }
             }
+            batch = try await reader.next()
         }
-        let list = ListEncoder(encoder: encoder, cache: self.stored.listCache)
-        return encoder.response(try await list.encode(deleted, revision: page.revision))
+        return try await self.response(listing: first, followedBy: rest, encoder)
     }
 }
 

@@ -51,10 +51,18 @@ extension ResourceService {
             options: options
         )
         try await self.requireRevision(options.minimumRevision)
-        let list = ListEncoder(encoder: encoder, cache: self.stored.listCache)
         let first = try await reader.next()
+        return try await self.response(listing: first, followedBy: reader, encoder)
+    }
+
+    /// Answers with the objects that a reader has returned so far, and those that it still has.
+    func response(listing first: [StoredValue], followedBy reader: ObjectReader, _ encoder: ObjectEncoder)
+        async throws -> ServerResponse
+    {
+        var reader = reader
+        let list = ListEncoder(encoder: encoder, cache: self.stored.listCache)
         // The audit log needs the whole response at once.
-        let isWhole = call.request.notes.audit?.verdict.level == .requestResponse
+        let isWhole = encoder.call.request.notes.audit?.verdict.level == .requestResponse
         if reader.isAtEnd || isWhole {
             return encoder.response(try await list.encode(try await reader.rest(after: first)))
         }

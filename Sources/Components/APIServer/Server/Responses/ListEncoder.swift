@@ -45,14 +45,6 @@ struct ListEncoder: Sendable {
         return self.writer.list(try await self.items(page.items), metadata)
     }
 
-    /// Encodes a list of objects that were computed rather than read from the store.
-    func encode(_ objects: [Message], revision: Int64) async throws -> ByteBuffer {
-        let items = try await self.writer.items(objects) {
-            self.writer.item(VersionConversion.convert($0, to: self.encoder.call.definition.schema))
-        }
-        return self.writer.list(items, MetaV1.ListMeta { $0.resourceVersion = String(revision) })
-    }
-
     /// Encodes list items while sharing the thread with other requests.
     func items(_ values: [StoredValue]) async throws -> [ListItem] {
         try await self.writer.items(values, self.item)
