@@ -254,7 +254,7 @@ let package = Package(
             "APIServer",
             [
                 "Core", "Documents", "CEL", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Linux", "Identity",
-                "Transport", "RPC", "Store", nio, crypto, cryptoExtras, "Logs", logging, deque,
+                "Transport", "RPC", "Store", nio, crypto, cryptoExtras, "Logs", logging, deque, "Blocking",
             ]
         ),
         library(

@@ -1,8 +1,8 @@
 internal import Documents
 internal import KubernetesAPI
 
-/// An OpenAPI document whose custom kinds are described one at a time while it is written. Together, their schemas can
-/// take hundreds of megabytes as values.
+/// An OpenAPI document whose custom kinds are described one at a time while it is written. As values, their schemas
+/// take many times the memory of their text.
 struct OpenAPIDocument {
     /// The depth of the members that describe kinds: `components.schemas.NAME` in version 3.
     private static let kindDepthMax = 3

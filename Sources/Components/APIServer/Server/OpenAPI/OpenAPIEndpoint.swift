@@ -1,3 +1,4 @@
+internal import Blocking
 internal import Core
 internal import Crypto
 internal import Documents
@@ -32,7 +33,35 @@ final class OpenAPIEndpoint: Sendable {
         }
 
         var bytes: Int { self.content?.compressed.storageCapacity ?? 0 }
+
+        /// Returns nil if the client needs the content, and that was not kept.
+        func answer(to request: ServerRequest, type: String) -> Answer? {
+            let etag = "\"\(self.tag)\""
+            var headers: HTTPHeaders = ["content-type": type, "etag": etag, "vary": "Accept"]
+            if request.headers.first("if-none-match") == etag {
+                return (ServerResponse(status: 304, headers: headers, body: .whole(ByteBuffer())), self.tag)
+            }
+            guard let content else { return nil }
+            let body = ContentCoding.body(content, for: request, headers: &headers)
+            return (ServerResponse(headers: headers, body: .whole(body)), self.tag)
+        }
     }
+
+    /// A response, and the tag of its document.
+    private typealias Answer = (response: ServerResponse, tag: String)
+
+    /// The way to make one document.
+    private struct Recipe {
+        let key: String
+        /// Taken before `find` runs, so that a concurrent change is noticed the next time.
+        let source: Source
+        var type = "application/json"
+        /// Returns nil if there is no such document.
+        let find: @Sendable () -> Writer?
+    }
+
+    /// Making a document can take seconds and much memory, so one thread makes them in turn.
+    private static let maker = BlockingWork.Pool("openapi", threadsMax: 1)
 
     /// The protobuf media types that clients ask for. Responses always use the first, because the `@` in the older
     /// second one is not valid in a media type, and strict clients reject it.
@@ -73,25 +102,23 @@ final class OpenAPIEndpoint: Sendable {
         let path = request.info.path
         guard request.method == "GET" || request.method == "HEAD", path.hasPrefix("/openapi/") else { return nil }
         if path == "/openapi/v3" || path == "/openapi/v3/" {
-            return self.document("v3", of: self.everything, for: request) { Self.writer(of: self.index().encoded) }
-                .map { self.answer($0, type: "application/json", request: request) }
+            let index = Recipe(key: "v3", source: self.everything) { Self.writer(of: self.index().encoded) }
+            return try await self.answer(request, with: index)?.response
         }
-        if path == "/openapi/v2" { return self.v2(request) }
+        if path == "/openapi/v2" { return try await self.answer(request, with: self.v2(for: request))?.response }
         guard path.hasPrefix("/openapi/v3/") else { return nil }
         let name = String(path.dropFirst("/openapi/v3/".count))
-        guard let document = self.v3(name, for: request) else { return nil }
-        var response = self.answer(document, type: "application/json", request: request)
+        guard let answer = try await self.answer(request, with: self.v3(name)) else { return nil }
+        var response = answer.response
         // The document for a given hash never changes. A request with an outdated hash is redirected.
         if let hash = request.query["hash"], !hash.isEmpty {
-            guard hash == document.tag else { return Self.moved(to: Self.url(name, document)) }
+            guard hash == answer.tag else { return Self.moved(to: Self.url(name, tag: answer.tag)) }
             response.headers.set("cache-control", "public, immutable")
         }
         return response
     }
 
-    private static func url(_ name: String, _ document: Document) -> String {
-        "/openapi/v3/\(name)?hash=\(document.tag)"
-    }
+    private static func url(_ name: String, tag: String) -> String { "/openapi/v3/\(name)?hash=\(tag)" }
 
     private static func moved(to url: String) -> ServerResponse {
         var response = ServerResponse(
@@ -116,8 +143,9 @@ final class OpenAPIEndpoint: Sendable {
             }
         }
         for name in names {
-            guard let document = self.v3(name, for: nil) else { continue }
-            paths[name] = ["serverRelativeURL": .string(Self.url(name, document))]
+            let recipe = self.v3(name)
+            guard let document = self.known(recipe) ?? self.make(recipe) else { continue }
+            paths[name] = ["serverRelativeURL": .string(Self.url(name, tag: document.tag))]
         }
         for remote in self.services?.remote ?? [] {
             guard let place = remote.offer?.description else { continue }
@@ -128,25 +156,21 @@ final class OpenAPIEndpoint: Sendable {
 
     private static func key(_ name: String) -> String { "v3 \(name)" }
 
-    private func v3(_ name: String, for request: ServerRequest?) -> Document? {
+    private func v3(_ name: String) -> Recipe {
         let documents = self.documents
-        return self.document(Self.key(name), of: .custom(documents.custom(name)), for: request) {
-            documents.v3(name)?.writeJSON
-        }
+        return Recipe(key: Self.key(name), source: .custom(documents.custom(name))) { documents.v3(name)?.writeJSON }
     }
 
-    private func v2(_ request: ServerRequest) -> ServerResponse? {
+    private func v2(for request: ServerRequest) -> Recipe {
         let accepted = MediaRange.list(request.headers.all("accept")).first { range in
             range.matches("application/json") || Self.v2Protobuf.contains(range.name)
         }
         guard let accepted, Self.v2Protobuf.contains(accepted.name) else {
-            return self.document("v2 json", of: self.everything, for: request) { self.mergedV2().writeJSON }
-                .map { self.answer($0, type: "application/json", request: request) }
+            return Recipe(key: "v2 json", source: self.everything) { self.mergedV2().writeJSON }
         }
-        let document = self.document("v2 protobuf", of: self.everything, for: request) {
+        return Recipe(key: "v2 protobuf", source: self.everything, type: Self.v2Protobuf[0]) {
             Self.writer(of: GnosticDocument.encode(self.mergedV2()))
         }
-        return document.map { self.answer($0, type: Self.v2Protobuf[0], request: request) }
     }
 
     /// Returns one OpenAPI 2 document for this server's groups and the aggregated ones.
@@ -157,41 +181,32 @@ final class OpenAPIEndpoint: Sendable {
         return document
     }
 
-    /// Returns the cached document, or makes it again if its source has changed or its content is needed.
-    /// - Parameters:
-    ///   - source: taken before `find` runs, so that a concurrent change is noticed the next time.
-    ///   - request: the request to answer; nil if only the tag is needed.
-    ///   - find: returns nil if there is no such document.
-    private func document(_ key: String, of source: Source, for request: ServerRequest?, _ find: () -> Writer?)
-        -> Document?
-    {
-        if let known = self.kept.withLock({ $0[key] }), known.source == source {
-            let needsContent = request.map { !Self.client(of: $0, has: known) } ?? false
-            if known.content != nil || !needsContent { return known }
-        }
-        let document = find().map { Document(of: source, $0) }
+    /// Returns nil if there is no such document.
+    private func answer(_ request: ServerRequest, with recipe: Recipe) async throws -> Answer? {
+        let answer = { @Sendable (document: Document?) in document?.answer(to: request, type: recipe.type) }
+        if let ready = answer(self.known(recipe)) { return ready }
+        // The document may be made for another request while this one waits for its turn.
+        return try await BlockingWork.run(Self.maker) { answer(self.known(recipe)) ?? answer(self.make(recipe)) }
+    }
+
+    /// Returns the kept document, unless its source has changed.
+    private func known(_ recipe: Recipe) -> Document? {
+        let document = self.kept.withLock { $0[recipe.key] }
+        return document?.source == recipe.source ? document : nil
+    }
+
+    /// Makes a document, and keeps as much of it as the budget allows.
+    private func make(_ recipe: Recipe) -> Document? {
+        let document = recipe.find().map { Document(of: recipe.source, $0) }
         self.kept.withLock { kept in
-            self.budget.give(kept[key]?.bytes ?? 0)
-            kept[key] = document
-            if !self.budget.take(document?.bytes ?? 0) { kept[key]?.content = nil }
+            self.budget.give(kept[recipe.key]?.bytes ?? 0)
+            kept[recipe.key] = document
+            if !self.budget.take(document?.bytes ?? 0) { kept[recipe.key]?.content = nil }
         }
         return document
     }
 
     private static func writer(of bytes: [UInt8]) -> Writer {
         { write in write(bytes) }
-    }
-
-    private static func client(of request: ServerRequest, has document: Document) -> Bool {
-        request.headers.first("if-none-match") == "\"\(document.tag)\""
-    }
-
-    private func answer(_ document: Document, type: String, request: ServerRequest) -> ServerResponse {
-        var headers: HTTPHeaders = ["content-type": type, "etag": "\"\(document.tag)\"", "vary": "Accept"]
-        guard let content = document.content, !Self.client(of: request, has: document) else {
-            return ServerResponse(status: 304, headers: headers, body: .whole(ByteBuffer()))
-        }
-        let body = ContentCoding.body(content, for: request, headers: &headers)
-        return ServerResponse(headers: headers, body: .whole(body))
     }
 }
