@@ -4,7 +4,8 @@ internal import Documents
 ///
 /// Only what clients look at is written: the kinds' definitions, and of operations their kind and their parameters.
 enum GnosticDocument {
-    static func encode(_ whole: OpenAPIDocument) -> [UInt8] {
+    /// Passes the document to `write`, in pieces.
+    static func encode(_ whole: OpenAPIDocument, to write: ([UInt8]) -> Void) {
         let document = whole.outline
         var bytes: [UInt8] = []
         bytes.appendText(1, document["swagger"]?.string)
@@ -17,12 +18,15 @@ enum GnosticDocument {
             paths.appendField(2, Self.named(path.key, Self.pathItem(path.value)))
         }
         bytes.appendField(8, paths)
-        var definitions: [UInt8] = []
+        write(bytes)
+        // A reader merges all occurrences of a message field, so the total length of the definitions is not needed.
         for definition in document["definitions"]?.object ?? [:] {
+            var definitions: [UInt8] = []
             definitions.appendField(1, Self.named(definition.key, Self.schema(whole.value(of: definition))))
+            var piece: [UInt8] = []
+            piece.appendField(9, definitions)
+            write(piece)
         }
-        bytes.appendField(9, definitions)
-        return bytes
     }
 
     private static func named(_ name: String, _ value: [UInt8]) -> [UInt8] {

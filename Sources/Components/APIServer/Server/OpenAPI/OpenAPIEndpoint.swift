@@ -102,7 +102,10 @@ final class OpenAPIEndpoint: Sendable {
         let path = request.info.path
         guard request.method == "GET" || request.method == "HEAD", path.hasPrefix("/openapi/") else { return nil }
         if path == "/openapi/v3" || path == "/openapi/v3/" {
-            let index = Recipe(key: "v3", source: self.everything) { Self.writer(of: self.index().encoded) }
+            let index = Recipe(key: "v3", source: self.everything) {
+                let text = self.index().encoded
+                return { write in write(text) }
+            }
             return try await self.answer(request, with: index)?.response
         }
         if path == "/openapi/v2" { return try await self.answer(request, with: self.v2(for: request))?.response }
@@ -169,7 +172,8 @@ final class OpenAPIEndpoint: Sendable {
             return Recipe(key: "v2 json", source: self.everything) { self.mergedV2().writeJSON }
         }
         return Recipe(key: "v2 protobuf", source: self.everything, type: Self.v2Protobuf[0]) {
-            Self.writer(of: GnosticDocument.encode(self.mergedV2()))
+            let document = self.mergedV2()
+            return { write in GnosticDocument.encode(document, to: write) }
         }
     }
 
@@ -204,9 +208,5 @@ final class OpenAPIEndpoint: Sendable {
             if !self.budget.take(document?.bytes ?? 0) { kept[recipe.key]?.content = nil }
         }
         return document
-    }
-
-    private static func writer(of bytes: [UInt8]) -> Writer {
-        { write in write(bytes) }
     }
 }
