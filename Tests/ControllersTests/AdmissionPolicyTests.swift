@@ -95,4 +95,13 @@ struct AdmissionPolicyTests {
             #expect(warnings.allSatisfy { $0.warning.hasPrefix(text) })
         }
     }
+
+    @Test func aPolicyWaitsForTheCRDThatCameWithIt() {
+        var simulation = Simulation([AdmissionPolicyStatusController()])
+        simulation.create(APIExtensionsV1.CustomResourceDefinition { $0.metadata.name = "boxes.example.org" })
+        simulation.create(Self.policy(["true"], resources: ["deployments"]))
+        simulation.settle()
+        let policy = simulation.world.get(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self, ObjectKey(name: "p"))
+        #expect(policy?.status.observedGeneration == 0)
+    }
 }

@@ -31,9 +31,11 @@ package struct PolicyTypeCheck: Sendable {
         _ resources: ResourceRegistry,
         definitions: [APIExtensionsV1.CustomResourceDefinition]
     ) {
-        let all = resources.adding(definitions.flatMap { ResourceDefinition.custom($0, schemas: [:]) })
-        let kinds = Self.kinds(of: policy, among: all)
         let paramKind = policy.spec.paramKind.map { GroupVersionKind(apiVersion: $0.apiVersion, kind: $0.kind) }
+        let groups = policy.spec.matchConstraints?.resourceRules.flatMap(\.ruleWithOperations.rule.apiGroups) ?? []
+        let named = definitions.filter { groups.contains($0.spec.group) || $0.spec.group == paramKind?.group }
+        let all = resources.adding(named.flatMap { ResourceDefinition.custom($0, schemas: [:]) })
+        let kinds = Self.kinds(of: policy, among: all)
         self.policy = policy
         self.resources = resources
         self.kinds = kinds

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 internal import NIOCore
 internal import Streams
 
-/// The schemas of a CRD's versions as compressed JSON, in which they take about a hundredth of their decoded size.
+/// The schemas of a CRD's versions as compressed JSON, which is far smaller than their decoded form.
 struct CompressedSchemas: Equatable, Sendable {
     private let texts: [String: Gzipped]
 

@@ -13,11 +13,11 @@ struct CustomResourceCleanup: Sendable {
     let objects: ResourceStorage
 
     /// Cleans up after one CRD. Throws if objects remain.
-    func run(_ definition: Definition, schemas: CompressedSchemas) async throws {
+    func run(_ definition: Definition, schemas: [String: VersionSchema]) async throws {
         guard definition.metadata.finalizers.contains(DefinitionStatus.finalizer) else { return }
         let name = definition.metadata.name
         guard definition.isTrue(.established),
-            let stored = ResourceDefinition.stored(by: definition, schemas: schemas.makeSchemas())
+            let stored = ResourceDefinition.stored(by: definition, schemas: schemas)
         else {
             return try await self.finish(name, reason: "NeverEstablished", message: "resource was never established")
         }

@@ -29,6 +29,7 @@ final class CustomResourceDefinitions: Sendable {
         var current: Compact
         /// The CRD that the resources were built from: the current one, or its upcoming state.
         var basis: Definition
+        var schemas: [String: VersionSchema]
         var resources: [ResourceDefinition]
     }
 
@@ -95,34 +96,36 @@ final class CustomResourceDefinitions: Sendable {
     }
 
     /// Returns a CRD with its resources, which are reused unless something that they depend on has changed.
-    private static func known(_ current: Compact, before: Known?) -> Known {
-        let definition = current.definition
+    /// - Parameter upcoming: the state to build the resources from, if that is not stored yet.
+    private static func known(_ current: Compact, upcoming: Definition? = nil, before: Known?) -> Known {
+        let definition = upcoming ?? current.definition
         if let before, before.basis.spec == definition.spec, before.current.schemas == current.schemas,
             before.basis.status.acceptedNames == definition.status.acceptedNames,
             before.basis.isTrue(.established) == definition.isTrue(.established),
             before.basis.metadata.uid == definition.metadata.uid
         {
-            var known = Known(current: current, basis: definition, resources: before.resources)
+            var known = Known(current: current, basis: definition, schemas: before.schemas, resources: before.resources)
             for index in known.resources.indices {
                 known.resources[index].isTerminating = definition.metadata.deletionTimestamp != nil
             }
             return known
         }
-        let resources = ResourceDefinition.custom(definition, schemas: current.schemas.makeSchemas()).map { resource in
+        let schemas = current.schemas.makeSchemas()
+        let resources = ResourceDefinition.custom(definition, schemas: schemas).map { resource in
             var resource = resource
             let name = "\(resource.storageVersion)/\(resource.kind)"
             resource.storageVersionHash = Data(SHA256.hash(data: Array(name.utf8)).prefix(8)).base64EncodedString()
             return resource
         }
-        return Known(current: current, basis: definition, resources: resources)
+        return Known(current: current, basis: definition, schemas: schemas, resources: resources)
     }
 
     private func reconcile() async {
-        let all = self.known.withLock { $0.values.map(\.current) }
+        let all = self.known.withLock { $0.values.map { (definition: $0.current.definition, schemas: $0.schemas) } }
             .sorted { $0.definition.metadata.name < $1.definition.metadata.name }
         let definitions = all.map(\.definition)
         let cleanup = CustomResourceCleanup(service: self.service, objects: self.objects)
-        for (definition, schemas) in zip(definitions, all.map(\.schemas)) {
+        for (definition, schemas) in all {
             do {
                 if definition.metadata.deletionTimestamp != nil {
                     try await cleanup.run(definition, schemas: schemas)
@@ -165,10 +168,9 @@ final class CustomResourceDefinitions: Sendable {
         self.known.withLock { known in
             // A CRD that has changed in the meantime is reconciled again anyway.
             guard let before = known[key], before.current.definition == definition else { return }
-            var accepted = before.current
-            accepted.definition.status = status
-            known[key] = Self.known(accepted, before: before)
-            known[key]?.current = before.current
+            var accepted = definition
+            accepted.status = status
+            known[key] = Self.known(before.current, upcoming: accepted, before: before)
         }
         self.serve()
     }
