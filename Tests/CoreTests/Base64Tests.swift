@@ -1,4 +1,5 @@
 import Core
+import FoundationEssentials
 import Testing
 
 struct Base64Tests {
@@ -22,5 +23,14 @@ struct Base64Tests {
         #expect(Base64.decode(text).bytes == nil)
         #expect(Base64.decode(text).invalidAt == offset)
         #expect(Base64.decodeURL(text[...]) == nil)
+    }
+
+    @Test func everyLengthAndByteAgreesWithFoundation() {
+        for count in 0...300 {
+            let bytes = (0..<count).map { UInt8(truncatingIfNeeded: $0 * 7 + count) }
+            let lines = Data(bytes).base64EncodedString(options: .lineLength64Characters)
+            #expect(Base64.encode(bytes) == Data(bytes).base64EncodedString())
+            #expect(Base64.decode(lines).bytes == bytes)
+        }
     }
 }

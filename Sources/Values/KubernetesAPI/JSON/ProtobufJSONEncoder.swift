@@ -279,8 +279,10 @@ package struct ProtobufJSONEncoder: ~Copyable {
             self.output.append(contentsOf: JSONValue.double(Double(float)).encoded)
         case .string: try self.text(span)
         case .bytes:
-            let text = Base64.encode(Array(self.input[span.start..<span.end]))
-            self.write { $0.appendJSON(text: text) }
+            let bytes = UnsafeBufferPointer(rebasing: self.input[span.start..<span.end])
+            self.raw("\"")
+            self.output.append(base64Of: UnsafeRawBufferPointer(bytes))
+            self.raw("\"")
         case .message: try self.object(field.inner, found, depth: depth + 1, withTypeMeta: field.isTyped)
         }
     }

@@ -67,6 +67,11 @@ extension ScratchList<UInt8> {
         UnsafeMutableRawPointer(self.extend(by: 16)).storeBytes(of: block, as: SIMD16<UInt8>.self)
     }
 
+    mutating func append(base64Of bytes: UnsafeRawBufferPointer) {
+        let count = Base64.encodedCount(bytes.count)
+        Base64.encode(bytes, into: UnsafeMutableRawBufferPointer(start: self.extend(by: count), count: count))
+    }
+
     /// Appends a number in decimal.
     mutating func append(digitsOf number: UInt64) {
         if number >= 10 { self.append(digitsOf: number / 10) }
