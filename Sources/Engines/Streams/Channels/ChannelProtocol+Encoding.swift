@@ -1,4 +1,3 @@
-internal import FoundationEssentials
 package import NIOCore
 
 extension ChannelProtocol {
@@ -7,29 +6,20 @@ extension ChannelProtocol {
 
     /// Encodes bytes for a channel as one WebSocket message, or as several if the payload is large.
     package func encode(channel: UInt8, _ payload: ByteBuffer, mask: UInt32? = nil) -> ByteBuffer {
-        guard payload.readableBytes > Self.payloadBytesMax else {
-            return self.frame(channel: channel, payload, mask: mask)
-        }
         var rest = payload
         var frames = ByteBuffer()
-        while rest.readableBytes > 0, let piece = rest.readSlice(length: min(rest.readableBytes, Self.payloadBytesMax))
-        {
-            frames.writeImmutableBuffer(self.frame(channel: channel, piece, mask: mask))
-        }
+        let frameCount = payload.readableBytes / Self.payloadBytesMax + 1
+        frames.reserveCapacity(payload.readableBytes + frameCount * WebSocketFrame.headBytesMax)
+        repeat {
+            let piece = rest.readSlice(length: min(rest.readableBytes, Self.payloadBytesMax)) ?? ByteBuffer()
+            if self.isBase64 {
+                let text = ByteBuffer(string: Base64.encode(Array(buffer: piece)))
+                WebSocketFrame.write(.text, first: UInt8(ascii: "0") &+ channel, text, mask: mask, to: &frames)
+            } else {
+                WebSocketFrame.write(.binary, first: channel, piece, mask: mask, to: &frames)
+            }
+        } while rest.readableBytes > 0
         return frames
-    }
-
-    private func frame(channel: UInt8, _ payload: ByteBuffer, mask: UInt32?) -> ByteBuffer {
-        var message = ByteBuffer()
-        guard self.isBase64 else {
-            message.reserveCapacity(payload.readableBytes + 1)
-            message.writeInteger(channel)
-            message.writeImmutableBuffer(payload)
-            return WebSocketFrame.encode(.binary, message, mask: mask)
-        }
-        message.writeInteger(UInt8(ascii: "0") &+ channel)
-        message.writeBytes(Data(payload.readableBytesView).base64EncodedData())
-        return WebSocketFrame.encode(.text, message, mask: mask)
     }
 
     /// Encodes the frame that closes a channel; nil before version 5, which added this feature.

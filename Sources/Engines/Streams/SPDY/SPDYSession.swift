@@ -139,10 +139,10 @@ package struct SPDYSession: ~Copyable {
     /// Processes received bytes and returns the events. After an error the session is unusable, except that
     /// `goAway(isError:)` can still notify the peer.
     package mutating func receive(_ bytes: ByteBuffer) throws(SPDYError) -> [SPDYEvent] {
-        self.pending.writeImmutableBuffer(bytes)
+        self.pending.receive(bytes)
         var events: [SPDYEvent] = []
         while try self.advance(&events) {}
-        self.pending.discardReadBytes()
+        self.pending.keepOnlyUnread()
         precondition(
             self.pending.readableBytes < SPDYFrame.headBytes + Self.controlBytesMax,
             "holds \(self.pending.readableBytes) bytes, a control frame has \(Self.controlBytesMax)"

@@ -31,14 +31,14 @@ package struct WebSocketDecoder: Sendable {
     /// Processes received bytes and returns the events. Everything after a close frame is ignored.
     package mutating func receive(_ bytes: ByteBuffer) throws(WebSocketError) -> [WebSocketEvent] {
         guard !self.isClosed else { return [] }
-        self.pending.writeImmutableBuffer(bytes)
+        self.pending.receive(bytes)
         var events: [WebSocketEvent] = []
         while !self.isClosed {
             if self.payload == nil { self.payload = try self.head() }
             guard let event = try self.advance() else { break }
             events.append(event)
         }
-        self.pending.discardReadBytes()
+        self.pending.keepOnlyUnread()
         precondition(
             self.isClosed || self.pending.readableBytes < WebSocketFrame.controlBytesMax,
             "holds \(self.pending.readableBytes) bytes, a control frame has \(WebSocketFrame.controlBytesMax)"
@@ -58,7 +58,7 @@ package struct WebSocketDecoder: Sendable {
         }
         let count = Int(min(rest, available))
         guard var piece = self.pending.readSlice(length: count) else { return nil }
-        if let mask = frame.mask { WebSocketFrame.mask(&piece, mask, offset: Int(frame.received % 4)) }
+        if let mask = frame.mask { WebSocketFrame.mask(last: count, of: &piece, mask, offset: Int(frame.received % 4)) }
         frame.received += UInt64(count)
         let isFrameOver = frame.received == frame.length
         let begins = frame.begins

@@ -20,13 +20,27 @@ package enum WebSocketFrame {
 
     /// Control frames hold no more than this (RFC 6455 §5.5).
     static let controlBytesMax = 125
+    static let headBytesMax = 14
 
     /// Encodes a whole message or a control frame as one frame. A client passes a mask; a server does not.
     package static func encode(_ opcode: Opcode, _ payload: ByteBuffer, mask: UInt32? = nil) -> ByteBuffer {
-        let count = payload.readableBytes
-        precondition(!opcode.isControl || count <= Self.controlBytesMax, "\(opcode) frame of \(count) bytes")
         var frame = ByteBuffer()
-        frame.reserveCapacity(count + 14)
+        frame.reserveCapacity(payload.readableBytes + Self.headBytesMax)
+        Self.write(opcode, payload, mask: mask, to: &frame)
+        return frame
+    }
+
+    /// Appends a frame to a buffer.
+    /// - Parameter first: a byte that the message has before `payload`.
+    static func write(
+        _ opcode: Opcode,
+        first: UInt8? = nil,
+        _ payload: ByteBuffer,
+        mask: UInt32?,
+        to frame: inout ByteBuffer
+    ) {
+        let count = payload.readableBytes + (first == nil ? 0 : 1)
+        precondition(!opcode.isControl || count <= Self.controlBytesMax, "\(opcode) frame of \(count) bytes")
         frame.writeInteger(0x80 | opcode.rawValue)
         let maskBit: UInt8 = mask == nil ? 0 : 0x80
         switch count {
@@ -38,15 +52,10 @@ package enum WebSocketFrame {
             frame.writeInteger(maskBit | 127)
             frame.writeInteger(UInt64(count))
         }
-        guard let mask else {
-            frame.writeImmutableBuffer(payload)
-            return frame
-        }
-        frame.writeInteger(mask)
-        var masked = payload
-        Self.mask(&masked, mask, offset: 0)
-        frame.writeBuffer(&masked)
-        return frame
+        if let mask { frame.writeInteger(mask) }
+        if let first { frame.writeInteger(first) }
+        frame.writeImmutableBuffer(payload)
+        if let mask { Self.mask(last: count, of: &frame, mask, offset: 0) }
     }
 
     /// A close frame.
@@ -55,12 +64,13 @@ package enum WebSocketFrame {
     }
 
     /// Masks or unmasks a piece of a payload that begins `offset` bytes after the payload does (RFC 6455 §5.3).
-    static func mask(_ bytes: inout ByteBuffer, _ key: UInt32, offset: Int) {
+    static func mask(last count: Int, of bytes: inout ByteBuffer, _ key: UInt32, offset: Int) {
         let shift = UInt32(offset % 4) * 8
         // The key's first byte is its most significant one. Rotate the key to line up with the start of this piece.
         let turned = shift == 0 ? key : key << shift | key >> (32 - shift)
         let wide = UInt64(turned) << 32 | UInt64(turned)
-        bytes.withUnsafeMutableReadableBytes { raw in
+        bytes.withUnsafeMutableReadableBytes { all in
+            let raw = UnsafeMutableRawBufferPointer(rebasing: all.suffix(count))
             var index = 0
             while index + 8 <= raw.count {
                 let word = raw.loadUnaligned(fromByteOffset: index, as: UInt64.self)
