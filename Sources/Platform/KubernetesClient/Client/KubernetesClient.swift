@@ -201,7 +201,13 @@ public struct KubernetesClient: Sendable {
     ) async throws {
         var request = APIRequest(.deleteCollection, resource, namespace: namespace)
         request.query = selection.query
-        _ = try await self.send(options.message.underlying, by: request)
+        request.body = self.encoded(options.message.underlying)
+        let response = try await self.transport.send(self.speaksJSON ? Self.speakingJSON(request) : request)
+        guard (200..<300).contains(response.status) else {
+            throw ResponseReader.refusal(response, try await ResponseReader.bytes(response))
+        }
+        // The answer lists all deleted objects, which may be more than this process has room for.
+        while try await response.body.next() != nil {}
     }
 
     /// Sends a request whose response is not an object, and returns its body as a stream.
@@ -251,7 +257,11 @@ public struct KubernetesClient: Sendable {
             request.setBody(json: custom.json)
             return try await self.inJSON.object(request)
         }
-        request.body = ByteBuffer(bytes: self.speaksJSON ? body.jsonValue.encoded : ObjectEnvelope(body).bytes())
+        request.body = self.encoded(body)
         return try await self.object(request)
+    }
+
+    private func encoded(_ body: Message) -> ByteBuffer {
+        ByteBuffer(bytes: self.speaksJSON ? body.jsonValue.encoded : ObjectEnvelope(body).bytes())
     }
 }
