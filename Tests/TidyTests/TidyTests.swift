@@ -8,6 +8,8 @@ struct TidyTests {
     private static let bannedWords: [(word: String, layers: ClosedRange<Int>)] = [
         ("print(", 1...5), ("try!", 1...7), (" as!", 1...7), ("fatalError(", 1...7), ("Date()", 1...7),
         ("Task.sleep", 1...5),
+        // It starts a thread for each core, beside those of `TransportLoops`.
+        ("MultiThreadedEventLoopGroup.singleton", 1...7),
         // These need ICU, which tests link and the programs do not.
         ("TimeZone(", 1...7), ("Locale(", 1...7), ("Calendar(", 1...7),
     ]

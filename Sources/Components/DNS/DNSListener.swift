@@ -43,7 +43,7 @@ struct DNSListener: Sendable {
         at address: IPAddress,
         port: Int
     ) async throws -> NIOAsyncChannel<NIOAsyncChannel<ByteBuffer, ByteBuffer>, Never> {
-        var bootstrap = ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+        var bootstrap = ServerBootstrap(group: TransportLoops.shared)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
             .pacingAccepts(logger: self.logger)
         if !address.isIPv4 {

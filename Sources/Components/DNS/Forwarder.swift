@@ -5,6 +5,7 @@ internal import Logs
 internal import NIOCore
 internal import NIOPosix
 internal import Synchronization
+internal import Transport
 
 /// Queries upstream servers. Each query has its own source port and ID, so that an attacker who cannot see it cannot
 /// forge its answer (RFC 5452).
@@ -117,7 +118,7 @@ final class Forwarder: Sendable {
     }
 
     private static func askOverUDP(_ query: [UInt8], _ upstream: UpstreamServer) async throws -> [UInt8]? {
-        let channel = try await DatagramBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+        let channel = try await DatagramBootstrap(group: TransportLoops.shared)
             .connect(to: try upstream.socketAddress) { channel in
                 channel.eventLoop.makeCompletedFuture {
                     try NIOAsyncChannel<AddressedEnvelope<ByteBuffer>, AddressedEnvelope<ByteBuffer>>(
@@ -138,7 +139,7 @@ final class Forwarder: Sendable {
     }
 
     private static func askOverTCP(_ query: [UInt8], _ upstream: UpstreamServer) async throws -> [UInt8]? {
-        let channel = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+        let channel = try await ClientBootstrap(group: TransportLoops.shared)
             .connectTimeout(Self.connectTimeout)
             .connect(to: try upstream.socketAddress) { channel in
                 channel.eventLoop.makeCompletedFuture {

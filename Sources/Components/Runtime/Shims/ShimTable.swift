@@ -4,6 +4,7 @@ internal import Linux
 internal import NIOCore
 internal import NIOPosix
 internal import RPC
+internal import Transport
 
 /// The shims of the pods: starts them, and finds them again after a restart by the address in the pod's directory.
 actor ShimTable {
@@ -68,8 +69,7 @@ actor ShimTable {
     func contact(_ sandboxID: String) async throws -> (any Channel)? {
         while let path = try? self.socket(sandboxID) {
             do {
-                let loops = MultiThreadedEventLoopGroup.singleton
-                return try await ClientBootstrap(group: loops).connect(unixDomainSocketPath: path).get()
+                return try await ClientBootstrap(group: TransportLoops.shared).connect(unixDomainSocketPath: path).get()
             } catch let error as IOError where Self.goneErrors.contains(error.errnoCode) {
                 return nil
             } catch {

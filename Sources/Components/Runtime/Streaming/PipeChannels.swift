@@ -7,7 +7,7 @@ internal import Transport
 enum PipeChannels {
     /// Begins to read; it ends when the last writer has gone.
     static func reading(_ pipe: Descriptor) async throws -> NIOAsyncChannel<ByteBuffer, Never> {
-        try await NIOPipeBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+        try await NIOPipeBootstrap(group: TransportLoops.shared)
             .takingOwnershipOfDescriptor(input: try pipe.duplicate()) { channel in
                 channel.eventLoop.makeCompletedFuture {
                     try NIOAsyncChannel<ByteBuffer, Never>(wrappingChannelSynchronously: channel)
@@ -18,7 +18,7 @@ enum PipeChannels {
     /// Opens a named pipe for writing; nil when nobody reads it any more.
     static func writing(_ path: String) async throws -> (any Channel)? {
         guard let pipe = try? Descriptor(path: path, [.writeOnly, .nonblocking]) else { return nil }
-        return try await NIOPipeBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+        return try await NIOPipeBootstrap(group: TransportLoops.shared)
             .takingOwnershipOfDescriptor(output: try pipe.duplicate()).get()
     }
 
@@ -34,7 +34,7 @@ enum PipeChannels {
 
     /// Wraps a connected socket in a channel that supports half-closure.
     static func socket(_ socket: Descriptor) async throws -> NIOAsyncChannel<ByteBuffer, Never> {
-        try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+        try await ClientBootstrap(group: TransportLoops.shared)
             .channelOption(.allowRemoteHalfClosure, value: true)
             .withConnectedSocket(try socket.duplicate()) { channel in
                 channel.eventLoop.makeCompletedFuture {
