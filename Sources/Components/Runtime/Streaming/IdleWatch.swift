@@ -30,7 +30,7 @@ final class IdleWatch: ByteConnection {
         while true {
             let deadline = self.last.withLock { $0 } + Self.limit
             guard SuspendingClock.now < deadline else { return }
-            guard (try? await SuspendingClock().sleep(until: deadline)) != nil else { return }
+            guard (try? await SystemWallClock().sleep(for: deadline - SuspendingClock.now)) != nil else { return }
         }
     }
 
