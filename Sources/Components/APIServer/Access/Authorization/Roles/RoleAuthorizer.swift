@@ -1,11 +1,13 @@
 internal import KubernetesAPI
+internal import Synchronization
 
 /// Role-based access control: what the roles that are bound to a user, or to one of its groups, allow.
-struct RoleAuthorizer: Authorizer {
+final class RoleAuthorizer: Authorizer {
     let clusterRoles: ObjectMirror<RBACV1.ClusterRole>
     let roles: ObjectMirror<RBACV1.Role>
     let clusterRoleBindings: ObjectMirror<RBACV1.ClusterRoleBinding>
     let roleBindings: ObjectMirror<RBACV1.RoleBinding>
+    private let index = Mutex(BindingIndex([], generation: 0))
 
     /// Nil when the kinds of RBAC are not served.
     init?(_ stored: StoredObjects, _ watchCaches: WatchCaches) {
@@ -44,11 +46,7 @@ struct RoleAuthorizer: Authorizer {
     }
 
     func decide(_ request: AuthorizationRequest) async throws -> AuthorizationDecision {
-        for binding in self.clusterRoleBindings.all(in: "")
-        where Self.binds(binding.subjects, namespace: "", user: request.user) {
-            guard self.rules(of: binding.roleRef, "").contains(where: { RuleMatching.allows($0, request) }) else {
-                continue
-            }
+        for binding in self.clusterBindings(of: request.user) where self.allows(binding.roleRef, in: "", request) {
             return .allowed(
                 "RBAC: allowed by ClusterRoleBinding \"\(binding.metadata.name)\" of ClusterRole "
                     + "\"\(binding.roleRef.name)\" to "
@@ -59,8 +57,7 @@ struct RoleAuthorizer: Authorizer {
         let namespace = request.namespace
         for binding in self.roleBindings.all(in: namespace)
         where Self.binds(binding.subjects, namespace: namespace, user: request.user) {
-            let rules = self.rules(of: binding.roleRef, namespace)
-            guard rules.contains(where: { RuleMatching.allows($0, request) }) else { continue }
+            guard self.allows(binding.roleRef, in: namespace, request) else { continue }
             return .allowed(
                 "RBAC: allowed by RoleBinding \"\(binding.metadata.name)/\(namespace)\" of \(binding.roleRef.kind) "
                     + "\"\(binding.roleRef.name)\" to "
@@ -68,6 +65,22 @@ struct RoleAuthorizer: Authorizer {
             )
         }
         return .noOpinion
+    }
+
+    private func clusterBindings(of user: User) -> [RBACV1.ClusterRoleBinding] {
+        let index = self.index.withLock { index in
+            // The generation is read before the bindings, so that a change between the two is not missed.
+            let generation = self.clusterRoleBindings.generation
+            if index.generation != generation {
+                index = BindingIndex(self.clusterRoleBindings.all, generation: generation)
+            }
+            return index
+        }
+        return index.bindings(of: user)
+    }
+
+    private func allows(_ role: RBACV1.RoleRef, in namespace: String, _ request: AuthorizationRequest) -> Bool {
+        self.rules(of: role, namespace).contains { RuleMatching.allows($0, request) }
     }
 
     func rules(of user: User, namespace: String) async throws -> AuthorizationV1.SubjectRulesReviewStatus {
@@ -97,9 +110,7 @@ struct RoleAuthorizer: Authorizer {
 
     /// All rules that hold for a user, of the cluster and of a namespace.
     func policyRules(of user: User, namespace: String) -> [RBACV1.PolicyRule] {
-        let cluster = self.clusterRoleBindings.all(in: "").sorted { $0.metadata.name < $1.metadata.name }
-            .filter { Self.binds($0.subjects, namespace: "", user: user) }
-            .flatMap { self.rules(of: $0.roleRef, "") }
+        let cluster = self.clusterBindings(of: user).flatMap { self.rules(of: $0.roleRef, "") }
         guard !namespace.isEmpty else { return cluster }
         let local = self.roleBindings.all(in: namespace).sorted { $0.metadata.name < $1.metadata.name }
             .filter { Self.binds($0.subjects, namespace: namespace, user: user) }
@@ -141,14 +152,7 @@ struct RoleAuthorizer: Authorizer {
     }
 
     private static func isSubject(_ subject: RBACV1.Subject, namespace: String, user: User) -> Bool {
-        switch subject.kind {
-        case "User": return subject.name == user.name
-        case "Group": return user.groups.contains(subject.name)
-        case "ServiceAccount":
-            let home = subject.namespace.isEmpty ? namespace : subject.namespace
-            return user.name == "system:serviceaccount:\(home):\(subject.name)"
-        default: return false
-        }
+        subject.kind == "Group" ? user.groups.contains(subject.name) : subject.userName(boundIn: namespace) == user.name
     }
 
     private static func describe(_ subjects: [RBACV1.Subject], namespace: String, user: User) -> String {
