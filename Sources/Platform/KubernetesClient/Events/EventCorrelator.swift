@@ -11,29 +11,21 @@ package struct EventCorrelator: Sendable {
     /// The API's limits for an event with an action.
     private static let bytesMax = (note: 1024, instance: 128)
 
-    /// The key by which events are deduplicated.
-    private struct Identity: Hashable {
-        var object: CoreV1.ObjectReference
-        var type: EventType
-        var reason: String
-        var message: String
-        var action: EventAction?
-    }
-
-    /// The part of an event that is not in its key, as thousands are cached.
+    /// The part of an event that a repeat does not bring along. Each recorder caches thousands, so it is small.
     private struct Entry {
-        var name: String
+        /// The number in the event's name.
+        var stamp: UInt64
         /// The object's resource version at the first occurrence.
         var resourceVersion: String
         var first: Instant
         var last: Instant
-        var count: Int32 = 1
-        var lastSeen: Int
+        var lastSeen = 0
+        var count: Int32 = 0
     }
 
     private let component: String
     private let host: String
-    private var entries: [Identity: Entry] = [:]
+    private var entries: [Int: Entry] = [:]
     private var seen = 0
 
     /// - Parameters:
@@ -54,35 +46,46 @@ package struct EventCorrelator: Sendable {
         action: EventAction? = nil,
         now: Instant
     ) -> CoreV1.Event {
-        var subject = object
-        subject.resourceVersion = ""
-        let identity = Identity(object: subject, type: type, reason: reason, message: message, action: action)
         self.seen += 1
         if self.seen.isMultiple(of: Self.sweepInterval) { self.forgetExpired(now: now) }
-        if var entry = self.entries[identity] {
-            entry.count += 1
-            entry.last = now
-            entry.lastSeen = self.seen
-            self.entries[identity] = entry
-            return self.makeEvent(identity, entry, now: now)
+        var event = CoreV1.Event {
+            $0.metadata.namespace = object.namespace.nonEmpty ?? "default"
+            $0.involvedObject = object
+            $0.reason = reason
+            $0.message = action == nil ? message : Self.cut(message, to: Self.bytesMax.note)
+            $0.type = type.rawValue
+            $0.action = action?.name ?? ""
+            $0.related = action?.related
         }
+        let key = Self.key(of: event)
         // The sequence number keeps events of one moment apart.
         let stamp = UInt64(bitPattern: now.nanosecondsSinceEpoch) &+ UInt64(self.seen % 1000)
-        let entry = Entry(
-            name: Self.name(about: object.name, stamp: stamp),
-            resourceVersion: object.resourceVersion,
-            first: now,
-            last: now,
-            lastSeen: self.seen
-        )
-        self.entries[identity] = entry
+        let fresh = Entry(stamp: stamp, resourceVersion: object.resourceVersion, first: now, last: now)
+        var entry = self.entries[key] ?? fresh
+        entry.count += 1
+        entry.last = now
+        entry.lastSeen = self.seen
+        self.entries[key] = entry
         if self.entries.count > Self.entriesMax { self.forgetOldest() }
-        return self.makeEvent(identity, entry, now: now)
+        self.complete(&event, from: entry, hasAction: action != nil)
+        return event
     }
 
     /// Forgets an event that the server no longer has, so that the next occurrence creates a new one.
     package mutating func forget(_ event: CoreV1.Event) {
-        self.entries = self.entries.filter { $0.value.name != event.metadata.name }
+        let key = Self.key(of: event)
+        let name = self.entries[key].map { Self.name(about: event.involvedObject.name, stamp: $0.stamp) }
+        if name == event.metadata.name { self.entries[key] = nil }
+    }
+
+    /// The key by which events are deduplicated. It is a randomly seeded hash of 64 bits, so that no text is kept.
+    private static func key(of event: CoreV1.Event) -> Int {
+        var subject = event.involvedObject
+        subject.resourceVersion = ""
+        var hasher = Hasher()
+        hasher.combine([subject, event.related])
+        hasher.combine([event.type, event.reason, event.message, event.action])
+        return hasher.finalize()
     }
 
     /// Names an event after its object, or with a UUID if that would not be a valid name.
@@ -93,37 +96,27 @@ package struct EventCorrelator: Sendable {
         return RandomText.uuid(using: &generator)
     }
 
-    private func makeEvent(_ identity: Identity, _ entry: Entry, now: Instant) -> CoreV1.Event {
-        var event = CoreV1.Event {
-            $0.metadata.name = entry.name
-            $0.metadata.namespace = identity.object.namespace.nonEmpty ?? "default"
-            $0.involvedObject = identity.object
-            $0.involvedObject.resourceVersion = entry.resourceVersion
-            $0.reason = identity.reason
-            $0.message = identity.message
-            $0.reportingComponent = self.component
-            $0.reportingInstance = self.host
-            $0.type = identity.type.rawValue
-        }
-        guard let action = identity.action else {
+    /// Gives an event its name, source, times and count.
+    private func complete(_ event: inout CoreV1.Event, from entry: Entry, hasAction: Bool) {
+        event.metadata.name = Self.name(about: event.involvedObject.name, stamp: entry.stamp)
+        event.involvedObject.resourceVersion = entry.resourceVersion
+        event.reportingComponent = self.component
+        guard hasAction else {
+            event.reportingInstance = self.host
             event.source.component = self.component
             event.source.host = self.host
             event.firstTimestamp = MetaV1.Time(entry.first)
-            event.lastTimestamp = MetaV1.Time(now)
+            event.lastTimestamp = MetaV1.Time(entry.last)
             event.count = entry.count
-            return event
+            return
         }
-        event.action = action.name
-        event.related = action.related
         event.reportingInstance = Self.cut("\(self.component)-\(self.host)", to: Self.bytesMax.instance)
-        event.message = Self.cut(identity.message, to: Self.bytesMax.note)
         event.eventTime = MetaV1.MicroTime(entry.first)
-        guard entry.count > 1 else { return event }
+        guard entry.count > 1 else { return }
         event.series = CoreV1.EventSeries {
             $0.count = entry.count
-            $0.lastObservedTime = MetaV1.MicroTime(now)
+            $0.lastObservedTime = MetaV1.MicroTime(entry.last)
         }
-        return event
     }
 
     /// Shortens a text that has too many bytes, and marks the cut.
@@ -138,7 +131,7 @@ package struct EventCorrelator: Sendable {
 
     private mutating func forgetExpired(now: Instant) {
         let expired = self.entries.filter { now - $0.value.last > Self.lifetime }
-        for identity in expired.keys { self.entries[identity] = nil }
+        for key in expired.keys { self.entries[key] = nil }
     }
 
     private mutating func forgetOldest() {
