@@ -34,4 +34,14 @@ struct VitalSignsTests {
         let table = TextColumns(rows: [["", "this build"], ["livez", "5 ms"], ["leases, late", "0", "3"]])
         #expect(table.lines == ["              this build", "livez         5 ms", "leases, late  0           3"])
     }
+
+    @Test func memoryMustLevelOffAndComeBack() {
+        func failures(atRest: Int, _ busy: (_ minute: Int) -> Int) -> [String] {
+            let readings = (1...120).map { busy($0) << 20 }
+            return SoakMemory(idleBytes: 30 << 20, busyBytes: readings, restedBytes: atRest << 20).failures
+        }
+        #expect(failures(atRest: 45) { $0 == 120 ? 200 : 30 + min($0, 40) } == [])
+        #expect(failures(atRest: 45) { 60 + $0 / 30 } == ["memory is still growing"])
+        #expect(failures(atRest: 46) { _ in 60 } == ["memory has not come back"])
+    }
 }

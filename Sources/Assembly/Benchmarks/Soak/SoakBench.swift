@@ -53,18 +53,21 @@ struct SoakBench {
     ) async throws -> [String] {
         let client = try cluster.makeClient()
         let pods = SoakPods()
+        try await Task.sleep(for: SoakMemory.settlingTime)
         let before = SoakTraces(cluster)
+        var memory = SoakMemory(idleBytes: before.anonymousBytes)
         let list: ObjectList<CoreV1.Pod> = try await client.list(namespace: "default")
         let watching = Task { try await Self.follow(pods, client, from: list.resourceVersion) }
-        let end = ContinuousClock.now + self.duration
+        let start = ContinuousClock.now
+        let end = start + self.duration
         let mix = SoakApplications(client: client, image: cluster.sampleImage)
         let perMinute = self.applications
         async let applications = perMinute > 0 ? mix.run(every: .seconds(60) / perMinute, until: end) : 0
-        var next = ContinuousClock.now
+        var next = start
         var minute = next + .seconds(60)
         var index = 0
         var late = 0
-        while ContinuousClock.now < end {
+        while next < end {
             next += .seconds(1) / self.rate
             try await ContinuousClock().sleep(until: next)
             if pods.alive < Self.aliveMax {
@@ -75,10 +78,9 @@ struct SoakBench {
             }
             guard ContinuousClock.now >= minute else { continue }
             minute += .seconds(60)
-            report(
-                "\(pods.gone) pods gone, \(pods.alive) there, start \(pods.takeStarts().summary); "
-                    + "\(SoakTraces(cluster))"
-            )
+            let traces = SoakTraces(cluster)
+            memory.busyBytes.append(traces.anonymousBytes)
+            report("\(pods.gone) pods gone, \(pods.alive) there, start \(pods.takeStarts().summary); \(traces)")
         }
         // The last pods have a minute to terminate.
         let limit = ContinuousClock.now + .seconds(60)
@@ -91,7 +93,10 @@ struct SoakBench {
         let after = SoakTraces(cluster)
         report("before: \(before)")
         report("after \(pods.gone) pods, \(late) not made for want of room: \(after)")
-        var failures: [String] = []
+        try await Task.sleep(for: SoakMemory.restTime)
+        memory.restedBytes = SoakTraces(cluster).anonymousBytes
+        report(memory.summary)
+        var failures = memory.failures
         if let failure = pods.failures.first {
             failures.append("\(pods.failures.count) pods failed; the first: \(failure)")
         }

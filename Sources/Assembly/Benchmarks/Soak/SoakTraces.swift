@@ -2,14 +2,11 @@ internal import Linux
 
 /// A snapshot of the host resources held by a cluster and its pods.
 struct SoakTraces: CustomStringConvertible {
-    /// The tolerated growth of anonymous memory in bytes. Caches need less; a leak per pod exceeds it within an hour.
-    private static let growthMax = 256 << 20
-
     private let shims: Int
     private let mounts: Int
     private let links: Int
     private let descriptors: Int
-    private let anonymousBytes: Int
+    let anonymousBytes: Int
     private let residentBytes: Int
 
     init(_ cluster: BenchCluster) {
@@ -28,7 +25,6 @@ struct SoakTraces: CustomStringConvertible {
     func isNoMore(than before: SoakTraces) -> Bool {
         self.shims <= before.shims && self.mounts <= before.mounts && self.links <= before.links
             && self.descriptors <= before.descriptors + 16
-            && self.anonymousBytes <= before.anonymousBytes + Self.growthMax
     }
 
     var description: String {
