@@ -1,5 +1,6 @@
 package import ArgumentParser
 internal import Hosting
+internal import Linux
 internal import Logging
 internal import Logs
 internal import Supervision
@@ -60,6 +61,7 @@ package struct MartletCommand: AsyncParsableCommand {
 
     /// Runs the command line and exits. `martlet up` starts before the process has a second thread.
     package static func start() -> Never {
+        CurrentProcess.limitFreedMemory()
         LoggingSystem.bootstrap { LogSink().logger(component: $0).handler }
         do {
             if let purpose = Self.rootlessPurpose { try RootlessCluster(for: purpose)?.enter() }

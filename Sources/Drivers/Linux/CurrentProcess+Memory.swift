@@ -14,4 +14,12 @@ extension CurrentProcess {
     /// Returns freed memory to the kernel. On its own, the allocator returns only the end of a heap, and each thread
     /// has its own heap.
     package static func returnFreedMemory() { martlet_trim_heap() }
+
+    /// Limits the freed memory that the allocator keeps. Call it before the process has a second thread.
+    ///
+    /// By default glibc has eight arenas for each core. After a large block was freed, each of them keeps up to 64 MiB
+    /// at its end, which `returnFreedMemory` cannot reach.
+    package static func limitFreedMemory() {
+        martlet_limit_heap(Int32(clamping: sysconf(Int32(_SC_NPROCESSORS_ONLN))), 2 << 20)
+    }
 }

@@ -3,7 +3,7 @@ internal import Linux
 
 /// Returns freed memory to the kernel after a burst of requests, so that an idle process becomes small again.
 enum MemoryReturn {
-    private static let interval = Duration.seconds(30)
+    private static let interval = Duration.seconds(10)
     /// The amount of freed memory that the process may always keep for future requests.
     private static let bytesMin: Int64 = 1 << 20
 
