@@ -17,21 +17,9 @@ extension ResourceService {
         // Each event must be one line, so it is never pretty-printed.
         var encoder = encoder
         encoder.representation.isPretty = false
-        let selector = try ObjectSelector(call)
-        let keys = call.codec.keys
-        let isInNamespace = keys.isNamespaced && !selector.namespace.isEmpty
-        let session = WatchSession(
-            watchCache: self.watchCaches.watchCache(for: self.objects(of: call)),
-            objects: self.objects(of: call),
-            encoder: encoder,
-            selector: selector,
-            conditions: FieldCondition.all(of: selector.fields, in: call),
-            options: options,
-            clock: self.clock,
-            namespacePrefix: isInNamespace ? keys.range(namespace: selector.namespace).start : nil
-        )
+        let session = try WatchSession(encoder, of: self.objects(of: call), in: self.watchCaches, options: options)
         // The CRD may have changed before the cache could be told.
-        if call.definition.custom != nil { self.endWatchesOfOldDefinitions() }
+        if self.isOfOldDefinition(call) { self.endWatchesOfOldDefinitions() }
         let start: WatchSession.Start
         do {
             start = try await session.begin()
@@ -42,13 +30,17 @@ extension ResourceService {
         let isBinary = encoder.representation.encoding == .protobuf
         var response = ServerResponse(
             body: .stream(isBinary ? .binaryEvents : .textEvents) { stream in
-                var session = session
                 stream.cancel(after: options.timeout)
                 try await session.run(from: start, stream)
             }
         )
         response.headers.append("content-type", encoder.representation.contentType(isStream: true))
         return response
+    }
+
+    @inline(never) private func isOfOldDefinition(_ call: ResourceCall) -> Bool {
+        guard let kind = call.definition.custom else { return false }
+        return self.resources.resource(call.definition.groupVersionResource)?.custom != kind
     }
 
     /// Ends the watches of custom resources whose CRD has changed since they began, and forgets their lists.

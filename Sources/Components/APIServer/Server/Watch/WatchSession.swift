@@ -3,16 +3,19 @@ internal import Core
 internal import KubernetesAPI
 internal import NIOCore
 internal import Store
+internal import Synchronization
 
 /// One client's watch: sends the current state if requested, then every change, until the client leaves or it times
-/// out.
-struct WatchSession: Sendable {
+/// out. State: `Mutex`.
+///
+/// A task keeps its deepest stack until it ends, and a frame has room for all that was inlined into it. So this is a
+/// class, and whatever handles large values is not inlined into the functions that wait for changes.
+final class WatchSession: Sendable {
+    /// The objects that are first sent as `ADDED` events: those that have been read, and the reader of the others.
+    private typealias Initial = (values: [StoredValue], reader: ObjectReader)
+
     /// The initial state of a watch session once the request is accepted.
     struct Start: Sendable {
-        /// The reader of the objects that are first sent as `ADDED` events.
-        var initial: ObjectReader?
-        /// The initial objects that have already been read.
-        var values: [StoredValue] = []
         /// Changes after this revision follow.
         var cursor: Int64
         /// True if a bookmark marks the end of the initial objects.
@@ -25,20 +28,50 @@ struct WatchSession: Sendable {
     /// The size from which gathered events are written, so that a slow client holds up the encoding of more.
     private static let gatheredBytesMax = 64 * 1024
 
-    let watchCache: WatchCache
-    let objects: ResourceStorage
-    private(set) var encoder: ObjectEncoder
-    let selector: ObjectSelector
+    private let watchCache: WatchCache
+    private let objects: ResourceStorage
+    private let call: ResourceCall
+    private let selector: ObjectSelector
     /// The requirements of `selector` on fields.
-    let conditions: [FieldCondition]
-    let options: WatchQuery
-    let clock: any WallClock
+    private let conditions: [FieldCondition]
+    private let options: WatchQuery
+    private let clock: any WallClock
     /// The start of the keys in the watched namespace, made once and not for each event; nil for all namespaces.
-    let namespacePrefix: [UInt8]?
+    private let namespacePrefix: [UInt8]?
+    private let representation: Mutex<Representation>
+    /// Nil once they are being sent, so that the session does not keep them for as long as it lasts.
+    private let initial = Mutex<Initial?>(nil)
 
-    private var call: ResourceCall { self.encoder.call }
+    /// - Throws: for a selector that is not valid.
+    @inline(never) init(
+        _ encoder: ObjectEncoder,
+        of objects: ResourceStorage,
+        in caches: WatchCaches,
+        options: WatchQuery
+    ) throws {
+        let selector = try ObjectSelector(encoder.call)
+        let keys = encoder.call.codec.keys
+        let isInNamespace = keys.isNamespaced && !selector.namespace.isEmpty
+        self.watchCache = caches.watchCache(for: objects)
+        self.objects = objects
+        self.call = encoder.call
+        self.selector = selector
+        self.conditions = FieldCondition.all(of: selector.fields, in: encoder.call)
+        self.options = options
+        self.clock = encoder.clock
+        self.namespacePrefix = isInNamespace ? keys.range(namespace: selector.namespace).start : nil
+        self.representation = Mutex(encoder.representation)
+    }
+
+    private var encoder: ObjectEncoder {
+        ObjectEncoder(call: self.call, representation: self.representation.withLock { $0 }, clock: self.clock)
+    }
+    @inline(never) private var hasInitial: Bool { self.initial.withLock { $0 != nil } }
+    @inline(never) private var interest: WatchInterest {
+        WatchInterest(self.selector, conditions: self.conditions, of: self.call)
+    }
     private var range: WatchCache.KeyRange { self.selector.range(in: self.call.codec.keys) }
-    private var encoding: Representation.Encoding { self.encoder.representation.encoding }
+    private var encoding: Representation.Encoding { self.representation.withLock { $0.encoding } }
 
     /// Reads the session's starting state. A thrown error becomes the response instead of a stream.
     func begin() async throws -> Start {
@@ -49,21 +82,22 @@ struct WatchSession: Sendable {
         guard wantsState else {
             return Start(cursor: version == 0 ? known : version, marksInitialEnd: false)
         }
+        return Start(cursor: try await self.readInitial(), marksInitialEnd: self.options.allowsBookmarks)
+    }
+
+    /// Reads the first of the initial objects, and returns their revision.
+    @inline(never) private func readInitial() async throws -> Int64 {
         var reader = ObjectReader(call: self.call, selector: self.selector, objects: self.objects)
         let values = try await reader.next()
-        return Start(
-            initial: reader,
-            values: values,
-            cursor: reader.revision,
-            marksInitialEnd: self.options.allowsBookmarks
-        )
+        self.initial.withLock { $0 = (values, reader) }
+        return reader.revision
     }
 
     /// Writes the stream; returns when the client's time is over, throws when the client is gone.
-    mutating func run(from start: Start, _ stream: any ResponseStream) async throws {
+    func run(from start: Start, _ stream: any ResponseStream) async throws {
         let lastBookmark = self.clock.steady() + (self.options.timeout - Self.lastBookmarkLead)
         do {
-            try await self.tell(start, stream)
+            if self.hasInitial { try await self.tellInitial(stream) }
             if start.marksInitialEnd { try await self.bookmark(start.cursor, stream, endsInitial: true) }
             try await self.follow(from: start.cursor, lastBookmark: lastBookmark, stream)
         } catch is WatchCache.Ended {
@@ -78,27 +112,25 @@ struct WatchSession: Sendable {
     }
 
     /// Sends the initial objects as `ADDED` events.
-    private mutating func tell(_ start: Start, _ stream: any ResponseStream) async throws {
-        var reader = start.initial
-        var values = start.values
+    @inline(never) private func tellInitial(_ stream: any ResponseStream) async throws {
+        guard var (values, reader) = self.initial.withLock({ $0.take() }) else { return }
         var slice = TimeSlice()
         while !values.isEmpty {
             for value in values {
                 try await self.write(.added, object: try self.encoder.encode(value), to: stream)
                 try await slice.yieldIfUsedUp()
             }
-            values = try await reader?.next() ?? []
+            values = try await reader.next()
         }
     }
 
-    private mutating func follow(from start: Int64, lastBookmark: Instant, _ stream: any ResponseStream) async throws {
+    private func follow(from start: Int64, lastBookmark: Instant, _ stream: any ResponseStream) async throws {
         try await self.requireReachable(start)
         var cursor = start
         var bookmarked = self.clock.steady()
-        let interest = WatchInterest(self.selector, conditions: self.conditions, of: self.call)
+        let interest = self.interest
         let range = self.range
-        let session = self
-        async let _ = session.wake(interest, at: lastBookmark)
+        async let _ = self.wake(interest, at: lastBookmark)
         while true {
             let batch = try await self.watchCache.next(after: cursor, interest, in: range, isForClient: true)
             try await self.tell(batch.events, stream)
@@ -120,7 +152,7 @@ struct WatchSession: Sendable {
     }
 
     /// Throws `Expired` for a revision that this store will never have.
-    private func requireReachable(_ start: Int64) async throws {
+    @inline(never) private func requireReachable(_ start: Int64) async throws {
         let target = try await self.watchCache.currentRevision()
         // A former store serves again if its successor was lost, and would never reach the awaited revision. The cache
         // of a quiet resource may be far behind the store, so it only spares the question.
@@ -131,7 +163,7 @@ struct WatchSession: Sendable {
         }
     }
 
-    private mutating func tell(_ events: [WatchCacheEvent], _ stream: any ResponseStream) async throws {
+    private func tell(_ events: [WatchCacheEvent], _ stream: any ResponseStream) async throws {
         var frames = [ByteBuffer]()
         var bytes = 0
         for event in events {
@@ -148,11 +180,11 @@ struct WatchSession: Sendable {
     }
 
     /// An event as this watcher sees it: an object that starts to match is added, and one that stops is deleted.
-    private func frame(of event: WatchCacheEvent) throws -> ByteBuffer? {
+    @inline(never) private func frame(of event: WatchCacheEvent) throws -> ByteBuffer? {
         guard let (type, isPrevious) = try self.transition(event) else { return nil }
         let key = WatchCacheEvent.EncodingKey(
             type: type,
-            representation: self.encoder.representation,
+            representation: self.representation.withLock { $0 },
             schema: self.call.definition.schema
         )
         return try event.encoding(key) {
@@ -188,7 +220,11 @@ struct WatchSession: Sendable {
         }
     }
 
-    private mutating func bookmark(_ revision: Int64, _ stream: any ResponseStream, endsInitial: Bool) async throws {
+    private func bookmark(_ revision: Int64, _ stream: any ResponseStream, endsInitial: Bool) async throws {
+        try await self.write(.bookmark, object: try self.bookmarkObject(revision, endsInitial: endsInitial), to: stream)
+    }
+
+    @inline(never) private func bookmarkObject(_ revision: Int64, endsInitial: Bool) throws -> [UInt8] {
         var object = self.call.codec.definition.emptyObject
         object.objectMeta.resourceVersion = String(revision)
         var encoder = self.encoder
@@ -197,25 +233,25 @@ struct WatchSession: Sendable {
             // The client of a Table waits for this annotation even if it wants no other metadata.
             if encoder.representation.form == .table(.none) { encoder.representation.form = .table(.metadata) }
         }
-        try await self.write(.bookmark, object: try encoder.encode(object), to: stream)
+        return try encoder.encode(object)
     }
 
-    private mutating func expire(_ revision: Int64, _ stream: any ResponseStream) async throws {
+    @inline(never) private func expire(_ revision: Int64, _ stream: any ResponseStream) async throws {
         let current = try await self.objects.store.currentRevision()
         let error = StatusError.expired("too old resource version: \(revision) (\(current))")
         let plain = Representation(encoding: self.encoding)
         try await self.write(.error, object: MessageBytes.encode(error.status.underlying, plain), to: stream)
     }
 
-    private mutating func write(_ type: WatchEventType, object: [UInt8], to stream: any ResponseStream) async throws {
+    private func write(_ type: WatchEventType, object: [UInt8], to stream: any ResponseStream) async throws {
         let frame = WatchFrames.frame(type, object: self.trimmed(object), encoding: self.encoding)
         try await stream.write(frame)
         self.omitColumns()
     }
 
     /// In a watch, only the first Table carries the column definitions.
-    private mutating func omitColumns() {
-        if case .table = self.encoder.representation.form { self.encoder.representation.hasColumns = false }
+    private func omitColumns() {
+        self.representation.withLock { if case .table = $0.form { $0.hasColumns = false } }
     }
 
     /// Removes the trailing newline of a JSON object, which does not belong inside a frame.
