@@ -86,4 +86,25 @@ struct HeldBytesTests {
             #expect(try await server.send("GET", Self.secrets)["items"] == [])
         }
     }
+
+    @Test func cachedMetadataFollowsEveryChangeAndLimit() async throws {
+        try await TestServer.run { server in
+            func listed(_ query: String = "") async throws -> [String] {
+                let accept = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
+                let list = try await server.send("GET", Self.secrets + query, headers: ["accept": accept])
+                let names = (list["items"]?.array ?? []).compactMap { $0["metadata"]?["name"]?.string }
+                return names + (list["metadata.continue"] == nil ? [] : ["more"])
+            }
+            var names: [String] = []
+            for name in ["b", "c", "a"] {
+                #expect(try await server.send("POST", Self.secrets, #"{"metadata":{"name":"\#(name)"}}"#).status == 201)
+                names.append(name)
+                for _ in 0..<2 { #expect(try await listed() == names.sorted()) }
+            }
+            #expect(try await listed("?limit=2") == ["a", "b", "more"])
+            #expect(try await listed("?limit=3") == ["a", "b", "c"])
+            #expect(try await server.send("DELETE", Self.secrets + "/b").status == 200)
+            #expect(try await listed() == ["a", "c"])
+        }
+    }
 }

@@ -123,6 +123,31 @@ struct ObjectReader: Sendable {
         return true
     }
 
+    /// Returns all of a short list from the cache, so that no object is loaded or decrypted.
+    /// - Returns: nil if the list is filtered or long, or if an object has changed. Use `next()` then.
+    func cached(in cache: ListCache.Section<ListItem>) async throws -> (items: [ListItem], revision: Int64)? {
+        guard self.selector.isEverything else { return nil }
+        var items: [ListItem] = []
+        var bytes = 0
+        var isComplete = true
+        func take(key: Span<UInt8>, modRevision: Int64) -> Bool {
+            guard items.count < self.left, bytes < Self.pieceBytes else { return false }
+            guard let item = cache.known(key: key, revision: modRevision) else { return false }
+            items.append(item)
+            bytes += item.count
+            return true
+        }
+        func giveUp(key: Span<UInt8>, value: Span<UInt8>, modRevision: Int64) -> Bool {
+            isComplete = false
+            return false
+        }
+        let revision = try await self.reading {
+            try await self.store.show(start: self.start, end: self.end, revision: self.revision, skipping: take, giveUp)
+        }
+        guard let revision, isComplete else { return nil }
+        return (items, revision)
+    }
+
     private static func skipsNothing(key: Span<UInt8>, modRevision: Int64) -> Bool { false }
 
     /// Sets the continue token and the remaining count, when the limit is reached before the end.

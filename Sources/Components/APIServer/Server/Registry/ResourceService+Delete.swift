@@ -166,7 +166,8 @@ extension ResourceService {
             }
             batch = try await reader.next()
         }
-        return try await self.response(listing: first, followedBy: rest, encoder)
+        let list = ListEncoder(encoder: encoder, cache: self.stored.listCache)
+        return try await self.response(listing: first, followedBy: rest, list)
     }
 }
 

@@ -51,16 +51,18 @@ extension ResourceService {
             options: options
         )
         try await self.requireRevision(options.minimumRevision)
+        let list = ListEncoder(encoder: encoder, cache: self.stored.listCache)
+        if let bytes = try await list.cachedMetadata(of: reader) { return encoder.response(bytes) }
         let first = try await reader.next()
-        return try await self.response(listing: first, followedBy: reader, encoder)
+        return try await self.response(listing: first, followedBy: reader, list)
     }
 
     /// Answers with the objects that a reader has returned so far, and those that it still has.
-    func response(listing first: [StoredValue], followedBy reader: ObjectReader, _ encoder: ObjectEncoder)
+    func response(listing first: [StoredValue], followedBy reader: ObjectReader, _ list: ListEncoder)
         async throws -> ServerResponse
     {
         var reader = reader
-        let list = ListEncoder(encoder: encoder, cache: self.stored.listCache)
+        let encoder = list.encoder
         // The audit log needs the whole response at once.
         let isWhole = encoder.call.request.notes.audit?.verdict.level == .requestResponse
         if reader.isAtEnd || isWhole {

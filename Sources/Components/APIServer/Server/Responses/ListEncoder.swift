@@ -45,6 +45,14 @@ struct ListEncoder: Sendable {
         return self.writer.list(try await self.items(page.items), metadata)
     }
 
+    /// Returns a list of metadata if the cache has all of it. Loading the objects would be most of its cost.
+    func cachedMetadata(of reader: ObjectReader) async throws -> ByteBuffer? {
+        guard self.encoder.representation.form == .partialMetadataList, case .items(let cache) = self.source,
+            let (items, revision) = try await reader.cached(in: cache)
+        else { return nil }
+        return self.writer.list(items, MetaV1.ListMeta { $0.resourceVersion = String(revision) })
+    }
+
     /// Encodes list items while sharing the thread with other requests.
     func items(_ values: [StoredValue]) async throws -> [ListItem] {
         try await self.writer.items(values, self.item)
