@@ -11,6 +11,8 @@ final class AuditLog: Sendable {
     private static let waitingBytesMax = MachineMemory.fit(64 << 20)
     /// The size in bytes beyond which no further line is added to one write.
     private static let batchBytesMax = 64 << 10
+    /// The time after a write for which further lines are gathered, so that not every request wakes the thread.
+    private static let gatheringTime = DispatchTimeInterval.milliseconds(10)
 
     private struct State {
         var waiting: [[UInt8]] = []
@@ -70,24 +72,22 @@ final class AuditLog: Sendable {
     }
 
     private func drain() {
-        while true {
-            let lines = self.state.withLock { state -> [[UInt8]] in
-                defer { state.waiting = [] }
-                state.isScheduled = false
-                return state.waiting
-            }
-            guard !lines.isEmpty else { return }
-            var batch: [UInt8] = []
-            var count = 0
-            for (index, line) in lines.enumerated() {
-                batch += line
-                count += 1
-                guard batch.count >= Self.batchBytesMax || index == lines.count - 1 else { continue }
-                self.write(batch, lines: count)
-                batch = []
-                count = 0
-            }
+        let lines = self.state.withLock { state -> [[UInt8]] in
+            state.isScheduled = !state.waiting.isEmpty
+            return exchange(&state.waiting, with: [])
         }
+        guard !lines.isEmpty else { return }
+        var batch: [UInt8] = []
+        var count = 0
+        for (index, line) in lines.enumerated() {
+            batch += line
+            count += 1
+            guard batch.count >= Self.batchBytesMax || index == lines.count - 1 else { continue }
+            self.write(batch, lines: count)
+            batch = []
+            count = 0
+        }
+        self.queue.asyncAfter(deadline: .now() + Self.gatheringTime) { self.drain() }
     }
 
     /// Appends to the audit log; lines that cannot be written are lost and counted, so a full or missing disk does not
