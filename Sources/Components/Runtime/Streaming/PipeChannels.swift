@@ -37,7 +37,8 @@ enum PipeChannels {
         try await ClientBootstrap(group: TransportLoops.shared)
             .channelOption(.allowRemoteHalfClosure, value: true)
             .withConnectedSocket(try socket.duplicate()) { channel in
-                channel.eventLoop.makeCompletedFuture {
+                channel.readInBulk()
+                return channel.eventLoop.makeCompletedFuture {
                     try NIOAsyncChannel<ByteBuffer, Never>(wrappingChannelSynchronously: channel)
                 }
             }

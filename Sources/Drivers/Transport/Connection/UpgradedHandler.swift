@@ -25,6 +25,7 @@ final class UpgradedHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
 
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
+        context.channel.readInBulk()
     }
 
     /// Takes the place of `handler` and of the codecs before it, then sends what was held back meanwhile.
@@ -79,7 +80,9 @@ final class UpgradedHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        let bytes = self.unwrapInboundIn(data)
+        var bytes = self.unwrapInboundIn(data)
+        // NIOSSL copies all of its buffer's capacity if the task still holds the buffer at the next read.
+        if bytes.readableBytes <= bytes.storageCapacity / 2 { bytes = ByteBuffer(bytes: bytes.readableBytesView) }
         self.uncreditedBytes += bytes.readableBytes - self.exchange.receive(bytes)
     }
 
