@@ -22,6 +22,7 @@ struct GzippedTests {
         }
         #expect(Array(buffer: kept.decompressed()) == text + noise + text + noise)
         // Compressed, the noise would have three quarters of its size.
-        #expect((noise.count * 19 / 10..<noise.count * 21 / 10).contains(kept.compressed.readableBytes))
+        #expect((noise.count * 19 / 10..<noise.count * 21 / 10).contains(kept.compressed.count))
+        #expect(kept.compressed.capacity < kept.compressed.count * 11 / 10)
     }
 }

@@ -7,7 +7,7 @@ package struct Gzipped: Equatable, Sendable {
     private static let gatheredBytes = 64 * 1024
 
     /// The compressed form, as a response with `Content-Encoding: gzip` has it.
-    package let compressed: ByteBuffer
+    package let compressed: [UInt8]
     /// The size of the original in bytes.
     package let count: Int
 
@@ -25,8 +25,8 @@ package struct Gzipped: Equatable, Sendable {
         }
         output.writeImmutableBuffer(stream.compress(input))
         output.writeImmutableBuffer(stream.finish())
-        // A copy has no spare capacity beyond its allocation's rounding.
-        self.compressed = ByteBuffer(bytes: output.readableBytesView)
+        // A buffer's capacity is a power of two, whereas an array has no spare room.
+        self.compressed = Array(buffer: output)
         self.count = count
     }
 
@@ -39,7 +39,7 @@ package struct Gzipped: Equatable, Sendable {
         precondition(martlet_gunzip_init(stream) == Z_OK, "zlib can be set up")
         defer { inflateEnd(stream) }
         var output = ByteBuffer()
-        self.compressed.withUnsafeReadableBytes { source in
+        self.compressed.withUnsafeBytes { source in
             _ = output.writeWithUnsafeMutableBytes(minimumWritableBytes: self.count + 1) { space in
                 let input = source.baseAddress?.assumingMemoryBound(to: UInt8.self)
                 stream.pointee.next_in = UnsafeMutablePointer(mutating: input)

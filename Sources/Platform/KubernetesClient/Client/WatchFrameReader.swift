@@ -35,6 +35,8 @@ package struct WatchFrameReader {
         guard self.buffer.readableBytes >= 4 + Int(length) else { return nil }
         self.buffer.moveReaderIndex(forwardBy: 4)
         let frame = self.buffer.readBytes(length: Int(length)) ?? []
+        // A quiet watch would keep the buffer of its last event, however large that was.
+        if self.buffer.readableBytes == 0 { self.buffer = ByteBuffer() }
         let event = try MetaV1.WatchEvent(protobuf: frame)
         return try Self.event(
             event.type,

@@ -105,6 +105,8 @@ final class CustomResourceDefinitions: Sendable {
             before.basis.metadata.uid == definition.metadata.uid
         {
             var known = Known(current: current, basis: definition, schemas: before.schemas, resources: before.resources)
+            // The resources hold the former copy of the same text.
+            known.current.schemas = before.current.schemas
             for index in known.resources.indices {
                 known.resources[index].isTerminating = definition.metadata.deletionTimestamp != nil
             }

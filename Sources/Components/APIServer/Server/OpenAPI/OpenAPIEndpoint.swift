@@ -32,7 +32,7 @@ final class OpenAPIEndpoint: Sendable {
             self.tag = Hexadecimal.encode(hash.finalize()).uppercased()
         }
 
-        var bytes: Int { self.content?.compressed.storageCapacity ?? 0 }
+        var bytes: Int { self.content?.compressed.capacity ?? 0 }
 
         /// Returns nil if the client needs the content, and that was not kept.
         func answer(to request: ServerRequest, type: String) -> Answer? {

@@ -25,7 +25,7 @@ enum ContentCoding {
     static func body(_ kept: Gzipped, for request: ServerRequest, headers: inout HTTPHeaders) -> ByteBuffer {
         guard Self.compresses(request, bytes: kept.count) else { return kept.decompressed() }
         Self.tell(&headers)
-        return kept.compressed
+        return ByteBuffer(bytes: kept.compressed)
     }
 
     /// Sends all pieces compressed as one stream.

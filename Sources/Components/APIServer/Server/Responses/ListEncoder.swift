@@ -62,7 +62,7 @@ struct ListEncoder: Sendable {
         switch self.source {
         case .direct: return try self.encodeItem(stored)
         case .items(let items):
-            return try items.value(for: stored, size: \.allocatedBytes) { try self.encodeItem(stored) }
+            return try items.value(for: stored, size: \.allocatedBytes) { try self.encodeItem(stored).compacted }
         case .rows(let rows, let table):
             let row = try rows.value(for: stored, size: \.allocatedBytes) {
                 let call = self.encoder.call

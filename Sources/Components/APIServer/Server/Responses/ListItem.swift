@@ -5,7 +5,7 @@ internal import Store
 struct ListItem {
     /// The field's tag and length.
     let head: [UInt8]
-    let object: ArraySlice<UInt8>
+    private(set) var object: ArraySlice<UInt8>
     /// Bytes appended to the object.
     let suffix: [UInt8]
 
@@ -42,6 +42,13 @@ struct ListItem {
     }
 
     var count: Int { self.head.count + self.object.count + self.suffix.count }
+
+    /// A copy without the spare capacity that an encoder leaves.
+    var compacted: ListItem {
+        var copy = self
+        copy.object = self.object.withUnsafeBufferPointer { Array($0)[...] }
+        return copy
+    }
 
     /// The approximate size of its allocations in bytes.
     var allocatedBytes: Int { self.object.capacity + 96 }
