@@ -56,12 +56,14 @@ final class OpenAPIEndpoint: Sendable {
         /// Taken before `find` runs, so that a concurrent change is noticed the next time.
         let source: Source
         var type = "application/json"
+        var maker = OpenAPIEndpoint.v3Maker
         /// Returns nil if there is no such document.
         let find: @Sendable () -> Writer?
     }
 
-    /// Making a document can take seconds and much memory, so one thread makes them in turn.
-    private static let maker = BlockingWork.Pool("openapi", threadsMax: 1)
+    /// Documents take seconds and much memory, so they are made in turn. Version 2 takes by far the longest.
+    private static let v2Maker = BlockingWork.Pool("openapi v2", threadsMax: 1)
+    private static let v3Maker = BlockingWork.Pool("openapi v3", threadsMax: 1)
 
     /// The protobuf media types that clients ask for. Responses always use the first, because the `@` in the older
     /// second one is not valid in a media type, and strict clients reject it.
@@ -169,9 +171,9 @@ final class OpenAPIEndpoint: Sendable {
             range.matches("application/json") || Self.v2Protobuf.contains(range.name)
         }
         guard let accepted, Self.v2Protobuf.contains(accepted.name) else {
-            return Recipe(key: "v2 json", source: self.everything) { self.mergedV2().writeJSON }
+            return Recipe(key: "v2 json", source: self.everything, maker: Self.v2Maker) { self.mergedV2().writeJSON }
         }
-        return Recipe(key: "v2 protobuf", source: self.everything, type: Self.v2Protobuf[0]) {
+        return Recipe(key: "v2 protobuf", source: self.everything, type: Self.v2Protobuf[0], maker: Self.v2Maker) {
             let document = self.mergedV2()
             return { write in GnosticDocument.encode(document, to: write) }
         }
@@ -190,7 +192,7 @@ final class OpenAPIEndpoint: Sendable {
         let answer = { @Sendable (document: Document?) in document?.answer(to: request, type: recipe.type) }
         if let ready = answer(self.known(recipe)) { return ready }
         // The document may be made for another request while this one waits for its turn.
-        return try await BlockingWork.run(Self.maker) { answer(self.known(recipe)) ?? answer(self.make(recipe)) }
+        return try await BlockingWork.run(recipe.maker) { answer(self.known(recipe)) ?? answer(self.make(recipe)) }
     }
 
     /// Returns the kept document, unless its source has changed.
