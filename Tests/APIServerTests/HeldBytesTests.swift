@@ -2,6 +2,7 @@ import Core
 import Documents
 import KubernetesAPI
 import NIOCore
+import Synchronization
 import TestSupport
 import Testing
 import Transport
@@ -70,7 +71,7 @@ struct HeldBytesTests {
         #expect(budget.openAPI.usedBytes == 0)
     }
 
-    @Test func aDeletedCollectionIsAnsweredInPieces() async throws {
+    @Test(arguments: [false, true]) func aCollectionIsDeletedAndAnsweredInPieces(isStoreFull: Bool) async throws {
         try await TestServer.run { server in
             let data = String(repeating: "QUJD", count: 50_000)
             let names = (0..<8).map { "s\($0)" }
@@ -78,12 +79,15 @@ struct HeldBytesTests {
                 let secret = #"{"metadata":{"name":"\#(name)"},"data":{"release":"\#(data)"}}"#
                 #expect(try await server.send("POST", Self.secrets, secret).status == 201)
             }
+            server.store.state.withLock { $0.isFull = isStoreFull }
             let deleted = try await server.send("DELETE", Self.secrets)
+            #expect(deleted.status == 200)
+            #expect(try await server.send("GET", Self.secrets)["items"] == [])
+            if isStoreFull { return #expect(deleted["status"] == "Success") }
             let items = try #require(deleted["items"]?.array)
             #expect(deleted.headers.first("content-length") == nil)
             #expect(items.map { $0["metadata"]?["name"]?.string } == names)
             #expect(items.allSatisfy { $0["data"]?["release"]?.string == data })
-            #expect(try await server.send("GET", Self.secrets)["items"] == [])
         }
     }
 
@@ -99,11 +103,13 @@ struct HeldBytesTests {
             for name in ["b", "c", "a"] {
                 #expect(try await server.send("POST", Self.secrets, #"{"metadata":{"name":"\#(name)"}}"#).status == 201)
                 names.append(name)
-                for _ in 0..<2 { #expect(try await listed() == names.sorted()) }
+                #expect(try await listed() == names.sorted())
+                #expect(try await listed() == names.sorted(), "from the cache")
             }
             #expect(try await listed("?limit=2") == ["a", "b", "more"])
             #expect(try await listed("?limit=3") == ["a", "b", "c"])
-            #expect(try await server.send("DELETE", Self.secrets + "/b").status == 200)
+            let deleted = try await server.send("DELETE", Self.secrets + "/b")
+            #expect(deleted.status == 200)
             #expect(try await listed() == ["a", "c"])
         }
     }

@@ -13,6 +13,8 @@ final class MemoryStore: KeyValueStore {
         var watches: [MemoryWatch] = []
         /// Watches hear that this key is created, but not that it is updated, as if they lagged behind.
         var laggingKey: [UInt8]?
+        /// Each deletion drops the history, as happens in a store that is full.
+        var isFull = false
     }
 
     let state = Mutex(State())
@@ -134,6 +136,7 @@ final class MemoryStore: KeyValueStore {
             state.values[key] = nil
             let gone = StoredValue(key: key, value: [], createRevision: 0, modRevision: state.revision, version: 0)
             Self.publish(StoreEvent(kind: .delete, value: gone, previous: old), &state)
+            if state.isFull { state.compacted = state.revision }
             return .deleted(previous: old, revision: state.revision)
         }
     }

@@ -152,22 +152,38 @@ extension ResourceService {
             options: options
         )
         let first = try await reader.next()
-        // The response reads the rest once more at the same revision, so that only one batch is ever in memory.
         let rest = reader
+        // All names are read before the first deletion, after which a full store soon drops their revision.
+        var names: [(namespace: String, name: String)] = []
         var batch = first
         while !batch.isEmpty {
-            for value in batch {
-                let meta = try call.codec.decodeMetadata(value).objectMeta
-                do {
-                    try await self.delete(call.addressed(toNamespace: meta.namespace, name: meta.name), request)
-                } catch let error as StatusError where error.reason == .notFound {
-                    continue
-                }
-            }
+            names += try batch.map { try call.codec.decodeMetadata($0).objectMeta }.map { ($0.namespace, $0.name) }
             batch = try await reader.next()
         }
-        let list = ListEncoder(encoder: encoder, cache: self.stored.listCache)
-        return try await self.response(listing: first, followedBy: rest, list)
+        for (namespace, name) in names {
+            do {
+                try await self.delete(call.addressed(toNamespace: namespace, name: name), request)
+            } catch let error as StatusError where error.reason == .notFound {
+                continue
+            }
+        }
+        return await self.response(listingDeleted: first, followedBy: rest, encoder)
+    }
+
+    /// Reads deleted objects once more at their former revision, so that they are never all in memory. If that is no
+    /// longer possible, the answer is the `Status` that the API's description promises.
+    private func response(listingDeleted first: [StoredValue], followedBy rest: ObjectReader, _ encoder: ObjectEncoder)
+        async -> ServerResponse
+    {
+        let uncached = ListEncoder(encoder: encoder, cache: ListCache(budget: CacheBudget.Share(bytesMax: 0)))
+        do {
+            // A failure must show before the response has begun.
+            var rest = rest
+            let second = try await rest.next()
+            return try await self.response(listing: first + second, followedBy: rest, uncached)
+        } catch {
+            return encoder.response(encoder.bytes(MetaV1.Status { $0.status = "Success" }.underlying))
+        }
     }
 }
 
