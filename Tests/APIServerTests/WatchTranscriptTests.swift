@@ -82,6 +82,7 @@ private final class WatchDriver {
         case "put", "delete", "flood": try await self.write(command)
         case "put-other": _ = try await self.store.put(Array("/other".utf8), [], expectedModRevision: nil, lease: 0)
         case "compact": try await self.store.compact(at: try command.word(0, as: Int64.self))
+        case "forget-previous": self.store.state.withLock { $0.history[$0.history.count - 1].previous = nil }
         case "break-store": for watch in self.store.state.withLock({ $0.watches }) { watch.cancel() }
         case "stall": try #require(self.clients[try command.word(0)]).stall()
         case "resume": try #require(self.clients[try command.word(0)]).resume()
