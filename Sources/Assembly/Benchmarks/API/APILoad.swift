@@ -70,6 +70,7 @@ struct APILoad: Sendable {
         case .firstListOf(let workload, let form, let query):
             return try await self.firstList(row, of: workload, form: form, query: query)
         case .write(let workload, let write): return try await self.writes(row, of: workload, write)
+        case .openWatch: return try await WatchFanOut(load: self).measureOpening(row)
         case .watchAll, .watchOwnNode: return try await WatchFanOut(load: self).run(row)
         }
     }

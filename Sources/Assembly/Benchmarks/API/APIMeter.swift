@@ -17,6 +17,6 @@ struct APIMeter {
             readings.append(.time("CPU", (meter.processorTime() - self.used) / max(operations, 1)))
             readings.append(.memory("peak RSS", bytes: meter.peakResidentBytes()))
         }
-        return readings + Reading.percentiles(Samples(latencies))
+        return latencies.isEmpty ? readings : readings + Reading.percentiles(Samples(latencies))
     }
 }

@@ -14,6 +14,8 @@ struct APIRow: Hashable, Sendable {
         case watchAll
         /// Every client watches the pods of its own node.
         case watchOwnNode
+        /// The opening of such watches, without any event.
+        case openWatch
         /// Discovery requests for one group version, or for all groups at once.
         case discovery(ofAll: Bool)
         /// Reads of custom objects: of one, or of all.
@@ -67,6 +69,7 @@ struct APIRow: Hashable, Sendable {
             APIRow(kind: .discovery(ofAll: true), name: "discovery-all"),
             APIRow(kind: .custom(isList: false), name: "get-custom", clients: 50),
             APIRow(kind: .custom(isList: true), name: "list-custom", size: sizes.objects),
+            APIRow(kind: .openWatch, name: "watch-open", clients: crowd),
             APIRow(kind: .watchAll, name: "watch", clients: 200, size: events),
             APIRow(kind: .watchAll, name: "watch-crowd", clients: crowd, size: max(events * 200 / max(crowd, 200), 1)),
             APIRow(kind: .watchOwnNode, name: "watch-own-node", clients: crowd, size: min(events, max(crowd / 10, 1))),

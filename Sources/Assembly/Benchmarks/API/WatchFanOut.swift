@@ -50,16 +50,31 @@ struct WatchFanOut: Sendable {
             try await group.waitForAll()
         }
         let result = meter.readings(operations: isOwn ? events : events * watchers, times.delays.withLock { $0 })
-        withExtendedLifetime(bodies) {}
-        // The server is to end the watches before the next measurement.
-        bodies = []
-        try await Task.sleep(for: .microseconds(200) * watchers)
+        try await Self.close(&bodies)
         return result
+    }
+
+    func measureOpening(_ row: APIRow) async throws -> [Reading] {
+        // The first round also makes the connections.
+        var bodies = try await self.open(row)
+        try await Self.close(&bodies)
+        let meter = APIMeter(self.load.target)
+        bodies = try await self.open(row)
+        let result = meter.readings(operations: row.clients, [])
+        try await Self.close(&bodies)
+        return result
+    }
+
+    /// Ends watches, and gives the server time to notice that before the next measurement.
+    private static func close(_ bodies: inout [HTTPBody]) async throws {
+        let count = bodies.count
+        bodies = []
+        try await Task.sleep(for: .microseconds(200) * count)
     }
 
     private func open(_ row: APIRow) async throws -> [HTTPBody] {
         let target = self.load.target
-        let isOwn = row.kind == .watchOwnNode
+        let isOwn = row.kind != .watchAll
         let path = isOwn ? Self.pods : APIObjects.configMaps
         // The watches start at the current resource version, so that they skip the existing objects.
         let revision = try await target.resourceVersion(path)

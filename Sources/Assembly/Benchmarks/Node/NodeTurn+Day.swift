@@ -2,7 +2,7 @@ internal import Linux
 
 extension NodeTurn {
     /// The rows of `Tests/Benchmarks/day.py`, in the order in which they are measured on one cluster.
-    static let dayRows = ["idle", "streams", "probes", "requests", "secrets", "crds", "rest"]
+    static let dayRows = ["idle", "streams", "probes", "requests", "addons", "secrets", "crds", "rest"]
 
     /// Measures what a running cluster does all day. A script makes the requests, since most rows need kubectl.
     func measureDay(kubeconfig: String) async throws {

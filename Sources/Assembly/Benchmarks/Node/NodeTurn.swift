@@ -43,7 +43,8 @@ struct NodeTurn {
         do {
             _ = try await cluster.start()
             try await cluster.importImage(Self.makeImage())
-            try await self.measurePods(cluster.makeClient(), kubeconfig: cluster.kubeconfig)
+            try await self.measurePods(cluster.makeClient())
+            try await self.measureDay(kubeconfig: cluster.kubeconfig)
         } catch {
             try await cluster.remove()
             throw error
@@ -70,12 +71,13 @@ struct NodeTurn {
                 try? await Task.sleep(for: .milliseconds(200))
                 return (try? await client.get(CoreV1.Node.self, name: "bench"))?.spec.taints.isEmpty == true
             }
-            try await self.measurePods(client, kubeconfig: servers.kubeconfig)
+            try await self.measurePods(client)
+            try await self.measureDay(kubeconfig: servers.kubeconfig)
             try servers.check()
         }
     }
 
-    private func measurePods(_ client: KubernetesClient, kubeconfig: String) async throws {
+    private func measurePods(_ client: KubernetesClient) async throws {
         let count = self.options.pods
         let together = self.options.together
         // With a grace period, a pod's object stays until the kubelet has cleaned up.
@@ -112,7 +114,6 @@ struct NodeTurn {
         try await self.measure("together", "\(together) pods") { try await Self.lives(of: together, plain) }
         try await plain.removeAll()
         await client.shutdown()
-        try await self.measureDay(kubeconfig: kubeconfig)
     }
 
     /// Measures many pods from their creation on an empty node until they are gone.
