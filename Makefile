@@ -68,7 +68,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library test-small-machine conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -251,6 +251,10 @@ critest: build ## Run the CRI validation suite of cri-tools, whose program is CR
 
 test-webhooks: build ## Run the OPERATOR that was built from Tests/Release/operator.go, with the cert-manager in CERT_MANAGER=directory.
 	$(SUDO) env MARTLET=$$(realpath $$(dirname $(CURRENT_PROGRAM))) OPERATOR='$(OPERATOR)' CERT_MANAGER='$(CERT_MANAGER)' Tests/Release/webhooks.sh
+
+test-small-machine: test-deps release ## Run the CRDs below CRDS=directory, 20 Helm releases and 30 pods in 256 MB.
+	@[ -d "$(CRDS)" ] || { echo "name a directory of CRDs with CRDS=DIRECTORY" >&2; exit 2; }
+	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" Tests/Release/small-machine.sh .build/release/martlet '$(CRDS)'
 
 compare-x509: test-build ## Compare the verdicts on COUNT new certificate chains, and on the x509-limbo vectors in LIMBO, with those of Go.
 	cd Tests/CertificatesTests/Oracle && { go run . chains $$$$ $(or $(COUNT),5000) $(if $(LIMBO),&& go run . limbo '$(abspath $(LIMBO))'); } > $(CURDIR)/.build/x509.jsonl
