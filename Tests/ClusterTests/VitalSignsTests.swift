@@ -8,7 +8,7 @@ struct VitalSignsTests {
     private static let good: VitalSignsReport = {
         var report = VitalSignsReport()
         report.livez = Samples(Array(repeating: .milliseconds(5), count: 99) + [.seconds(3)])
-        report.renewals = Samples([.seconds(10), .seconds(11)])
+        report.renewals = Samples([.seconds(30), .seconds(31)])
         report.leases = 1
         report.probes = .init(all: 100, failed: 0, undecided: 1)
         return report
@@ -24,7 +24,7 @@ struct VitalSignsTests {
     @Test func everySignCounts() {
         var report = Self.good
         report.unanswered = 1
-        report.renewals.append(.seconds(16))
+        report.renewals.append(.seconds(36))
         report.probes.failed = 1
         #expect(report.failures.count == 3)
         #expect(VitalSignsReport().failures.count == 2, "what was not seen has not held")

@@ -2,8 +2,8 @@
 struct VitalSignsReport: Sendable {
     /// The maximum p99 latency of `livez`.
     static let livezLatencyMax = Duration.seconds(1)
-    /// Kubelets renew their leases every 10 s.
-    static let renewalMax = Duration.seconds(15)
+    /// The soak's node is its cluster's only control plane, which renews its Lease every 30 s.
+    static let renewalMax = Duration.seconds(35)
 
     /// The kubelet's counts of a healthy container's probes.
     struct Probes: Sendable {
