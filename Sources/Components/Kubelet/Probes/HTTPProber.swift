@@ -78,12 +78,15 @@ struct HTTPProber: Sendable {
             options: options,
             logger: self.logger
         )
-        return try await client.shuttingDown {
-            let answer = try await client.execute(request.head, timeout: timeout)
-            let isRedirection = [301, 302, 303, 307, 308].contains(answer.status)
-            let location = isRedirection ? answer.headers.first("location") : nil
-            let body = await Self.beginning(of: answer.body)
-            return Response(status: answer.status, location: location, body: body)
+        // Off the loop, each step of the exchange would wake another thread.
+        return try await TransportLoops.shared.any().host {
+            try await client.shuttingDown {
+                let answer = try await client.execute(request.head, timeout: timeout)
+                let isRedirection = [301, 302, 303, 307, 308].contains(answer.status)
+                let location = isRedirection ? answer.headers.first("location") : nil
+                let body = await Self.beginning(of: answer.body)
+                return Response(status: answer.status, location: location, body: body)
+            }
         }
     }
 

@@ -2,6 +2,7 @@ internal import Core
 internal import Linux
 internal import NIOCore
 internal import RPC
+internal import Streams
 internal import Synchronization
 internal import Transport
 
@@ -95,7 +96,9 @@ struct ContainerSessions: Sendable {
                 await Self.feed(process, through: paths.input, from: streams) { await process.closeInput() }
             }
             defer { inputs.cancel() }
-            let status = try await Self.wait(process, draining: pumps, timeout: timeout)
+            let status = try await streams.eventLoop.host { [pumps] in
+                try await Self.wait(process, draining: pumps, timeout: timeout)
+            }
             await process.delete()
             return status
         } catch {
@@ -163,7 +166,7 @@ struct ContainerSessions: Sendable {
             }
             if let input = streams.input {
                 group.addTask {
-                    await Self.copy(input, toPipe: path)
+                    await streams.eventLoop.host { await Self.copy(input, toPipe: path) }
                     if !Task.isCancelled { await inputDidEnd() }
                 }
             }
@@ -194,7 +197,7 @@ struct ContainerSessions: Sendable {
             let process = AddedProcess(shim: shim, containerID: record.id, id: "")
             let socket = try UnixSocket.connect(to: self.context.paths.attachSocket(record.id))
             try socket.setNonblocking(true)
-            let output = Task { try await Self.deliver(socket, streams) }
+            let output = Task { try await streams.eventLoop.host { try await Self.deliver(socket, streams) } }
             let inputs = Task { await self.feed(process, of: record, from: streams) { output.cancel() } }
             defer { inputs.cancel() }
             try await withTaskCancellationHandler {
@@ -253,10 +256,10 @@ extension ContainerSessions {
 
         /// The whole frames that there are now, each with the number of its stream.
         mutating func receive(_ bytes: ByteBuffer) -> [(stream: UInt8, ByteBuffer)] {
-            self.pending.writeImmutableBuffer(bytes)
+            self.pending.receive(bytes)
             var frames: [(stream: UInt8, ByteBuffer)] = []
             while let frame = self.next() { frames.append(frame) }
-            self.pending.discardReadBytes()
+            self.pending.keepOnlyUnread()
             return frames
         }
 

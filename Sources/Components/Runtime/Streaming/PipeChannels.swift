@@ -3,11 +3,11 @@ internal import NIOCore
 internal import NIOPosix
 internal import Transport
 
-/// Named pipes and sockets on event loops.
+/// Named pipes and sockets on event loops: on the caller's own, if a loop hosts it.
 enum PipeChannels {
     /// Begins to read; it ends when the last writer has gone.
     static func reading(_ pipe: Descriptor) async throws -> NIOAsyncChannel<ByteBuffer, Never> {
-        try await NIOPipeBootstrap(group: TransportLoops.shared)
+        try await NIOPipeBootstrap(group: TransportLoops.shared.any())
             .takingOwnershipOfDescriptor(input: try pipe.duplicate()) { channel in
                 channel.eventLoop.makeCompletedFuture {
                     try NIOAsyncChannel<ByteBuffer, Never>(wrappingChannelSynchronously: channel)
@@ -18,7 +18,7 @@ enum PipeChannels {
     /// Opens a named pipe for writing; nil when nobody reads it any more.
     static func writing(_ path: String) async throws -> (any Channel)? {
         guard let pipe = try? Descriptor(path: path, [.writeOnly, .nonblocking]) else { return nil }
-        return try await NIOPipeBootstrap(group: TransportLoops.shared)
+        return try await NIOPipeBootstrap(group: TransportLoops.shared.any())
             .takingOwnershipOfDescriptor(output: try pipe.duplicate()).get()
     }
 
@@ -34,7 +34,7 @@ enum PipeChannels {
 
     /// Wraps a connected socket in a channel that supports half-closure.
     static func socket(_ socket: Descriptor) async throws -> NIOAsyncChannel<ByteBuffer, Never> {
-        try await ClientBootstrap(group: TransportLoops.shared)
+        try await ClientBootstrap(group: TransportLoops.shared.any())
             .channelOption(.allowRemoteHalfClosure, value: true)
             .withConnectedSocket(try socket.duplicate()) { channel in
                 channel.readInBulk()

@@ -11,7 +11,7 @@ struct RemoteCommand: Sendable {
     func run(_ streams: RemoteStreams) async -> CommandOutcome? {
         let (outcomes, door) = AsyncStream<CommandOutcome>.makeStream()
         let body = self.body
-        // Unstructured on purpose: it must not end with the connection.
+        // Unstructured on purpose: it must not end with the connection, and its file I/O must not block the event loop.
         Task {
             door.yield(await body(streams))
             door.finish()

@@ -13,4 +13,6 @@ struct RemoteStreams: Sendable {
     /// The client's stdout; nil if it was not requested.
     var output: Sink?
     var error: Sink?
+    /// The loop that carries the bytes, which is the one that hosts the creating task, if any does.
+    let eventLoop = TransportLoops.shared.any()
 }

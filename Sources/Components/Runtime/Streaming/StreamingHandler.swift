@@ -14,7 +14,7 @@ struct StreamingHandler: HTTPHandler {
                 throw StreamUpgrade.Refusal(status: 404, message: "404 page not found")
             }
             request.connection?.didAuthenticate()
-            try await self.serve(ticket, request: request, response: response)
+            try await response.eventLoop.host { try await self.serve(ticket, request: request, response: response) }
         } catch let refusal as StreamUpgrade.Refusal {
             var headers = refusal.headers
             headers.set("content-type", "text/plain; charset=utf-8")

@@ -48,7 +48,7 @@ struct ClientConnector: Sendable {
 
     /// Starts to connect. `didChange` is called whenever the connection may take more exchanges, or no more.
     func connect(didChange: @escaping @Sendable () -> Void) -> EventLoopFuture<ClientConnection> {
-        let eventLoop = TransportLoops.shared.next()
+        let eventLoop = TransportLoops.shared.any()
         let promise = eventLoop.makePromise(of: ClientConnection.self)
         let bootstrap = ClientBootstrap(group: eventLoop)
             .connectTimeout(TimeAmount(self.options.connectTimeout))

@@ -91,7 +91,7 @@ final class ClientPool: Sendable {
             return state.waiterNext
         }
         let timer = timeout.map { timeout in
-            TransportLoops.shared.next().scheduleTask(in: TimeAmount(timeout)) {
+            TransportLoops.shared.any().scheduleTask(in: TimeAmount(timeout)) {
                 self.cancel(id, TransportError(.timedOut, "await a connection: timed out"))
             }
         }

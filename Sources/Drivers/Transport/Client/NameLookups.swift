@@ -28,7 +28,7 @@ package final class NameLookups: Sendable {
 
     /// The addresses of a host, in the order in which they are to be tried.
     package func addresses(of host: String) async throws -> [String] {
-        try await self.addresses(of: host, on: TransportLoops.shared.next()).get().compactMap(\.ipAddress)
+        try await self.addresses(of: host, on: TransportLoops.shared.any()).get().compactMap(\.ipAddress)
     }
 
     /// The addresses of a host, all with port 0.
@@ -71,7 +71,7 @@ extension ClientBootstrap {
         port: Int,
         lookups: NameLookups = .shared
     ) -> EventLoopFuture<any Channel> {
-        let addresses = lookups.addresses(of: host, on: TransportLoops.shared.next()).map { addresses in
+        let addresses = lookups.addresses(of: host, on: TransportLoops.shared.any()).map { addresses in
             addresses.map { address in
                 var address = address
                 address.port = port

@@ -5,6 +5,6 @@ internal import NIOPosix
 package enum TransportLoops {
     private static let group = MultiThreadedEventLoopGroup(numberOfThreads: min(System.coreCount, 2))
 
-    /// The group, for drivers of other protocols.
+    /// The group, for drivers of other protocols. Its `any()` returns the caller's own loop, if it runs on one.
     package static var shared: any EventLoopGroup { self.group }
 }

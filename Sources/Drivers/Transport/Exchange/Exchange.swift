@@ -52,6 +52,9 @@ final class Exchange: Sendable {
         )
     }
 
+    /// The event loop of the connection; nil as long as there is none.
+    var eventLoop: (any EventLoop)? { self.state.withLock { $0.mailbox }?.eventLoop }
+
     // MARK: Task side, reading
 
     /// Suspends until the response head is here.
@@ -227,7 +230,7 @@ final class Exchange: Sendable {
 
     /// Ends a client's exchange, or cancels the task of a server's, after `timeout`.
     func expire(after timeout: Duration) {
-        guard let eventLoop = self.state.withLock({ $0.mailbox })?.eventLoop else { return }
+        guard let eventLoop = self.eventLoop else { return }
         let timer = eventLoop.scheduleTask(in: TimeAmount(timeout)) { self.timerFired() }
         let previous = self.state.withLock { state in
             defer { state.timer = timer }

@@ -12,6 +12,9 @@ package final class HTTPResponseWriter: Sendable {
         self.exchange = exchange
     }
 
+    /// The event loop of the request's connection.
+    package var eventLoop: any EventLoop { self.exchange.eventLoop ?? TransportLoops.shared.any() }
+
     /// Sends the head. It goes out at once, so that the client of a stream knows that it has begun.
     package func sendHead(status: Int, headers: HTTPHeaders = [:]) async throws {
         try self.exchange.send(response: HTTPResponseHead(status: status, headers: headers))

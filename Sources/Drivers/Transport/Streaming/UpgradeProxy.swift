@@ -46,7 +46,8 @@ package enum UpgradeProxy {
             try await Self.answer(answer, to: response, edit: edit, filter: filter)
             return answer.status
         }
-        let exchange = try await client.open(head)
+        // A new connection is made on the request's loop.
+        let exchange = try await response.eventLoop.host { try await client.open(head) }
         guard upgrade == nil else {
             return try await Self.upgrade(exchange, request: request, response: response, edit: edit, filter: filter)
         }
@@ -89,7 +90,7 @@ package enum UpgradeProxy {
             return answer.status
         }
         try await response.sendHead(status: 101, headers: answer.headers)
-        await relay(ServerTunnel(request, response), ClientTunnel(exchange, answer))
+        await response.eventLoop.host { await relay(ServerTunnel(request, response), ClientTunnel(exchange, answer)) }
         return 101
     }
 
