@@ -36,6 +36,16 @@ struct ProbeTests {
         }
     }
 
+    @Test(arguments: [50, 250, 299]) func probesThatRanTogetherShareTheirNextWakeUp(milliseconds: Int) {
+        let origin = Instant(nanosecondsSinceEpoch: 0)
+        let start = origin + .milliseconds(milliseconds)
+        var machine = ProbeMachine(.readiness, Self.probe(), startedAt: start)
+        let isDue = machine.begin(now: start)
+        #expect(isDue)
+        machine.finish(.success, now: start)
+        #expect(machine.nextRun == origin + .milliseconds(10_250))
+    }
+
     @Test func initialDelayIsWaitedFor() {
         let start = Instant(nanosecondsSinceEpoch: 0)
         let machine = ProbeMachine(.liveness, Self.probe(delay: 7), startedAt: start)

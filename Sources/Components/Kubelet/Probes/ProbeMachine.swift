@@ -10,6 +10,8 @@ struct ProbeMachine: Hashable, Sendable {
 
     /// The number of late timeouts that are excused between two successes.
     private static let excusesMax = 2
+    /// Repeated runs fall on multiples of this time, so that the probes of several pods share one wake-up.
+    private static let grid = Duration.milliseconds(250)
 
     let kind: ProbeKind
     private(set) var verdict: Verdict
@@ -51,7 +53,7 @@ struct ProbeMachine: Hashable, Sendable {
     /// A timeout that is noticed long after it was due counts as an error: the kubelet was suspended or starved, and
     /// the container may well have answered. On a node that is always late, timeouts must count all the same.
     @discardableResult mutating func finish(_ outcome: ProbeOutcome, now: Instant) -> ProbeOutcome {
-        self.nextRun = max(self.lastRun + self.period, now)
+        self.nextRun = max(Self.onGrid(self.lastRun + self.period), now)
         switch outcome {
         case .timeout(let text) where now > self.lastRun + self.noticeTime && self.excuses < Self.excusesMax:
             self.excuses += 1
@@ -63,6 +65,12 @@ struct ProbeMachine: Hashable, Sendable {
         case .error: break
         }
         return outcome
+    }
+
+    /// Rounds a time up to the grid, or down if it has only just missed it, as a timer does.
+    private static func onGrid(_ time: Instant) -> Instant {
+        let past = Duration.nanoseconds(time.nanosecondsSinceEpoch % Self.grid.nanoseconds)
+        return past < Self.grid / 5 ? time - past : time + (Self.grid - past)
     }
 
     private mutating func count(isSuccess: Bool) {
