@@ -1,10 +1,9 @@
 extension Applier {
     mutating func revoke(_ id: Int64) throws(MVCCError) -> CommandResult {
         guard self.leases.contains(id) else { throw MVCCError(.leaseNotFound, "lease \(id)") }
-        for key in self.leases.keys(of: id) {
-            _ = try self.delete(DeleteOperation(KeyRange(key: key)))
-        }
+        let keys = self.leases.keys(of: id)
         self.leases.remove(id)
+        for key in keys { _ = try self.delete(DeleteOperation(KeyRange(key: key))) }
         try self.space.removeLease(id)
         return .leaseRevoked(id: id)
     }

@@ -3,7 +3,7 @@ package struct LeaseBook: Sendable {
     private struct Lease: Sendable {
         var timeToLive: Int64
         var remaining: Int64 = 0
-        var keys: Set<[UInt8]> = []
+        var keys = LeaseKeys()
     }
 
     private var leases: [Int64: Lease] = [:]
@@ -24,9 +24,7 @@ package struct LeaseBook: Sendable {
     package func remaining(of id: Int64) -> Int64 { self.leases[id]?.remaining ?? 0 }
 
     /// The keys attached to a lease, in order.
-    package func keys(of id: Int64) -> [[UInt8]] {
-        (self.leases[id]?.keys ?? []).sorted { $0.lexicographicallyPrecedes($1) }
-    }
+    package func keys(of id: Int64) -> [[UInt8]] { self.leases[id]?.keys.sorted ?? [] }
 
     /// Adds a lease.
     package mutating func grant(_ id: Int64, timeToLive: Int64, remaining: Int64 = 0) {
