@@ -1,6 +1,7 @@
 import KubernetesAPI
 import NIOCore
 import Store
+import TestSupport
 import Testing
 import Wire
 
@@ -111,5 +112,28 @@ import Wire
         for _ in 0..<5 { window.age() }
         #expect(self.revisions(window.read(after: 4)) == nil)
         #expect(self.revisions(window.read(after: 5)) == [6, 7], "the newest stay for a slow watcher")
+    }
+
+    @Test func aQuietWindowKeepsItsChangesButNotTheirObjects() throws {
+        var window = EventWindow(startingAt: 1, limits: EventWindow.Limits(ageMax: 1))
+        var events = [try Self.event(2, bytes: 7), try Self.event(3, bytes: 9)]
+        let deletion = StoreEvent(
+            kind: .delete,
+            value: try Self.event(4).change.value,
+            previous: events[1].change.value
+        )
+        events.append(WatchCacheEvent(deletion, codec: events[0].codec))
+        let changes = events.map(\.change)
+        window.append(events, revision: 4, freeBytes: 0)
+        for _ in 0..<3 { window.age() }
+        let isReleased = isKnownUniquelyReferenced(&events[0])
+        #expect(isReleased)
+        window.append([], revision: 6, freeBytes: 0)
+        #expect(window.lastChange == 4)
+        #expect(self.revisions(window.read(after: 2)) == [3, 4])
+        window.append([try Self.event(7)], revision: 7, freeBytes: 0)
+        guard case .events(let read, _) = window.read(after: 1) else { throw TestFailure("the changes are gone") }
+        #expect(read.dropLast().map(\.change) == changes)
+        #expect(window.bytes == 45)
     }
 }

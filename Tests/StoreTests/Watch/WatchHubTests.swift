@@ -103,4 +103,17 @@ import Testing
         }
         #expect(made == 2)
     }
+
+    @Test func changesCanBeDroppedOnceAllWatchersHaveThem() async {
+        let hub = WatchHub(currentRevision: 1, weightMax: 1 << 20, countMax: 1_000, keepsDeliveredChanges: false)
+        let range = KeyRange(key: Array("k".utf8))
+        let id = hub.register(range)
+        for revision: Int64 in [2, 3] { hub.run(hub.publish([[Self.change("k", revision)]])) }
+        #expect(hub.firstRevision == 2)
+        async let cursor = hub.park(id, range, from: 4, receiver: nil)
+        while !hub.isParked(id) { await Task.yield() }
+        hub.run(hub.publish([[Self.change("k", 4)]]))
+        #expect(hub.firstRevision == 4)
+        #expect(await cursor == 4)
+    }
 }

@@ -40,6 +40,13 @@ package struct WatchWindow: Sendable {
         precondition(!self.steps.isEmpty || self.weight == 0, "no events weigh \(self.weight) at \(revision)")
     }
 
+    /// Drops all changes.
+    package mutating func removeAll() {
+        self.steps.removeAll(keepingCapacity: true)
+        self.weight = 0
+        self.firstRevision = self.currentRevision + 1
+    }
+
     /// Records that nothing changed up to a revision.
     package mutating func advance(to revision: Int64) {
         self.currentRevision = max(self.currentRevision, revision)

@@ -47,7 +47,8 @@ struct OpenedMember {
         self.hub = WatchHub(
             currentRevision: opened.numbers.currentRevision,
             weightMax: configuration.watchWindowBytes,
-            countMax: configuration.watchWindowRevisions
+            countMax: configuration.watchWindowRevisions,
+            keepsDeliveredChanges: configuration.keepsDeliveredChanges
         )
         self.clocks = LeaseClocks(
             clock: configuration.clock,

@@ -17,6 +17,8 @@ package struct StoreMemberConfiguration: Sendable {
     package var watchWindowBytes: Int = MachineMemory.fit(16 << 20)
     /// The maximum number of revisions in that history.
     package var watchWindowRevisions: Int = 10_000
+    /// False to drop that history whenever a new change finds all watchers up to date.
+    package var keepsDeliveredChanges = true
     /// The maximum number of pending writes; more are refused.
     package var waitingWritesMax: Int = 10_000
     /// The clustering configuration; nil for a single member.
@@ -49,6 +51,7 @@ package struct StoreMemberConfiguration: Sendable {
     package static func embedded(dataDirectory: String) -> Self {
         var configuration = Self(dataDirectory: dataDirectory)
         configuration.watchWindowBytes = 1 << 20
+        configuration.keepsDeliveredChanges = false
         return configuration
     }
 }

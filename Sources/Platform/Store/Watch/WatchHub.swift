@@ -42,12 +42,11 @@ final class WatchHub: Sendable {
     static let batchWeightMax = 1 << 20
 
     let state: Mutex<State>
-    private let weightMax: Int
-    private let countMax: Int
+    private let keepsDeliveredChanges: Bool
 
-    init(currentRevision: Int64, weightMax: Int, countMax: Int) {
-        self.weightMax = weightMax
-        self.countMax = countMax
+    /// - Parameter keepsDeliveredChanges: false to drop earlier changes whenever a new one finds all watchers parked.
+    init(currentRevision: Int64, weightMax: Int, countMax: Int, keepsDeliveredChanges: Bool = true) {
+        self.keepsDeliveredChanges = keepsDeliveredChanges
         let window = WatchWindow(currentRevision: currentRevision, weightMax: weightMax, countMax: countMax)
         self.state = Mutex(State(window: window))
     }
@@ -73,6 +72,7 @@ final class WatchHub: Sendable {
     func publish(_ changes: [[ChangeEvent]]) -> WatchDeliveries {
         let (woken, deliveries) = self.state.withLock { state -> ([Woken], WatchDeliveries) in
             let before = state.window.currentRevision
+            if !self.keepsDeliveredChanges, state.parked.count == state.watcherCount { state.window.removeAll() }
             for events in changes {
                 guard let revision = events.first?.current.modRevision else { continue }
                 state.window.append(events, revision: revision)
@@ -157,8 +157,8 @@ final class WatchHub: Sendable {
     func startOver(at revision: Int64) {
         let woken = self.state.withLock { state in
             let before = state.window.currentRevision
-            let current = max(revision, before)
-            state.window = WatchWindow(currentRevision: current, weightMax: self.weightMax, countMax: self.countMax)
+            state.window.advance(to: revision)
+            state.window.removeAll()
             defer { state.parked = [:] }
             return state.parked.map { Woken($0.key, $0.value.wake, max($0.value.cursor, before + 1)) }
         }

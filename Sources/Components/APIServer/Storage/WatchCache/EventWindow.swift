@@ -34,6 +34,8 @@ struct EventWindow {
 
     private let limits: Limits
     private var events: Deque<WatchCacheEvent> = []
+    /// All changes in place of `events`, once the resource has been quiet for a while. `bytes` still counts them.
+    private var packed: PackedEvents?
     private(set) var bytes = 0
     private var largeBytes = 0
     /// The revisions at the last calls of `age()`, the oldest first.
@@ -50,13 +52,14 @@ struct EventWindow {
     }
 
     /// A revision after which no change has arrived.
-    var lastChange: Int64 { self.events.last?.revision ?? self.floor }
+    var lastChange: Int64 { self.events.last?.revision ?? self.packed?.lastRevision ?? self.floor }
 
     /// Appends a batch, which stays whatever its size, so that its watchers share it. Older changes make room.
     /// - Parameters:
     ///   - batch: all events of one or more revisions.
     ///   - freeBytes: the size by which the window may grow; negative if it should shrink.
     mutating func append(_ batch: [WatchCacheEvent], revision: Int64, freeBytes: Int) {
+        if !batch.isEmpty { self.unpack() }
         let earlier = self.revision
         let bytesMax = max(self.limits.bytesMin, self.bytes + freeBytes)
         let ready = max(0, self.events.count - self.limits.readyMax)
@@ -83,6 +86,17 @@ struct EventWindow {
         while self.events.count > self.limits.eventsMin || self.bytes > self.limits.bytesMin {
             guard self.dropOldestRevision(through: stale) else { return }
         }
+        if self.lastChange <= stale { self.pack() }
+    }
+
+    private mutating func pack() {
+        guard self.packed == nil else { return }
+        self.packed = PackedEvents(self.events)
+        self.events = []
+    }
+
+    private mutating func unpack() {
+        if let packed = self.packed.take() { self.events = Deque(packed.events) }
     }
 
     /// Drops the changes of the oldest revision. Returns false if there is none up to `limit`.
@@ -102,9 +116,10 @@ struct EventWindow {
         if event.storedBytes >= self.limits.largeBytesMin { self.largeBytes += event.storedBytes * times }
     }
 
-    func read(after cursor: Int64) -> Read {
+    mutating func read(after cursor: Int64) -> Read {
         if cursor < self.floor { return .behind }
         if cursor >= self.revision { return .upToDate }
+        if cursor < self.lastChange { self.unpack() }
         let first = self.events.partitionPoint { $0.revision <= cursor }
         // A slice would make the next append copy the whole window.
         return .events(Array(self.events[first...]), revision: self.revision)

@@ -219,8 +219,7 @@ final class WatchCache: Sendable {
                 if isForClient, isConfirmed { return ([], cursor) }
                 let passed = await self.wait(for: interest) { [cursor] state in
                     if state.isOver || isForClient && state.endsClients { return false }
-                    guard case .upToDate = state.window?.read(after: cursor) else { return state.window == nil }
-                    return true
+                    return state.window.map { cursor >= $0.revision } ?? true
                 }
                 // The window may have moved past the cursor while nothing in it was of interest.
                 cursor = max(cursor, passed ?? cursor)

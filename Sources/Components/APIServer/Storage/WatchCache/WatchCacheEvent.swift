@@ -25,7 +25,7 @@ final class WatchCacheEvent: Sendable {
 
     /// The change as the store told it.
     let change: StoreEvent
-    private let codec: StorageCodec
+    let codec: StorageCodec
     private let cache = Mutex(Cache())
 
     init(_ change: StoreEvent, codec: StorageCodec) {
