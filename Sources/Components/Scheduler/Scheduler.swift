@@ -52,6 +52,7 @@ package final class Scheduler: Sendable {
     /// The event recorders by profile name, under which events are reported.
     private let recorders: [String: EventRecorder]
     private let wakeup = WakeupSignal()
+    private let runningSteps = Atomic(0)
     private let machine: Mutex<SchedulerMachine>
     private let metrics: SchedulerMetrics
 
@@ -259,16 +260,23 @@ package final class Scheduler: Sendable {
 
     private func schedule(with extenders: Extenders) async {
         await self.informers.waitForSync()
-        await withTaskGroup(of: Void.self) { group in
-            var steps = 0
+        await withDiscardingTaskGroup { group in
             while !Task.isCancelled {
+                guard self.runningSteps.load(ordering: .relaxed) < Self.stepsMax else {
+                    await self.wakeup.wait()
+                    continue
+                }
                 let now = self.configuration.clock.steady()
                 switch self.step(now: now) {
                 case .wait(let until): await self.wakeup.wait(atMost: until - now, on: self.configuration.clock)
                 case .idle: await self.wakeup.wait()
                 case let step:
-                    group.addTask { await self.carryOut(step, extenders) }
-                    if steps < Self.stepsMax { steps += 1 } else { await group.next() }
+                    self.runningSteps.add(1, ordering: .relaxed)
+                    group.addTask {
+                        await self.carryOut(step, extenders)
+                        let before = self.runningSteps.subtract(1, ordering: .relaxed).oldValue
+                        if before == Self.stepsMax { self.wakeup.signal() }
+                    }
                 }
             }
             group.cancelAll()

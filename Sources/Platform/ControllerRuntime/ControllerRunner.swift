@@ -83,18 +83,13 @@ final class ControllerRunner<C: Controller>: Sendable {
     /// Works until cancelled.
     func run() async {
         await self.informers.waitForSync()
-        await withTaskGroup(of: Void.self) { group in
-            var workers = 0
+        await withDiscardingTaskGroup { group in
             await self.loop.run {
+                guard self.queue.withLock({ $0.processingCount }) < Self.workersMax else { return .onChange }
                 let now = self.clock.now()
                 switch self.queue.withLock({ $0.next(now: now) }) {
                 case .key(let key):
                     if self.postpone(key, now: now) { return .atOnce }
-                    if workers == Self.workersMax {
-                        await group.next()
-                        workers -= 1
-                    }
-                    workers += 1
                     group.addTask { await self.work(on: key) }
                     return .atOnce
                 case .wait(let until):

@@ -35,8 +35,8 @@ public final class SharedInformers: Sendable {
         var syncWaiters: [CheckedContinuation<Void, Never>] = []
     }
 
-    /// The least time for which the cache remembers a deletion: several times the timeout of a request.
-    private static let deletionMemory = Duration.seconds(240)
+    /// The least time for which the cache remembers a deletion: well beyond the 60 s that a server gives a request.
+    private static let deletionMemory = Duration.seconds(110)
 
     /// The client for all lists and watches.
     package let client: KubernetesClient

@@ -40,6 +40,9 @@ public struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     /// The number of keys that wait for a worker.
     public var depth: Int { self.ready.count - self.readyHead }
 
+    /// The number of keys that `next` has returned and that are not finished.
+    package var processingCount: Int { self.processing.count }
+
     /// True if no key is waiting, delayed or being processed.
     public var isEmpty: Bool { self.dirty.isEmpty && self.processing.isEmpty && self.delayed.isEmpty }
 

@@ -30,7 +30,9 @@ struct HTTPAPIHandler: HTTPHandler {
         let began = self.clock.steady()
         let labels = self.metrics.begin(apiRequest)
         if !apiRequest.info.isLongRunning || apiRequest.info.verb == "watch" { response.limitStalls() }
-        let answer = await self.answer(apiRequest, from: request, to: response)
+        let answer = await Self.run(apart: apiRequest.info.isLongRunning) {
+            await self.answer(apiRequest, from: request, to: response)
+        }
         defer { if let ticket = answer.ticket { self.router.flow?.leave(ticket) } }
         let audit = apiRequest.notes.audit
         if let audit, apiRequest.info.isLongRunning, answer.status < 400 { self.router.audit?.started(audit, answer) }
@@ -61,6 +63,15 @@ struct HTTPAPIHandler: HTTPHandler {
             self.metrics.countTermination(labels, code: sent.status)
         }
         if let audit { self.router.audit?.complete(audit, sent) }
+    }
+
+    /// A task keeps its deepest stack until it ends. For a watch that would be 18 KiB which only its start needs.
+    /// - Parameter apart: true to run `body` in a child task.
+    private static func run(apart: Bool, _ body: @escaping @Sendable () async -> ServerResponse) async -> ServerResponse
+    {
+        guard apart else { return await body() }
+        async let answer = body()
+        return await answer
     }
 
     /// Gives health checks and leases priority over large lists. If they time out, processes are killed and nodes are
