@@ -15,6 +15,22 @@ struct ExtremeValueTests {
         }
     }
 
+    @Test(arguments: [
+        (#"{"type":"array","items":"#, "}", 40, 60),
+        (#"{"type":"object","additionalProperties":"#, "}", 40, 60),
+        (#"{"type":"object","properties":{"a":"#, "}}", 40, 100),
+    ])
+    func aSchemaTooDeepForTheControllersIsRefused(open: String, close: String, fine: Int, deep: Int) async throws {
+        try await TestServer.run { server in
+            for (levels, status) in [(deep, 400), (fine, 201)] {
+                let inner = #"{"type":"string"}"# + String(repeating: close, count: levels)
+                let definition = CustomDefinition.cronTab(spec: String(repeating: open, count: levels) + inner)
+                let answer = try await server.send("POST", CustomDefinition.path, definition)
+                #expect(answer.status == status, "\(answer.text.prefix(300))")
+            }
+        }
+    }
+
     @Test func objectsTooDeepToReadAreNotStored() async throws {
         try await TestServer.run { server in
             let open = #"{"type":"object","x-kubernetes-preserve-unknown-fields":true}"#

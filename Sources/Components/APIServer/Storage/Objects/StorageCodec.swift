@@ -96,11 +96,30 @@ final class StorageCodec: Sendable {
         }
         guard self.definition.isStoredAsJSON else { return ObjectEnvelope(object).bytes() }
         let json = MessageJSONEncoder.encode(object)
-        guard JSONParser.depth(of: json) <= Self.depthMax else {
+        let depth = JSONParser.depth(of: json)
+        guard depth <= Self.depthMax else {
             throw .badRequest(
                 "with its defaults and managedFields the object nests deeper than \(Self.depthMax) levels"
             )
         }
+        // A level of JSON is two messages at most.
+        if 2 * depth >= MessageLimits.depthMax,
+            let definition = object.as(APIExtensionsV1.CustomResourceDefinition.self)
+        {
+            try Self.requireReadable(definition)
+        }
         return json + [UInt8(ascii: "\n")]
+    }
+
+    /// Refuses a CRD that the controllers could not list in protobuf, which would stop them all. One that was stored
+    /// earlier can still be deleted.
+    private static func requireReadable(_ definition: APIExtensionsV1.CustomResourceDefinition) throws(StatusError) {
+        typealias List = APIExtensionsV1.CustomResourceDefinitionList
+        guard definition.metadata.deletionTimestamp == nil else { return }
+        do {
+            _ = try List(protobuf: List { $0.items = [definition] }.protobuf())
+        } catch {
+            throw .badRequest("spec.versions has a schema that nests too deeply: \(error.message)")
+        }
     }
 }
