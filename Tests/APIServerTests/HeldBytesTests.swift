@@ -59,6 +59,16 @@ struct HeldBytesTests {
         }
     }
 
+    @Test func anOutdatedDocumentGivesUpItsRoom() async throws {
+        try await TestServer.run { server in
+            #expect(try await server.send("GET", "/openapi/v2").status == 200)
+            let before = try await Self.held(by: "openapi", of: server)
+            try await server.define(CustomDefinition.cronTab(spec: #"{"type":"object"}"#))
+            #expect(try await server.send("GET", "/openapi/v3/apis/stable.example.com/v1").status == 200)
+            #expect(try await Self.held(by: "openapi", of: server) < before)
+        }
+    }
+
     @Test func aDocumentThatDoesNotFitIsStillServed() async throws {
         let budget = CacheBudget(bytesMax: 0)
         let endpoint = OpenAPIEndpoint(catalog: ResourceCatalog(), services: nil, budget: budget)

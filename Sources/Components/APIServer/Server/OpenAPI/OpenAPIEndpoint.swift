@@ -135,18 +135,10 @@ final class OpenAPIEndpoint: Sendable {
         return response
     }
 
-    /// The index of OpenAPI documents by group version. Evicts the cached documents of removed versions.
+    /// The index of OpenAPI documents by group version.
     private func index() -> JSONValue {
         var paths = JSONObject()
         let names = self.documents.names.sorted()
-        let keys = Set(names.map(Self.key))
-        self.kept.withLock { kept in
-            for (key, document) in kept where !keys.contains(key) {
-                guard case .custom = document.source else { continue }
-                self.budget.give(document.bytes)
-                kept[key] = nil
-            }
-        }
         for name in names {
             let recipe = self.v3(name)
             guard let document = self.known(recipe) ?? self.make(recipe) else { continue }
@@ -203,6 +195,7 @@ final class OpenAPIEndpoint: Sendable {
 
     /// Makes a document, and keeps as much of it as the budget allows.
     private func make(_ recipe: Recipe) -> Document? {
+        self.dropOutdated()
         let document = recipe.find().map { Document(of: recipe.source, $0) }
         self.kept.withLock { kept in
             self.budget.give(kept[recipe.key]?.bytes ?? 0)
@@ -210,5 +203,17 @@ final class OpenAPIEndpoint: Sendable {
             if !self.budget.take(document?.bytes ?? 0) { kept[recipe.key]?.content = nil }
         }
         return document
+    }
+
+    /// Frees the documents that will not be served again, so that they leave their room in the budget to others.
+    private func dropOutdated() {
+        let everything = self.everything
+        let served = Set(self.documents.names.map(Self.key))
+        self.kept.withLock { kept in
+            for (key, document) in kept where !served.contains(key) && document.source != everything {
+                self.budget.give(document.bytes)
+                kept[key] = nil
+            }
+        }
     }
 }
