@@ -62,10 +62,13 @@ struct AdmissionPolicyTests {
             {"metadata": {"name": "boxes.example.org"},
              "spec": {"group": "example.org", "scope": "Cluster", "names": {"kind": "Box", "plural": "boxes"},
               "versions": [{"name": "v1", "served": true, "storage": true,
-               "schema": {"openAPIV3Schema": {"type": "object", "properties": {"width": {"type": "integer"}}}}}]}}
+               "schema": {"openAPIV3Schema": {"type": "object", "properties": {"width": {"type": "integer"},
+                "inner": {"type": "object", "x-kubernetes-embedded-resource": true,
+                 "x-kubernetes-preserve-unknown-fields": true}}}}}]}}
             """
         let expressions = [
             "object.width < params.width && 'a' in object.metadata.labels", "object.witdh < 10", "params.witdh < 10",
+            "'a' in object.inner.metadata.labels",
         ]
         var policy = Self.policy(expressions, resources: ["boxes"])
         policy.spec.matchConstraints?.resourceRules[0].ruleWithOperations.rule.apiGroups = ["example.org"]

@@ -39,6 +39,9 @@ package struct AdmissionPolicyStatusController: Controller {
         return Reconciliation(asking: versions.map { APIRequest(path: "/openapi/v3/apis/\($0)") }) { answers in
             do {
                 let schemas = Self.schemas(in: try answers.map { try $0.get() })
+                if let missing = check.customKinds.first(where: { schemas[$0] == nil }) {
+                    return Reconciliation(failure: "the schema of \(missing) is not published yet")
+                }
                 return Self.report(check.warnings(schemas: schemas), on: policy)
             } catch {
                 return Reconciliation(
@@ -51,14 +54,27 @@ package struct AdmissionPolicyStatusController: Controller {
     /// Returns the schemas of the kinds that OpenAPI 3 documents describe.
     private static func schemas(in documents: [JSONValue]) -> [GroupVersionKind: JSONValue] {
         var schemas: [GroupVersionKind: JSONValue] = [:]
-        for schema in documents.flatMap({ $0["components"]?["schemas"]?.object ?? [:] }).map(\.value) {
+        let all = documents.flatMap { $0["components"]?["schemas"]?.object ?? [:] }
+        let metadata = all.first { $0.key == "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta" }?.value
+        for schema in all.map(\.value) {
             guard let name = schema["x-kubernetes-group-version-kind"]?.array?.first,
                 let group = name["group"]?.string, let version = name["version"]?.string,
                 let kind = name["kind"]?.string
             else { continue }
-            schemas[GroupVersionKind(group: group, version: version, kind: kind)] = schema
+            schemas[GroupVersionKind(group: group, version: version, kind: kind)] = Self.inlining(metadata, in: schema)
         }
         return schemas
+    }
+
+    /// Gives embedded resources the schema of their metadata, to which a document only refers.
+    private static func inlining(_ metadata: JSONValue?, in schema: JSONValue) -> JSONValue {
+        guard let members = schema.object else { return schema }
+        var result = JSONObject(members.map { ($0.key, Self.inlining(metadata, in: $0.value)) })
+        if result["x-kubernetes-embedded-resource"] == true, var properties = result["properties"]?.object {
+            properties["metadata"] = metadata
+            result["properties"] = .object(properties)
+        }
+        return .object(result)
     }
 
     private static func report(
