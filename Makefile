@@ -372,7 +372,7 @@ bench-restore: peers release ## Print the time to restore 1 GiB, beside etcd and
 	$(SUDO) env $(if $(QUICK),MEGABYTES=100) Tests/Benchmarks/restore.sh .build/release/martlet $(KUBERNETES)
 
 soak: release-bench ## Create and delete RATE pods a second and APPLICATIONS a minute on one busy node for MINUTES, and see what grows, leaks, fails or gets stuck; beside it the build BESIDE.
-	$(SUDO) .build/release/martlet-bench soak --rate $(or $(RATE),20) --minutes $(or $(MINUTES),60) \
+	$(SUDO) .build/release/martlet-bench soak --rate $(or $(RATE),20) $(if $(MINUTES),--minutes $(MINUTES)) \
 	    $(if $(APPLICATIONS),--applications $(APPLICATIONS)) $(if $(BESIDE),--beside $(BESIDE))
 
 pause: release-bench ## Stop a cluster for PAUSE minutes, starve it for STARVE: Services must answer as before, and no pod have restarted.

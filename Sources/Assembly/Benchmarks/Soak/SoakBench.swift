@@ -29,33 +29,38 @@ struct SoakBench {
             try await cluster.addSampleImage()
             let signs = try VitalSigns(cluster)
             try await signs.begin(image: cluster.sampleImage)
-            let failures = try await bench.soak(cluster, signs: signs, report: report)
+            try await Task.sleep(for: SoakMemory.settlingTime)
+            var memory = SoakMemory(idleBytes: SoakTraces(cluster).anonymousBytes)
+            let failures = try await bench.soak(cluster, signs: signs, memory: &memory, report: report)
             let held = try await signs.end()
-            return (held, failures + held.failures)
+            try await Task.sleep(for: SoakMemory.restTime)
+            memory.restedBytes = SoakTraces(cluster).anonymousBytes
+            report(memory.summary)
+            return (held, failures + held.failures + memory.failures)
         }
     }
 
     private func soak(
         _ cluster: BenchCluster,
         signs: VitalSigns,
+        memory: inout SoakMemory,
         report: @escaping @Sendable (String) -> Void
     ) async throws -> [String] {
         let load = try ProcessorLoad(processes: self.busyProcesses, limit: self.duration + .seconds(120))
         defer { load.stop() }
         async let _ = signs.observe()
-        return try await self.soak(cluster, report)
+        return try await self.churn(cluster, memory: &memory, report: report)
     }
 
     /// Returns what went wrong with the pods.
-    private func soak(
+    private func churn(
         _ cluster: BenchCluster,
-        _ report: @escaping @Sendable (String) -> Void
+        memory: inout SoakMemory,
+        report: @escaping @Sendable (String) -> Void
     ) async throws -> [String] {
         let client = try cluster.makeClient()
         let pods = SoakPods()
-        try await Task.sleep(for: SoakMemory.settlingTime)
         let before = SoakTraces(cluster)
-        var memory = SoakMemory(idleBytes: before.anonymousBytes)
         let list: ObjectList<CoreV1.Pod> = try await client.list(namespace: "default")
         let watching = Task { try await Self.follow(pods, client, from: list.resourceVersion) }
         let start = ContinuousClock.now
@@ -93,10 +98,7 @@ struct SoakBench {
         let after = SoakTraces(cluster)
         report("before: \(before)")
         report("after \(pods.gone) pods, \(late) not made for want of room: \(after)")
-        try await Task.sleep(for: SoakMemory.restTime)
-        memory.restedBytes = SoakTraces(cluster).anonymousBytes
-        report(memory.summary)
-        var failures = memory.failures
+        var failures: [String] = []
         if let failure = pods.failures.first {
             failures.append("\(pods.failures.count) pods failed; the first: \(failure)")
         }

@@ -13,7 +13,7 @@ struct SoakBenchCommand: AsyncParsableCommand {
     @Option(help: "Pods created each second, and deleted when they run.") var rate = 20
     @Option(help: "Applications created each minute: a Deployment, PVC, Service, NetworkPolicy and Ingress each.")
     var applications = 30
-    @Option(help: "Duration of the soak test in minutes.") var minutes = 60.0
+    @Option(help: "Duration of the soak test in minutes. Growth is judged from 120 on.") var minutes = 120.0
     @Option(help: "Number of processes that keep the CPUs busy meanwhile; by default one per CPU.")
     var busyProcesses: Int?
     @Option(help: "Another martlet binary, with its shim next to it, to run first under the same load and compare.")
