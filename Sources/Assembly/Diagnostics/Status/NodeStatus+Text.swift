@@ -47,7 +47,7 @@ extension NodeStatus {
                 self.host.userDirectory.map { ["has users and PIDs of its own, and /var in \($0)"] } ?? []
             ),
             ("privileges", TextColumns(rows: privileges).lines),
-            ("memory", memory.isEmpty ? [] : [memory.joined(separator: ", ")]),
+            ("memory", memory.isEmpty ? [] : ["anonymous: " + memory.joined(separator: ", ")]),
             ("API", self.process == nil ? [] : [self.apiFailure == nil ? "ready" : "does not serve"]),
             ("store", TextColumns(rows: self.store.map(Self.row)).lines),
             ("history", self.history.map { [self.text($0)] } ?? []),

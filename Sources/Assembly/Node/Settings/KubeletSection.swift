@@ -160,7 +160,7 @@ package struct KubeletSection: SettingsSection {
 
     // MARK: Eviction and image garbage collection
 
-    @Setting("Thresholds that evict pods at once, by signal; 0% switches one off. The flag has memory.available<100Mi.")
+    @Setting("Thresholds that evict pods at once, by signal; 0% switches one off. Flag syntax: memory.available<100Mi.")
     var evictionHard: Thresholds?
     @Setting("Keep the default hard thresholds of the signals that are not given one.")
     var mergeDefaultEvictionSettings = false
