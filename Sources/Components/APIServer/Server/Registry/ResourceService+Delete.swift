@@ -1,5 +1,6 @@
 internal import Core
 internal import KubernetesAPI
+internal import Logging
 internal import Store
 
 extension ResourceService {
@@ -182,6 +183,7 @@ extension ResourceService {
             let second = try await rest.next()
             return try await self.response(listing: first + second, followedBy: rest, uncached)
         } catch {
+            self.logger.warning("could not list a deleted collection", metadata: [LogKey.error: "\(error)"])
             return encoder.response(encoder.bytes(MetaV1.Status { $0.status = "Success" }.underlying))
         }
     }
