@@ -1,4 +1,4 @@
-internal import FoundationEssentials
+internal import Core
 package import NIOCore
 
 /// Decodes the messages of a channel protocol. Binary messages pass through in pieces; base64 messages are buffered.
@@ -56,7 +56,7 @@ package struct ChannelDecoder: Sendable {
     }
 
     private static func decode(_ text: ByteBuffer) throws(WebSocketError) -> ByteBuffer {
-        guard let data = Data(base64Encoded: Data(text.readableBytesView)) else {
+        guard let data = Base64.decode(String(buffer: text)).bytes else {
             throw WebSocketError(.protocolError, "message is not base64")
         }
         return ByteBuffer(bytes: data)

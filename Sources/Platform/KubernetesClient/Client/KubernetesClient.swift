@@ -202,18 +202,15 @@ public struct KubernetesClient: Sendable {
         var request = APIRequest(.deleteCollection, resource, namespace: namespace)
         request.query = selection.query
         request.body = self.encoded(options.message.underlying)
-        let response = try await self.transport.send(self.speaksJSON ? Self.speakingJSON(request) : request)
-        guard (200..<300).contains(response.status) else {
-            throw ResponseReader.refusal(response, try await ResponseReader.bytes(response))
-        }
+        let body = try await self.stream(self.speaksJSON ? Self.speakingJSON(request) : request)
         // The answer lists all deleted objects, which may be more than this process has room for.
-        while try await response.body.next() != nil {}
+        while try await body.next() != nil {}
     }
 
     /// Sends a request whose response is not an object, and returns its body as a stream.
     package func stream(_ request: APIRequest) async throws -> APIBody {
         let response = try await self.transport.send(request)
-        guard response.status == 200 else {
+        guard (200..<300).contains(response.status) else {
             throw ResponseReader.refusal(response, try await ResponseReader.bytes(response))
         }
         return response.body

@@ -1,4 +1,5 @@
 internal import NIOCore
+internal import Streams
 
 /// Decodes an enveloped list item by item, so that its bytes are never held all at once. Bytes in, objects out.
 ///
@@ -20,8 +21,8 @@ struct ListReader {
     /// Takes bytes as they arrive.
     mutating func append(_ bytes: ByteBuffer) throws {
         guard self.remainingBytes != 0 else { return }
-        self.buffer.discardReadBytes()
-        self.buffer.writeImmutableBuffer(bytes)
+        self.buffer.keepOnlyUnread()
+        self.buffer.receive(bytes)
         if !self.hasPrefix {
             guard let prefix = self.buffer.readBytes(length: ObjectEnvelope.prefix.count) else { return }
             guard prefix == ObjectEnvelope.prefix else { throw Self.malformed("it is not in protobuf") }

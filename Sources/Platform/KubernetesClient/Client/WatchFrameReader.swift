@@ -1,4 +1,5 @@
 package import NIOCore
+internal import Streams
 
 /// Cuts a protobuf watch stream into events: a length of four bytes, big-endian, then a `WatchEvent` whose object is
 /// enveloped. Bytes in, events out.
@@ -15,13 +16,8 @@ package struct WatchFrameReader {
 
     /// Takes bytes as they arrive.
     package mutating func append(_ bytes: ByteBuffer) {
-        if self.buffer.readableBytes == 0 {
-            self.buffer = bytes
-        } else {
-            var bytes = bytes
-            self.buffer.discardReadBytes()
-            self.buffer.writeBuffer(&bytes)
-        }
+        self.buffer.keepOnlyUnread()
+        self.buffer.receive(bytes)
     }
 
     /// The next event that is complete; nil until more bytes are here.

@@ -9,7 +9,7 @@ enum TokenText {
     /// True for a long JWT whose header or claims are not plain JSON of modest cost, and which no verifier should see.
     static func isExcessive(_ token: String) -> Bool {
         guard token.utf8.count > Self.harmlessBytes else { return false }
-        let parts = token.split(separator: ".", omittingEmptySubsequences: false)
+        let parts = Self.parts(of: token)
         guard parts.count == 3 else { return false }
         return parts.prefix(2).contains { part in
             var parser = JSONParser(Base64.decodeURL(part) ?? [])
@@ -21,8 +21,12 @@ enum TokenText {
     /// The claims; nil when the text is no token.
     static func claims(of token: String) -> JSONValue? { Self.part(1, of: token) }
 
+    private static func parts(of token: String) -> [Substring] {
+        token.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false).map(Substring.init)
+    }
+
     private static func part(_ index: Int, of token: String) -> JSONValue? {
-        let parts = token.split(separator: ".", omittingEmptySubsequences: false)
+        let parts = Self.parts(of: token)
         guard parts.count == 3, let bytes = Base64.decodeURL(parts[index]) else { return nil }
         return try? JSONParser.parse(bytes)
     }

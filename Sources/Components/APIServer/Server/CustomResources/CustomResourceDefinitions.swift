@@ -1,7 +1,6 @@
 internal import APIRules
 internal import Core
 internal import Crypto
-internal import FoundationEssentials
 internal import KubernetesAPI
 internal import Logging
 internal import Synchronization
@@ -116,7 +115,7 @@ final class CustomResourceDefinitions: Sendable {
         let resources = ResourceDefinition.custom(definition, schemas: schemas).map { resource in
             var resource = resource
             let name = "\(resource.storageVersion)/\(resource.kind)"
-            resource.storageVersionHash = Data(SHA256.hash(data: Array(name.utf8)).prefix(8)).base64EncodedString()
+            resource.storageVersionHash = Base64.encode(Array(SHA256.hash(data: Array(name.utf8)).prefix(8)))
             return resource
         }
         return Known(current: current, basis: definition, schemas: schemas, resources: resources)

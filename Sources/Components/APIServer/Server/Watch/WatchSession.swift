@@ -104,8 +104,6 @@ final class WatchSession: Sendable {
             // The events sent so far are the complete response.
         } catch is WatchCache.Expired {
             try await self.expire(start.cursor, stream)
-        } catch let error as StoreError where error.code == .compacted {
-            try await self.expire(start.cursor, stream)
         } catch let error as StatusError where error.reason == .expired {
             try await self.expire(start.cursor, stream)
         }
