@@ -615,7 +615,7 @@ let package = Package(
             "DNSTests",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Transport", "DNS",
-                "TransportTestSupport", nio, logging,
+                "TestSupport", "TransportTestSupport", nio, logging,
             ]
         ),
         tests(

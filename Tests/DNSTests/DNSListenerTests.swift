@@ -5,6 +5,7 @@ import Linux
 import Logging
 import NIOCore
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 import TransportTestSupport
@@ -157,6 +158,8 @@ struct DNSListenerTests {
         try await Self.serving(Self.responder(ServiceProbe()), gate: ConnectionGate { 64 }) { server throws in
             let idle = try await IdleConnections(200, to: .tcp(host: server.address, port: server.port))
             defer { idle.close() }
+            // An event loop that lags could otherwise admit its share of them after the query's connection.
+            try await eventually { idle.openCount <= 8 }
             #expect(try await Self.ask("web~", at: server, overTCP: true)?.summary == "NXDOMAIN")
         }
     }
