@@ -136,4 +136,14 @@ import Wire
         #expect(read.dropLast().map(\.change) == changes)
         #expect(window.bytes == 45)
     }
+
+    @Test(arguments: [(isCrowded: false, kept: 1), (isCrowded: true, kept: 16)])
+    func steadyChangesStayLongOnlyForManyWatchers(isCrowded: Bool, kept: Int) throws {
+        var window = EventWindow(startingAt: 1, limits: EventWindow.Limits(eventsMin: 0))
+        for revision: Int64 in 2...40 {
+            window.append([try Self.event(revision, bytes: 100)], revision: revision, freeBytes: 1_000)
+            window.age(isCrowded: isCrowded)
+        }
+        #expect(window.bytes == 100 * kept)
+    }
 }

@@ -29,7 +29,9 @@ struct EventWindow {
         /// The size that the window may always have.
         var bytesMin = 128 << 10
         /// The number of calls of `age()` that an older change survives.
-        var ageMax = 4
+        var ageMax = 1
+        /// The same with many watchers, which must not all turn to the store when they reconnect.
+        var crowdedAgeMax = 16
     }
 
     private let limits: Limits
@@ -76,12 +78,13 @@ struct EventWindow {
 
     /// Lets go of what no watcher is likely to ask for any more; to be called at a steady pace. The limits alone would
     /// let the window of every resource fill up over hours, however slowly it changes.
-    mutating func age() {
+    /// - Parameter isCrowded: true if the resource has many watchers.
+    mutating func age(isCrowded: Bool = false) {
         if let previous = self.marks.last {
             for event in self.events.suffix(self.limits.readyMax) where event.revision <= previous { event.release() }
         }
         self.marks.append(self.revision)
-        guard self.marks.count > self.limits.ageMax else { return }
+        guard self.marks.count > (isCrowded ? self.limits.crowdedAgeMax : self.limits.ageMax) else { return }
         let stale = self.marks.removeFirst()
         while self.events.count > self.limits.eventsMin || self.bytes > self.limits.bytesMin {
             guard self.dropOldestRevision(through: stale) else { return }

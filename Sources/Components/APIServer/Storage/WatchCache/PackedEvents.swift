@@ -3,8 +3,8 @@ internal import NIOCore
 internal import Store
 internal import Streams
 
-/// Changes in two allocations, compressed. As objects, those of a busy time lie all over the heap, where a hundred of them keep
-/// several hundred pages from being returned.
+/// Changes in two allocations, compressed. As objects, those of a busy time lie all over the heap, where a hundred of
+/// them keep several hundred pages from being returned.
 struct PackedEvents {
     /// A stored value whose key and content lie in `bytes`.
     private struct Value {

@@ -23,12 +23,16 @@ final class WatchCache: Sendable {
     private struct State {
         var endsClients = false
         var isOver = false
+        /// True once there were many watchers. It stays true, because they matter most while they are disconnected.
+        var isCrowded = false
         var window: EventWindow?
         var waiters = WatchWaiters()
         var watch: StoreWatch?
     }
 
     private static let pauseAfterFailure = Duration.milliseconds(200)
+    /// The number from which watchers are many.
+    private static let crowdMin = 64
 
     private let store: any KeyValueStore
     let codec: StorageCodec
@@ -88,6 +92,7 @@ final class WatchCache: Sendable {
         if self.isOver { return }
         for try await batch in watch {
             let woken = self.fanOut(batch)
+            if woken >= Self.crowdMin { self.state.withLock { $0.isCrowded = true } }
             if !batch.events.isEmpty, let pause = Self.pause(afterWaking: woken) { try await clock.sleep(for: pause) }
         }
     }
@@ -97,7 +102,7 @@ final class WatchCache: Sendable {
     /// Each woken watcher costs a task switch and a system call, whether it has one event to send or many. The pause is
     /// about three times that work, but limited, because it adds to the latency.
     static func pause(afterWaking watchers: Int) -> Duration? {
-        watchers < 64 ? nil : min(.microseconds(60) * watchers, .milliseconds(12))
+        watchers < Self.crowdMin ? nil : min(.microseconds(60) * watchers, .milliseconds(12))
     }
 
     /// Adds changes to the window and wakes the interested watchers. A progress notification wakes all of them.
@@ -155,7 +160,10 @@ final class WatchCache: Sendable {
 
     /// Lets the window forget what has grown old.
     func age() {
-        self.changeWindow { $0.window?.age() }
+        self.changeWindow { state in
+            let isCrowded = state.isCrowded
+            state.window?.age(isCrowded: isCrowded)
+        }
     }
 
     /// The revision up to which the window is complete; waits until the cache follows the store.

@@ -6,9 +6,11 @@ internal import Synchronization
 
 /// The caches of all resources that are or were watched.
 final class WatchCaches: Sendable {
-    /// Interval at which the caches of watched resources advance to the store's revision, for bookmarks, and age. A
-    /// change thus stays for 80 s at least, where kube-apiserver keeps it for 75 s.
+    /// Interval at which the caches of watched resources advance to the store's revision, for bookmarks.
     private static let progressInterval = Duration.seconds(20)
+    /// Interval at which the caches age. With many watchers, a change thus stays for 80 s, where kube-apiserver keeps
+    /// it for 75 s.
+    private static let ageInterval = Duration.seconds(5)
 
     private struct CacheKey: Hashable {
         var prefix: String
@@ -77,18 +79,18 @@ final class WatchCaches: Sendable {
     /// Runs the caches until the task is cancelled.
     func run() async {
         await withDiscardingTaskGroup { group in
-            group.addTask {
-                while (try? await self.clock.tick(every: Self.progressInterval)) != nil {
-                    for watchCache in self.watchCaches.withLock({ Array($0.values) }) {
-                        watchCache.requestProgress()
-                        watchCache.age()
-                    }
-                }
-            }
+            group.addTask { await self.visitAll(every: Self.progressInterval) { $0.requestProgress() } }
+            group.addTask { await self.visitAll(every: Self.ageInterval) { $0.age() } }
             for await watchCache in self.started {
                 group.addTask { await watchCache.run(logger: self.logger, clock: self.clock) }
             }
             group.cancelAll()
+        }
+    }
+
+    private func visitAll(every interval: Duration, _ visit: (WatchCache) -> Void) async {
+        while (try? await self.clock.tick(every: interval)) != nil {
+            for watchCache in self.watchCaches.withLock({ Array($0.values) }) { visit(watchCache) }
         }
     }
 }
