@@ -14,7 +14,7 @@ struct NodeBenchCommand: AsyncParsableCommand {
 
         var rows: [String] {
             switch self {
-            case .node: ["start", "resize", "together"]
+            case .node: ["boot", "start", "resize", "together"]
             case .runtime: ["cri", "cri-pull", "cri-together"]
             case .day: NodeTurn.dayRows
             }

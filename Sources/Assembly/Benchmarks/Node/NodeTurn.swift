@@ -11,6 +11,7 @@ struct NodeTurn {
     /// The names of the rows to measure.
     let rows: [String]
     let keeper: Scorekeeper
+    private let began = ContinuousClock.now
 
     /// The `martlet` to measure; nil for Kubernetes and containerd.
     var martlet: String? {
@@ -93,9 +94,10 @@ struct NodeTurn {
             while (try? await client.get(CoreV1.ServiceAccount.self, namespace: "default", name: "default")) == nil {
                 try await Task.sleep(for: .milliseconds(100))
             }
-            // The first pod is slower, so it is not measured.
             _ = try await plain.start("first")
         }
+        let boot = ContinuousClock.now - self.began
+        try await self.measure("boot", "1 pod") { [.time("first pod Running", boot)] }
         try await self.measure("start", "\(count) pods") {
             var samples = Samples()
             for index in 0..<count {
