@@ -137,6 +137,17 @@ import Wire
         #expect(window.bytes == 45)
     }
 
+    @Test func manyWatchersShareEncodingsForLonger() throws {
+        var window = EventWindow(startingAt: 1)
+        let event = try Self.event(2)
+        window.append([event], revision: 2, freeBytes: 1_000)
+        #expect(self.encodes(event))
+        for _ in 0..<4 { window.age(isCrowded: true) }
+        #expect(!self.encodes(event))
+        window.age(isCrowded: true)
+        #expect(self.encodes(event))
+    }
+
     @Test(arguments: [(isCrowded: false, kept: 1), (isCrowded: true, kept: 16)])
     func steadyChangesStayLongOnlyForManyWatchers(isCrowded: Bool, kept: Int) throws {
         var window = EventWindow(startingAt: 1, limits: EventWindow.Limits(eventsMin: 0))

@@ -32,6 +32,8 @@ struct EventWindow {
         var ageMax = 1
         /// The same with many watchers, which must not all turn to the store when they reconnect.
         var crowdedAgeMax = 16
+        /// The number of further calls for which a change keeps its encodings then, so that they can share those.
+        var crowdedReadyAges = 3
     }
 
     private let limits: Limits
@@ -80,7 +82,7 @@ struct EventWindow {
     /// let the window of every resource fill up over hours, however slowly it changes.
     /// - Parameter isCrowded: true if the resource has many watchers.
     mutating func age(isCrowded: Bool = false) {
-        if let previous = self.marks.last {
+        if let previous = self.marks.dropLast(isCrowded ? self.limits.crowdedReadyAges : 0).last {
             for event in self.events.suffix(self.limits.readyMax) where event.revision <= previous { event.release() }
         }
         self.marks.append(self.revision)
@@ -92,6 +94,8 @@ struct EventWindow {
         if self.lastChange <= stale { self.pack() }
     }
 
+    /// A resource that changes rarely, such as a lone node's Lease, is packed anew after each change. That compresses
+    /// `bytesMin` at most every second call of `age()`.
     private mutating func pack() {
         guard self.packed == nil else { return }
         self.packed = PackedEvents(self.events)

@@ -1,3 +1,4 @@
+internal import APIRules
 internal import Core
 internal import Logging
 internal import Logs
@@ -158,10 +159,15 @@ final class WatchCache: Sendable {
         for waiter in waiters { waiter.resume(returning: passed) }
     }
 
+    /// True once many watchers were woken together, if only by a progress notification.
+    var isCrowded: Bool { self.state.withLock { $0.isCrowded } }
+
     /// Lets the window forget what has grown old.
     func age() {
+        // Each watcher that turned to the store would call the conversion webhook again.
+        let isConverted = self.codec.definition.custom?.converter != nil
         self.changeWindow { state in
-            let isCrowded = state.isCrowded
+            let isCrowded = state.isCrowded || isConverted
             state.window?.age(isCrowded: isCrowded)
         }
     }
