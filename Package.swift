@@ -242,7 +242,7 @@ let package = Package(
             ]
         ),
         library(.platform, "ControllerRuntime", ["Core", "Linux", "Logs", "Transport", "KubernetesClient", lifecycle]),
-        library(.platform, "ControllerTesting", ["Core", "Linux", "Credentials", "ControllerRuntime"]),
+        library(.platform, "ControllerTesting", ["Core", "Linux", "ControllerRuntime"]),
         library(
             .platform,
             "DelegatedAccess",
@@ -427,11 +427,19 @@ let package = Package(
         ),
         library(
             .assembly,
+            "Envtest",
+            [
+                "Core", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient", "ControllerRuntime",
+                "Scheduler", "Controllers", "Supervision", logging,
+            ]
+        ),
+        library(
+            .assembly,
             "MartletCommands",
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Logs", "Systemd", "Identity",
                 "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
-                "Proxy", "DNS", "CloudProvider",
+                "Proxy", "DNS", "CloudProvider", "Envtest",
                 arguments, logging,
             ]
         ),

@@ -29,7 +29,7 @@ enum ModuleMap {
         ],
         [
             "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses",
-            "Lifecycle", "Hosting", "Diagnostics", "MartletCommands", "Benchmarks", "CommandLineTool",
+            "Lifecycle", "Hosting", "Diagnostics", "Envtest", "MartletCommands", "Benchmarks", "CommandLineTool",
         ],
         ["martlet", "mctl", "containerd-shim-martlet-v1", "martlet-bench", "informer-bench", "protoc-gen-martlet"],
     ]

@@ -27,6 +27,7 @@ package struct MartletCommand: AsyncParsableCommand {
                     ImageCommand.self, InstallCommand.self, UninstallCommand.self,
                 ]
             ),
+            CommandGroup(name: "Development", subcommands: [EnvtestCommand.self]),
             CommandGroup(
                 name: "Troubleshooting",
                 subcommands: [StatusCommand.self, CheckCommand.self, NodeLogsCommand.self, SupportBundleCommand.self]

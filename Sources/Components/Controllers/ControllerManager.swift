@@ -30,6 +30,9 @@ package struct ControllerManager: Sendable {
         package var features = FeatureGates()
         /// Controllers that run beside those that Kubernetes starts by default.
         package var additionalControllers: [any Controller] = []
+        /// False if nodes have no kubelets. No node is then expected to report, and no pod is removed for its node's
+        /// sake.
+        package var hasKubelets = true
         /// The identity of this process in the leader election, or nil to run without an election.
         package var leaderElectionIdentity: String?
         /// Says whether no other candidate is expected in that election.
@@ -100,8 +103,6 @@ package struct ControllerManager: Sendable {
             EndpointSliceController(), EndpointSliceMirroringController(), NamespaceController(resources: resources),
             ServiceAccountController(), ServiceCIDRController(),
             RootCAController(rootCAPEM: self.configuration.rootCAPEM), GarbageCollector(resources: resources),
-            NodeLifecycleController(monitor: monitor), TaintEvictionController(monitor: monitor),
-            PodGarbageController(terminatedPodThreshold: self.configuration.terminatedPodThreshold),
             JobController(), JobOrphanController(), FinishedJobController(), DaemonSetController(),
             StatefulSetController(), CronJobController(), VolumeBinderController(),
             ResourceQuotaController(resources: resources, clock: self.configuration.clock), ClaimProtectionController(),
@@ -113,6 +114,12 @@ package struct ControllerManager: Sendable {
             NodeTTLController(), LegacyTokenCleaner(),
         ]
         controllers += [ResourceClaimController(), ResourceClaimCleaner()]
+        if self.configuration.hasKubelets {
+            controllers += [
+                NodeLifecycleController(monitor: monitor), TaintEvictionController(monitor: monitor),
+                PodGarbageController(terminatedPodThreshold: self.configuration.terminatedPodThreshold),
+            ]
+        }
         if self.configuration.features.has(.draDeviceTaints) {
             let hasRules = self.configuration.features.has(.draDeviceTaintRules)
             controllers.append(DeviceTaintEvictionController(hasRules: hasRules))

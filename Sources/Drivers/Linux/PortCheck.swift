@@ -37,6 +37,13 @@ package enum PortCheck {
         }
     }
 
+    /// Returns a random TCP port that is free at 127.0.0.1; nil if none was found. It lies below those that the kernel
+    /// gives to outgoing connections, and below the node ports.
+    package static func freeLoopbackPort(except reserved: Set<Int> = []) -> Int? {
+        let candidates = (0..<100).map { _ in Int.random(in: 12_000..<30_000) }
+        return candidates.first { !reserved.contains($0) && Self.problem(.tcp, host: "127.0.0.1", port: $0) == nil }
+    }
+
     /// Briefly listens on a port and returns the problem, or nil if there is none.
     /// - Parameter host: an IP address.
     package static func problem(_ transport: Transport, host: String, port: Int) -> Problem? {

@@ -1,11 +1,9 @@
-internal import Credentials
 internal import Linux
-internal import Synchronization
 
 /// A real API server for one test: a child process with its own store, on a loopback port. It needs no root.
 ///
-/// It validates, defaults and authorizes as a cluster does. There are no nodes and none of Kubernetes' controllers, so
-/// no pod runs, and no dependent is garbage collected.
+/// It validates, defaults and authorizes as a cluster does. It is the server of `martlet envtest serve`. Unless you ask
+/// for them, it has no nodes and none of Kubernetes' controllers, so that no dependent is garbage collected.
 ///
 /// ```swift
 /// try await TestAPIServer.run { server in
@@ -14,9 +12,6 @@ internal import Synchronization
 /// }
 /// ```
 public struct TestAPIServer: Sendable {
-    /// Counts the ports that were tried, so that tests which run side by side never choose the same one.
-    private static let portsTried = Atomic(Int.random(in: 0..<20_000))
-
     /// A client with all permissions.
     public let client: KubernetesClient
     /// The path of a kubeconfig with all permissions, for kubectl and other programs.
@@ -24,12 +19,13 @@ public struct TestAPIServer: Sendable {
 
     /// Starts a server, runs `body`, and then removes the server and its files.
     ///
-    /// It needs the programs `openssl` and `setpriv` (util-linux) in the `PATH`.
+    /// It needs the program `setpriv` (util-linux) in the `PATH`.
     ///
     /// - Parameters:
     ///   - program: The path of `martlet`. The default is the environment variable `MARTLET_PROGRAM`, or else the
     ///     program in the `PATH`.
-    ///   - arguments: Further flags of `martlet apiserver`, such as `--feature-gates`.
+    ///   - arguments: Further flags of `martlet apiserver`, such as `--feature-gates`. `--controllers` adds Kubernetes'
+    ///     controllers, and `--simulated-nodes=3` also the scheduler and nodes on which pods become Ready.
     ///   - body: The test.
     /// - Throws: The error of `body`, or ``TestClusterError`` with the end of the server's log if the server exits.
     public static func run(
@@ -37,25 +33,20 @@ public struct TestAPIServer: Sendable {
         arguments: [String] = [],
         _ body: @escaping @Sendable (TestAPIServer) async throws -> Void
     ) async throws {
-        let directory = "\(CurrentProcess.temporaryDirectory)/martlet-api-\(Self.makeSecret())"
+        // The server is killed at the end, and so cannot remove its own directory.
+        let directory = "\(CurrentProcess.temporaryDirectory)/martlet-test-\(UInt64.random(in: 0...UInt64.max))"
         try Files.makeRestricted(directory)
         defer { try? Files.removeTree(directory) }
         let program = program ?? CurrentProcess.environment("MARTLET_PROGRAM") ?? "martlet"
         // With setpriv the server ends even if the test process crashes.
         let command =
-            try await ["setpriv", "--pdeathsig=KILL", program, "apiserver"] + Self.prepare(directory) + arguments
-        let path = "\(directory)/kubeconfig"
-        var configuration = try ClientConfiguration(kubeconfig: path)
-        // Retries would back off, and log, while the server starts.
-        configuration.retriesMax = 0
-        let server = TestAPIServer(client: try KubernetesClient(configuration), kubeconfigPath: path)
-        try await Self.race(closing: server.client) {
-            try await Self.execute(command, as: "the API server (set MARTLET_PROGRAM to choose its program)")
-            throw TestClusterError("the API server stopped before the end of the test")
+            ["setpriv", "--pdeathsig=KILL", program, "envtest", "serve", "--dir", directory, "--"] + arguments
+        try await Core.race {
+            try await Self.execute(command)
         } against: {
-            // The namespaces and the default roles are there once the server is ready.
-            try await Self.poll(for: "the API server") { try await server.client.stream(APIRequest(path: "/readyz")) }
-            try await body(server)
+            let path = try await Self.poll(for: "the API server") { try Self.kubeconfig(in: directory) }
+            let client = try KubernetesClient(ClientConfiguration(kubeconfig: path))
+            try await Self.closing(client) { try await body(TestAPIServer(client: client, kubeconfigPath: path)) }
         }
     }
 
@@ -86,7 +77,7 @@ public struct TestAPIServer: Sendable {
         var tested = tested
         tested.client = client
         tested.monitoringPort = nil
-        try await Self.race(closing: client, { [tested] in try await tested.run() }, against: body)
+        try await Self.closing(client) { [tested] in try await Core.race({ try await tested.run() }, against: body) }
     }
 
     /// Waits until an object exists and meets a condition, and returns it.
@@ -139,62 +130,24 @@ public struct TestAPIServer: Sendable {
         return TestClusterError("its last state was\n\(try object.yaml())")
     }
 
-    /// Writes the server's key and the kubeconfig, and returns the server's flags.
-    private static func prepare(_ directory: String) async throws -> [String] {
-        let certificate = "\(directory)/tls.crt"
-        let key = "\(directory)/tls.key"
-        let tokens = "\(directory)/tokens.csv"
-        let request = [
-            "openssl", "req", "-x509", "-nodes", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-subj",
-            "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", certificate,
-        ]
-        try await Self.execute(request, as: "openssl")
-        let token = Self.makeSecret()
-        let port = try Self.freePort()
-        try Files.write(Array("\(token),admin,admin,system:masters\n".utf8), to: tokens)
-        var cluster = Kubeconfig.Cluster(server: "https://127.0.0.1:\(port)")
-        cluster.certificateAuthorityPath = certificate
-        try Kubeconfig(clusterName: "test", cluster: cluster, userName: "admin", user: Kubeconfig.User(token: token))
-            .write(to: "\(directory)/kubeconfig")
-        return [
-            "--data-dir=\(directory)/store", "--bind-address=127.0.0.1", "--secure-port=\(port)",
-            "--tls-cert-file=\(certificate)", "--tls-private-key-file=\(key)", "--client-ca-file=\(certificate)",
-            "--service-account-signing-key-file=\(key)", "--token-auth-file=\(tokens)", "--authorization-mode=RBAC",
-            "--disable-admission-plugins=ServiceAccount",
-        ]
+    /// Returns the path of the server's kubeconfig, which it writes when it is ready.
+    private static func kubeconfig(in directory: String) throws -> String {
+        let paths = try Files.names(in: directory).map { "\(directory)/\($0)/kubeconfig" }
+        guard let path = paths.first(where: Files.exists) else { throw TestClusterError("it is not ready") }
+        return path
     }
 
-    private static func makeSecret() -> String { String(UInt128.random(in: 0...UInt128.max), radix: 36) }
-
-    /// Returns a port below those that the kernel gives to outgoing connections.
-    private static func freePort() throws -> Int {
-        for _ in 0..<100 {
-            let port = 12_000 + Self.portsTried.add(1, ordering: .relaxed).newValue % 18_000
-            if PortCheck.problem(.tcp, host: "127.0.0.1", port: port) == nil { return port }
-        }
-        throw TestClusterError("no port is free on 127.0.0.1")
-    }
-
-    private static func execute(_ command: [String], as name: String) async throws {
+    /// Runs the server, whose end is an error.
+    private static func execute(_ command: [String]) async throws {
         let outcome = try await Program(path: "/usr/bin/env").outcome(command, outputBytesMax: 64 << 20)
-        guard outcome.status != 0 else { return }
         let log = String(decoding: outcome.errors.suffix(2000), as: UTF8.self)
+        let name = "the API server (set MARTLET_PROGRAM to choose its program)"
         throw TestClusterError("\(name) exited with status \(outcome.status): \(log)")
     }
 
-    /// Runs two tasks until one of them ends, and then closes their client.
-    private static func race(
-        closing client: KubernetesClient,
-        _ first: @escaping @Sendable () async throws -> Void,
-        against second: @escaping @Sendable () async throws -> Void
-    ) async throws {
-        do {
-            try await Core.race(first, against: second)
-        } catch {
-            await client.shutdown()
-            throw error
-        }
-        await client.shutdown()
+    /// Runs `body`, and then closes a client.
+    private static func closing(_ client: KubernetesClient, after body: () async throws -> Void) async throws {
+        try await withCleanup({ await client.shutdown() }, after: body)
     }
 
     /// Repeats `attempt` until it does not throw.

@@ -48,6 +48,7 @@ struct SettingTests {
                 return settings.otherProblems.message?.contains("is not a flag") == true
                     && !name.hasPrefix("requestheader-")
                     && !["help", "version", "verbose", "config", "data-dir"].contains(name)
+                    && !["controllers", "simulated-nodes"].contains(name)
             }
             #expect(names.count > 10 && missing.isEmpty, "\(component): \(missing)")
         }

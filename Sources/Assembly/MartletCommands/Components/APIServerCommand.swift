@@ -1,7 +1,9 @@
 internal import APIServer
 internal import ArgumentParser
 internal import Core
+internal import Envtest
 internal import Identity
+internal import KubernetesClient
 internal import Logging
 internal import Node
 internal import Settings
@@ -21,6 +23,12 @@ struct APIServerCommand: AsyncParsableCommand {
     @Option(help: "Listen address; by default all of the IP families of services.") var bindAddress: String?
     @Option(help: "Serving certificate (PEM).") var tlsCertFile: String?
     @Option(help: "Private key for --tls-cert-file.") var tlsPrivateKeyFile: String?
+    @Option(
+        help: "Directory with apiserver.crt and apiserver.key, used without --tls-cert-file. Missing ones are made."
+    )
+    var certDir: String?
+    @Option(help: "Allow privileged containers. Only true is supported: Pod Security can forbid them.")
+    var allowPrivileged = true
     @Option(help: "CA bundle for verifying client certificates (PEM).") var clientCaFile: String?
     @Option(help: "Address at which the API server is advertised to the cluster.") var advertiseAddress: String?
     @OptionGroup var kubelets: APIServerKubeletFlags
@@ -34,6 +42,7 @@ struct APIServerCommand: AsyncParsableCommand {
     @Flag(help: "Accept bootstrap tokens from Secrets of type bootstrap.kubernetes.io/token.")
     var enableBootstrapTokenAuth = false
     @OptionGroup var settings: SettingFlags<StandaloneAPIServer>
+    @OptionGroup(title: "For tests") var simulation: SimulationFlags
     @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
@@ -42,12 +51,9 @@ struct APIServerCommand: AsyncParsableCommand {
         let settings = try self.settings.document.checked()
         var configuration = APIServer.Configuration(
             tls: TLSServerConfiguration(
-                certificate: try files.certificate(
-                    (self.tlsCertFile, "--tls-cert-file"),
-                    key: (self.tlsPrivateKeyFile, "--tls-private-key-file")
-                ),
-                clientCAPEM: try RequiredFile.read(self.clientCaFile, flag: "--client-ca-file"),
-                clientCertificates: .unverified
+                certificate: try self.certificate(files),
+                clientCAPEM: try self.clientCaFile.map { try RequiredFile.read($0, flag: "--client-ca-file") },
+                clientCertificates: self.clientCaFile == nil ? .none : .unverified
             )
         )
         configuration.files.clientAuthority = self.clientCaFile
@@ -62,14 +68,66 @@ struct APIServerCommand: AsyncParsableCommand {
         try self.aggregation.apply(to: &configuration, files)
         try settings.apiServer.apply(to: &configuration)
         settings.history.apply(to: &configuration, quotaBytes: self.quotaBackendBytes.map { Int64($0) })
+        let simulate = try self.simulation(for: &configuration, port: settings.apiServer.port, logger: logger)
         try await ComponentRun.supervised("apiserver", logger: logger, following: files) { [configuration] in
             try await self.withStore(settings.etcd, files: files, logger: logger) { store in
-                try await APIServer(configuration: configuration, store: store, logger: logger).run()
+                let serve: @Sendable () async throws -> Void = {
+                    try await APIServer(configuration: configuration, store: store, logger: logger).run()
+                }
+                guard let simulate else { return try await serve() }
+                try await race(serve, against: simulate)
             }
         }
     }
 
+    private func certificate(_ files: CertificateFiles) throws -> RenewableCertificate {
+        guard self.tlsCertFile == nil, self.tlsPrivateKeyFile == nil, let directory = self.certDir else {
+            return try files.certificate(
+                (self.tlsCertFile, "--tls-cert-file"),
+                key: (self.tlsPrivateKeyFile, "--tls-private-key-file")
+            )
+        }
+        let addresses = [self.bindAddress, self.advertiseAddress].compactMap(\.self).filter(Self.isSpecific)
+        let own = try ServingCertificateFiles(in: directory, for: addresses)
+        return try files.certificate((own.certificatePath, "--cert-dir"), key: (own.keyPath, "--cert-dir"))
+    }
+
+    private static func isSpecific(_ address: String) -> Bool {
+        IPAddress(address).map { $0.specialRange != .unspecified } ?? false
+    }
+
+    /// Returns the work that the flags for tests ask for, and gives it a token; nil if they ask for none.
+    private func simulation(
+        for configuration: inout APIServer.Configuration,
+        port: Int,
+        logger: Logger
+    ) throws -> (@Sendable () async throws -> Void)? {
+        guard self.simulation.runsControllers else { return nil }
+        let token = String(UInt128.random(in: 0...UInt128.max), radix: 36)
+        var tokens = try configuration.staticTokens ?? StaticTokens(csv: "")
+        tokens.add(token, ofAdministrator: "system:kube-controller-manager")
+        configuration.staticTokens = tokens
+        let host = self.bindAddress.flatMap { Self.isSpecific($0) ? $0 : nil } ?? "127.0.0.1"
+        // The server is this very process, whose certificate need not name that address.
+        let server = ClientConfiguration(
+            endpoint: .tcp(host: host, port: port),
+            tls: TLSClientConfiguration(trust: .anyone),
+            token: token,
+            userAgent: UserAgent.of("controller-manager")
+        )
+        let cluster = SimulatedCluster(
+            nodeCount: self.simulation.simulatedNodes,
+            authorityPEM: configuration.tls.certificateChainPEM,
+            features: configuration.features,
+            logger: logger
+        )
+        return { try await cluster.run(on: server) }
+    }
+
     func validate() throws {
+        guard self.allowPrivileged else {
+            throw ValidationError("--allow-privileged=false is not supported: enforce Pod Security's baseline instead")
+        }
         if (self.dataDir == nil) == (self.settings.document[\.etcd.$servers] == nil) {
             throw ValidationError("one of --data-dir and --etcd-servers is needed")
         }

@@ -38,10 +38,6 @@ struct SecureServingFlags: ParsableArguments {
                 key: (self.tlsPrivateKeyFile, "--tls-private-key-file")
             )
         }
-        let now = SystemWallClock().now()
-        let profile = CertificateProfile(commonName: "localhost", dnsNames: ["localhost"], usages: [.server])
-        return RenewableCertificate(
-            try CertificateAuthority(commonName: "localhost-ca", now: now).issue(profile, now: now)
-        )
+        return RenewableCertificate(try KeyPair.selfSigned())
     }
 }

@@ -45,6 +45,7 @@ extension NodeSettings {
             "tls-cert-file", "tls-private-key-file", "client-ca-file", "bind-address", "kubelet-client-certificate",
             "kubelet-client-key", "kubelet-certificate-authority", "proxy-client-cert-file", "proxy-client-key-file",
             "requestheader-client-ca-file", "service-account-key-file", "service-account-signing-key-file",
+            "cert-dir",
         ],
         .controllerManager: [
             "root-ca-file", "cluster-signing-cert-file", "cluster-signing-key-file", "kubeconfig", "tls-cert-file",

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 
 /// Tokens from a file: lines of `token,user,uid,"group1,group2"` (RFC 4180).
 package struct StaticTokens: TokenVerifier {
-    private let users: TextMap<User>
+    private var users: TextMap<User>
 
     /// Reads the file's text.
     /// - Throws: when a line has too few fields, or a token twice.
@@ -22,6 +22,11 @@ package struct StaticTokens: TokenVerifier {
             users[fields[0]] = User(name: fields[1], uid: fields[2], groups: groups)
         }
         self.users = users
+    }
+
+    /// Adds the token of a user who has all rights.
+    package mutating func add(_ token: String, ofAdministrator name: String) {
+        self.users[token] = User(name: name, uid: "", groups: ["system:masters"])
     }
 
     func verify(_ token: String, audiences: [String]) async throws -> Authentication? {
