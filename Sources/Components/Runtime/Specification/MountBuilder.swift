@@ -1,3 +1,4 @@
+internal import Glibc
 internal import Linux
 
 /// The mounts of a container: what every one has, the pod's own files, and what CRI lists, in the order of mounting.
@@ -102,7 +103,9 @@ struct MountBuilder {
             case .propagationHostToContainer: "rslave"
             default: "rprivate"
             }
-        var options = ["rbind", propagation, mount.readonly ? "ro" : "rw"]
+        // Asked for `rw`, crun would make a mount writable that the node's administrator has made read-only.
+        let isReadOnly = mount.readonly || access(mount.hostPath, W_OK) != 0 && errno == EROFS
+        var options = ["rbind", propagation, isReadOnly ? "ro" : "rw"]
         if mount.recursiveReadOnly {
             guard mount.readonly, propagation == "rprivate" else {
                 throw RuntimeError(.invalidArgument, "recursive read-only needs a read-only mount without propagation")
