@@ -16,9 +16,11 @@ struct RuntimePaths: Sendable {
 
     // Records and writable layers, kept across reboots.
     var sandboxRecords: String { self.root + "/sandboxes" }
-    var containerRecords: String { self.root + "/containers" }
-    func sandboxRecord(_ id: String) -> String { "\(self.sandboxRecords)/\(id)/record.json" }
-    func containerRecord(_ id: String) -> String { "\(self.containerRecords)/\(id)/record.json" }
+    var containerRecords: String { Self.containerRecords(in: self.root) }
+    static func containerRecords(in root: String) -> String { root + "/containers" }
+    static let recordName = "record.json"
+    func sandboxRecord(_ id: String) -> String { "\(self.sandboxRecords)/\(id)/\(Self.recordName)" }
+    func containerRecord(_ id: String) -> String { "\(self.containerRecords)/\(id)/\(Self.recordName)" }
     func containerFiles(_ id: String) -> String { "\(self.containerRecords)/\(id)" }
 
     // Mounts, sockets and bundles of what runs.

@@ -1,20 +1,32 @@
+internal import Linux
+
 /// The layout of the image store below its root directory.
 struct ImagePaths: Sendable {
     let root: String
+    /// The root of another store, in which this one keeps its blobs and layers; nil if it keeps them itself.
+    let cache: String?
 
+    /// Reads the link that leads to the cache.
+    init(root: String) {
+        self.root = root
+        self.cache = Files.linkTarget("\(root)/\(ImageStore.cacheLink)")
+    }
+
+    /// The directory that has the blobs and layers.
+    var contentRoot: String { self.cache ?? self.root }
     /// Content by its digest, as the OCI image layout has it.
-    func blob(_ digest: ImageDigest) -> String { "\(self.root)/blobs/sha256/\(digest.hex)" }
-    var blobs: String { self.root + "/blobs/sha256" }
+    func blob(_ digest: ImageDigest) -> String { "\(self.blobs)/\(digest.hex)" }
+    var blobs: String { self.contentRoot + "/blobs/sha256" }
     /// The directory of unpacked layers. Their names are short, because overlayfs options must fit in one page.
-    var layers: String { self.root + "/layers" }
+    var layers: String { self.contentRoot + "/layers" }
     static func name(_ chainID: ImageDigest) -> String { String(chainID.hex.prefix(24)) }
     static func isLayerName(_ name: String) -> Bool {
         name.utf8.count == 24 && name.utf8.allSatisfy { (0x30...0x39).contains($0) || (0x61...0x66).contains($0) }
     }
     /// The ingest directory for content being downloaded or unpacked; empty when idle.
-    var ingest: String { self.root + "/ingest" }
+    var ingest: String { self.contentRoot + "/ingest" }
     /// The lock file on which every pull or import in progress holds a shared lock.
-    var ingestLock: String { self.root + "/ingest.lock" }
+    var ingestLock: String { self.contentRoot + "/ingest.lock" }
     /// The directory of the images' records.
     var records: String { self.root + "/records" }
     /// The directory of their spare copies.

@@ -86,7 +86,7 @@ extension ImageStore {
                 references = [reference]
             }
             let digest = try self.take(descriptor.digest, from: source)
-            let manifest = try self.resolve(digest, from: source)
+            let manifest = try self.resolve(digest, inspector: source.inspector) { _ = try self.take($0, from: source) }
             return try self.register(
                 ImageParts(manifest: manifest, in: self.content, inspector: source.inspector),
                 tags: references.compactMap(\.tagged),
@@ -107,19 +107,20 @@ extension ImageStore {
         return candidates.filter { best[$0.name] == $0.rank }.map { $0.descriptor }
     }
 
-    /// Resolves an index or manifest to the manifest for this machine, and stores all that it refers to.
-    private func resolve(_ outer: ImageDigest, from source: Source) throws -> ImageDigest {
+    /// Resolves an index or manifest to the manifest for this machine.
+    /// - Parameter take: puts each blob that it refers to into the store, or throws.
+    func resolve(_ outer: ImageDigest, inspector: ImageInspector, take: (ImageDigest) throws -> Void) throws
+        -> ImageDigest
+    {
         var digest = outer
         for _ in 0..<ImageLimits.indexesMax {
-            let manifest = try source.inspector.manifest(digest, in: self.content)
+            let manifest = try inspector.manifest(digest, in: self.content)
             guard manifest.manifests != nil else {
-                for part in [manifest.config].compactMap({ $0 }) + (manifest.layers ?? []) {
-                    _ = try self.take(part.digest, from: source)
-                }
+                for part in [manifest.config].compactMap({ $0 }) + (manifest.layers ?? []) { try take(part.digest) }
                 return digest
             }
-            let variant = try manifest.variantForThisMachine(of: "index \(digest)")
-            digest = try self.take(variant.digest, from: source)
+            digest = try manifest.variantForThisMachine(of: "index \(digest)").digest
+            try take(digest)
         }
         throw RuntimeError(.corrupt, "image index \(outer) is nested too deeply")
     }

@@ -5,6 +5,8 @@ extension ImageStore {
     enum Origin {
         /// An import. The image is pinned, because no registry may have it.
         case archive
+        /// A push to the node's own registry. The image is pinned, too.
+        case push
         /// A pull without credentials.
         case registry
         /// A pull with credentials. Its names are not shared, so that each pod has to satisfy the registry.
@@ -29,20 +31,52 @@ extension ImageStore {
         record.tags = tags.distinct
         record.digests = digests
         record.blobs += indexDigest.map { [$0] } ?? []
-        record.isPinned = origin == .archive
+        record.isPinned = origin == .archive || origin == .push
         record.sharedNames = origin == .privateRegistry || origin == .store ? nil : names
+        try self.insert(record)
+        self.layers.forget(record.layers)
+        // The names of pushed images have the port of one cluster's registry.
+        if origin != .push, origin != .store { try self.rememberInCache(record) }
+        return try self.find(parts.config.description) ?? record
+    }
+
+    /// Gives an image a further name, and pins it as an import does. It may be the image of another store with the same
+    /// cache. Blocks.
+    /// - Parameter former: a tag that the image loses.
+    package func tag(_ image: ImageRecord, as name: String, insteadOf former: String? = nil) throws {
+        guard let reference = ImageReference(name), reference.digest == nil, let tag = reference.tagged else {
+            throw RuntimeError(.invalidArgument, "\(name) is not an image's name with at most a tag")
+        }
+        var record = image
+        record.tags = [tag]
+        record.digests = ["\(reference.name)@\(image.manifest)"]
+        record.isPinned = true
+        let shared = SharedImageName(digest: image.manifest, isOriginal: true)
+        record.sharedNames = Dictionary(uniqueKeysWithValues: (record.tags + record.digests).map { ($0, shared) })
+        try self.insert(record)
+        try self.rememberInCache(record)
+        guard let former = former.flatMap({ ImageReference($0) }), former.digest == nil, former != reference else {
+            return
+        }
+        try self.change { index in
+            guard index[image.id]?.tags.contains(former.description) == true else { return }
+            index.remove(former.description)
+        }
+    }
+
+    /// True if the store has all blobs and layers of an image.
+    package func hasContent(of image: ImageRecord) -> Bool {
+        image.blobs.allSatisfy(self.content.contains) && self.layerDirectories(image).allSatisfy(Files.exists)
+    }
+
+    private func insert(_ record: ImageRecord) throws {
         try self.change { index in
             // The removal of another image may have collected parts that no record referred to yet.
-            let isWhole =
-                record.blobs.allSatisfy(self.content.contains)
-                && self.layerDirectories(record).allSatisfy(Files.exists)
-            guard isWhole else {
-                throw RuntimeError(.aborted, "blobs or layers of \(parts.manifest) were removed concurrently")
+            guard self.hasContent(of: record) else {
+                throw RuntimeError(.aborted, "blobs or layers of \(record.manifest) were removed concurrently")
             }
             index.insert(record)
         }
-        self.layers.forget(record.layers)
-        return try self.find(parts.config.description) ?? record
     }
 
     /// Returns the record of an image without names.

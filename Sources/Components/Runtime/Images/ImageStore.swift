@@ -16,7 +16,7 @@ package final class ImageStore: Sendable {
     let workers: ImageWorkers
     let clock: any WallClock
     let logger: Logger
-    var room: DiskRoom { DiskRoom(directory: self.paths.root) }
+    var room: DiskRoom { DiskRoom(directory: self.paths.contentRoot) }
     /// Serializes the work that concurrent pulls share: on blobs by digest, and on layers by name.
     let turns = KeyedLock()
 
@@ -44,6 +44,7 @@ package final class ImageStore: Sendable {
         for path in [self.paths.blobs, self.paths.layers, self.paths.ingest] { try Files.makeDirectories(path) }
         self.takeReserve()
         do {
+            try self.takeImagesOfCache()
             try self.change { _ in }
         } catch {
             // The sound images can still be used, and the next change tries again.
@@ -194,9 +195,12 @@ package final class ImageStore: Sendable {
     }
 
     /// Removes content and layers that neither an image nor a container needs. Blocks.
-    private func collectGarbage(layersInUse: Set<String>) throws {
+    /// - Parameter others: the images of other stores that keep their content here.
+    func collectGarbage(layersInUse: Set<String>, keeping others: [ImageRecord] = []) throws {
+        // Only `pruneCache` knows what the other stores of a cache need.
+        guard self.paths.cache == nil else { return }
         try self.change { index in
-            let images = index.images
+            let images = index.images + others
             let blobs = Set(images.flatMap(\.blobs).map(\.hex))
             let layers = Set(images.flatMap(\.layers)).union(layersInUse).union(try self.mountedLayers())
             for name in try Files.names(in: self.paths.blobs) where !blobs.contains(name) {

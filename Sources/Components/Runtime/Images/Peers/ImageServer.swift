@@ -59,7 +59,8 @@ package struct ImageServer: Sendable {
         return Dictionary(digests.map { (ImageSearch.key(of: $0, for: node), $0) }) { first, _ in first }
     }
 
-    private static func send(_ file: Descriptor, to response: HTTPResponseWriter) async throws {
+    /// Answers with a whole file.
+    static func send(_ file: Descriptor, to response: HTTPResponseWriter) async throws {
         try await response.sendHead(status: 200, headers: ["content-length": "\(try file.size())"])
         while true {
             let chunk = try await BlockingWork.run {

@@ -1,0 +1,93 @@
+internal import Crypto
+internal import Linux
+internal import NIOCore
+internal import Synchronization
+internal import Transport
+
+/// The blobs that clients are pushing, each in one or more requests. State: `Mutex`.
+final class BlobUploads: Sendable {
+    /// A blob that is not complete yet. One request at a time has it.
+    struct Upload: Sendable {
+        let id: String
+        fileprivate let file: Descriptor
+        /// The store's ingest lock, without which the file could be swept away between two requests.
+        fileprivate let lock: Descriptor
+        fileprivate var hash = SHA256()
+        fileprivate(set) var size: Int64 = 0
+        fileprivate var lastUse: Instant
+    }
+
+    private static let uploadsMax = 64
+    private static let idleTimeout = Duration.seconds(60)
+
+    private let store: ImageStore
+    private let waiting = Mutex<[String: Upload]>([:])
+
+    init(_ store: ImageStore) { self.store = store }
+
+    private func path(_ id: String) -> String { "\(self.store.paths.ingest)/push-\(id)" }
+
+    /// Begins an upload, which the caller must `finish`, `suspend` or `discard`.
+    func begin() async throws -> Upload {
+        guard self.waiting.withLock({ $0.count }) < Self.uploadsMax else {
+            throw RuntimeError(.unavailable, "\(Self.uploadsMax) uploads are in progress: try again in a minute")
+        }
+        return try await BlockingWork.run {
+            let id = RandomID.make()
+            let lock = try self.store.beginIngest()
+            let file = try Descriptor(path: self.path(id), [.writeOnly, .create, .exclusive])
+            return Upload(id: id, file: file, lock: lock, lastUse: self.store.clock.steady())
+        }
+    }
+
+    /// Returns a suspended upload, for which the same holds.
+    func resume(_ id: String) throws -> Upload {
+        guard let upload = self.waiting.withLock({ $0.removeValue(forKey: id) }) else {
+            throw RuntimeError(.notFound, "there is no such upload")
+        }
+        return upload
+    }
+
+    /// Keeps an upload for the client's next request.
+    func suspend(_ upload: Upload) {
+        var upload = upload
+        upload.lastUse = self.store.clock.steady()
+        self.waiting.withLock { [upload] in $0[upload.id] = upload }
+    }
+
+    func discard(_ upload: Upload) { try? Files.remove(self.path(upload.id)) }
+
+    /// Discards the uploads whose clients have gone.
+    func discardIdle() {
+        let limit = self.store.clock.steady() - Self.idleTimeout
+        let idle = self.waiting.withLock { waiting in
+            waiting.values.filter { $0.lastUse < limit }.compactMap { waiting.removeValue(forKey: $0.id) }
+        }
+        for upload in idle { self.discard(upload) }
+    }
+
+    /// Adds a request's body to an upload.
+    func append(_ body: HTTPBody, to upload: inout Upload) async throws {
+        for try await chunk in body {
+            upload.size += Int64(chunk.readableBytes)
+            upload.hash = try await BlockingWork.run { [upload] in
+                try self.store.room.check(bytes: Int64(chunk.readableBytes), for: "the blob")
+                return try chunk.withUnsafeReadableBytes { bytes in
+                    var hash = upload.hash
+                    hash.update(bufferPointer: bytes)
+                    try upload.file.writeAll(bytes)
+                    return hash
+                }
+            }
+        }
+    }
+
+    /// Moves the blob into the store. Throws `corrupt` if it has another digest.
+    func finish(_ upload: Upload, as digest: ImageDigest) async throws {
+        defer { self.discard(upload) }
+        try digest.verify(ImageDigest(upload.hash.finalize()))
+        try await BlockingWork.run {
+            _ = try self.store.content.adopt(file: self.path(upload.id), of: digest, expecting: digest)
+        }
+    }
+}
