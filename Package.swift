@@ -414,7 +414,10 @@ let package = Package(
         library(
             .assembly,
             "Hosting",
-            ["CCrash", "Core", "Settings", "Linux", "Systemd", "Archives", "Runtime", logging]
+            [
+                "CCrash", "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Systemd", "Identity", "Archives",
+                "Runtime", logging,
+            ]
         ),
         library(
             .assembly,

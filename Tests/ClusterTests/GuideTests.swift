@@ -59,7 +59,7 @@ struct GuideTests {
                 guard words.first?.hasSuffix("martlet") == true else { continue }
                 count += 1
                 #expect(throws: Never.self, "\(page): \(line)") {
-                    _ = try MartletCommand.parseAsRoot(Array(words.dropFirst()))
+                    _ = try MartletCommand.parseAsRoot(ClusterChoice(Array(words.dropFirst())).words)
                 }
             }
         }

@@ -1,23 +1,26 @@
 internal import Core
 internal import Documents
 internal import Glibc
-internal import Identity
+package import Identity
 internal import KubernetesClient
 internal import Linux
 internal import Settings
 
-/// The kubeconfig of a person who runs `martlet`, to which the cluster is added as the context `martlet-local`.
+/// The kubeconfig of a person who runs `martlet`, to which the cluster is added as a context such as `martlet-local`.
 ///
 /// The file is edited as a generic document, which preserves its entries for other clusters. It is written with its
 /// user's permissions, which preserves its owner. The data directory lists the edited files for `martlet reset`.
 package struct UserKubeconfig: Equatable, Sendable {
-    /// The name of the context, of its cluster and of its user.
-    package static let contextName = RootlessNetwork.isInUse ? "martlet-rootless" : "martlet-local"
     private static let lists = ["clusters", "contexts", "users"]
+    /// The number of attempts to lock the file's directory, which are 10 ms apart.
+    private static let lockAttempts = 3000
 
     package var path: String
     var user: uid_t
     var group: gid_t
+    /// The name of the context, of its cluster and of its user.
+    package var context =
+        NamedClusterRecord.current?.context ?? (PrivateNetwork.isInUse ? "martlet-rootless" : "martlet-local")
 
     /// The file that kubectl reads for the user who runs this program, also through sudo; nil for a service, which has
     /// no home directory.
@@ -50,8 +53,11 @@ package struct UserKubeconfig: Equatable, Sendable {
     }
 
     /// The files that have the context of the cluster with this layout.
-    package static func all(in layout: ClusterLayout) -> [UserKubeconfig] {
-        layout.userKubeconfigs.lines.compactMap { line in
+    package static func all(in layout: ClusterLayout) -> [UserKubeconfig] { Self.all(in: layout.userKubeconfigs) }
+
+    /// The files that a record lists.
+    package static func all(in record: SavedLines) -> [UserKubeconfig] {
+        record.lines.compactMap { line in
             let fields = line.split(separator: " ", maxSplits: 2)
             guard fields.count == 3, let user = uid_t(fields[0]), let group = gid_t(fields[1]) else { return nil }
             return UserKubeconfig(path: String(fields[2]), user: user, group: group)
@@ -90,34 +96,47 @@ package struct UserKubeconfig: Equatable, Sendable {
     /// Adds the administrator's credentials as the context, or renews them.
     /// - Returns: a sentence that tells the user how to reach the cluster.
     package func add(_ options: ClusterOptions) throws -> String {
-        let layout = ClusterLayout(options)
         let admin = try Kubeconfig(path: options.kubeconfig)
-        var own = Kubeconfig()
-        own.clusters[Self.contextName] = admin.clusters[AdministratorFile.clusterName]
-        own.users[Self.contextName] = admin.users[AdministratorFile.userName]
-        own.contexts[Self.contextName] = Kubeconfig.Context(cluster: Self.contextName, user: Self.contextName)
-        let entries = try YAMLReader.value(Array(own.yaml().utf8))
-        let document = try self.edit { Self.adding(entries, to: $0) }
+        let advice = try self.add(admin, at: PrivateNetwork(options)?.ports.apiEndpoint)
         // The file is recorded only after the edit, so that a reset does not report a file that never had the context.
-        if !Self.all(in: layout).contains(self) {
-            try layout.userKubeconfigs.write(layout.userKubeconfigs.lines + ["\(self.user) \(self.group) \(self.path)"])
-        }
-        return document["current-context"]?.string == Self.contextName
-            ? "kubectl and mctl use the context \(Self.contextName) in \(self.path)"
-            : "`kubectl config use-context \(Self.contextName)` switches to this cluster"
+        try self.note(in: ClusterLayout(options).userKubeconfigs)
+        return advice
+    }
+
+    /// The same for the administrator's kubeconfig, but without a record.
+    /// - Parameter endpoint: the API server's address for this user; nil for that in `admin`.
+    package func add(_ admin: Kubeconfig, at endpoint: ControlPlaneEndpoint?) throws -> String {
+        var own = Kubeconfig()
+        own.clusters[self.context] = admin.clusters[AdministratorFile.clusterName]
+        if let endpoint { own.clusters[self.context]?.server = endpoint.url }
+        own.users[self.context] = admin.users[AdministratorFile.userName]
+        own.contexts[self.context] = Kubeconfig.Context(cluster: self.context, user: self.context)
+        let entries = try YAMLReader.value(Array(own.yaml().utf8))
+        let document = try self.edit { self.adding(entries, to: $0) }
+        return document["current-context"]?.string == self.context
+            ? "kubectl and mctl use the context \(self.context) in \(self.path)"
+            : "`kubectl config use-context \(self.context)` switches to this cluster"
+    }
+
+    /// Adds the file to a record, unless that has it.
+    package func note(in record: SavedLines) throws {
+        try record.write((record.lines + ["\(self.user) \(self.group) \(self.path)"]).distinct)
     }
 
     /// Takes the context out again, and deletes the file if nothing else is in it.
-    package func remove() throws { try self.edit(Self.removingContext) }
+    package func remove() throws {
+        guard Files.exists(self.path) else { return }
+        try self.edit(self.removingContext)
+    }
 
     /// Returns the document with the cluster, user and context of `entries` added. A new context becomes the current
     /// one. An existing context keeps the namespace that the user chose.
-    static func adding(_ entries: JSONValue, to document: JSONObject) -> JSONObject {
+    func adding(_ entries: JSONValue, to document: JSONObject) -> JSONObject {
         var result = document.isEmpty ? ["apiVersion": "v1", "kind": "Config"] : document
-        let isNew = !(document["contexts"]?.array ?? []).contains(where: Self.isOwn)
+        let isNew = !(document["contexts"]?.array ?? []).contains(where: self.isOwn)
         for list in Self.lists where isNew || list != "contexts" {
             var items = document[list]?.array ?? []
-            let index = items.firstIndex(where: Self.isOwn)
+            let index = items.firstIndex(where: self.isOwn)
             items.replaceSubrange(
                 index.map { $0..<$0 + 1 } ?? items.count..<items.count,
                 with: entries[list]?.array ?? []
@@ -125,18 +144,18 @@ package struct UserKubeconfig: Equatable, Sendable {
             result[list] = .array(items)
         }
         if isNew || document["current-context"]?.string?.nonEmpty == nil {
-            result["current-context"] = .string(Self.contextName)
+            result["current-context"] = .string(self.context)
         }
         return result
     }
 
     /// Returns the document without the context. No other context is made current, since it might be for production.
-    static func removingContext(from document: JSONObject) -> JSONObject {
+    func removingContext(from document: JSONObject) -> JSONObject {
         var result = document
         for list in Self.lists {
-            if let items = document[list]?.array { result[list] = .array(items.filter { !Self.isOwn($0) }) }
+            if let items = document[list]?.array { result[list] = .array(items.filter { !self.isOwn($0) }) }
         }
-        if document["current-context"]?.string == Self.contextName { result["current-context"] = "" }
+        if document["current-context"]?.string == self.context { result["current-context"] = "" }
         let blanks: [JSONValue] = ["", .null, .array([]), .object(JSONObject())]
         let isBlank = result.members.allSatisfy {
             ["apiVersion", "kind"].contains($0.key) || blanks.contains($0.value)
@@ -144,7 +163,7 @@ package struct UserKubeconfig: Equatable, Sendable {
         return isBlank ? JSONObject() : result
     }
 
-    private static func isOwn(_ entry: JSONValue) -> Bool { entry["name"]?.string == Self.contextName }
+    private func isOwn(_ entry: JSONValue) -> Bool { entry["name"]?.string == self.context }
 
     /// Edits the file as its user, which briefly changes the effective user of the whole process. A missing file is
     /// read as an empty document, and an empty result deletes the file.
@@ -155,6 +174,16 @@ package struct UserKubeconfig: Equatable, Sendable {
         defer { _ = (seteuid(own.user), setegid(own.group)) }
         guard setegid(self.group) == 0, seteuid(self.user) == 0 else {
             throw BootstrapError(.notPermitted, "cannot act as the user \(self.user)")
+        }
+        // Commands for several clusters may edit the file at once. Not every file system can lock a directory.
+        let directory = Files.parent(Files.realPath(self.path) ?? self.path)
+        try? Files.makeDirectories(directory)
+        let turn = try? Descriptor(path: directory, [.readOnly, .directory])
+        defer { withExtendedLifetime(turn) {} }
+        // In a directory such as /tmp, another user could keep the lock for ever.
+        for _ in 0..<Self.lockAttempts {
+            guard (try? turn?.lock()) == false else { break }
+            usleep(10_000)
         }
         // The new file is renamed into place, which would replace a device such as /dev/null.
         var status = stat()
@@ -173,5 +202,12 @@ package struct UserKubeconfig: Equatable, Sendable {
             try KeyFile.update(self.path, with: YAMLWriter.text(.object(new)))
         }
         return new
+    }
+}
+
+extension UserKubeconfig {
+    /// Refers to a file of the user of this process.
+    package init(path: String, context: String) {
+        self.init(path: path, user: getuid(), group: getgid(), context: context)
     }
 }

@@ -1,3 +1,4 @@
+internal import Glibc
 internal import Linux
 
 extension Reaper {
@@ -11,5 +12,15 @@ extension Reaper {
         while let signal = try self.nextSignal() { signals.append(signal) }
         while let exit = try self.nextExit() { exits.append(exit) }
         return (signals.filter { $0 != Signal.child }, exits)
+    }
+
+    /// Passes signals on to a child until it ends, and returns its status.
+    /// - Parameter withheld: the signals that the child gets by itself.
+    func wait(for child: Int32, withholding withheld: Set<Int32> = []) throws -> Int32 {
+        while true {
+            let (signals, exits) = try self.waitForEvents()
+            if let exit = exits.first(where: { $0.pid == child }) { return exit.status }
+            for signal in signals where !withheld.contains(signal) { kill(child, signal) }
+        }
     }
 }

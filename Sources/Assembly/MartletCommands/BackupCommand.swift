@@ -46,7 +46,7 @@ struct BackupCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
-            try RootlessCluster.checkLasts(self.path)
+            try IsolatedCluster.checkLasts(self.path)
             var backup = ManualBackup(
                 path: self.path,
                 volumes: self.volumes,

@@ -1,5 +1,7 @@
 internal import ArgumentParser
+internal import Hosting
 internal import Lifecycle
+internal import Linux
 internal import Node
 internal import Runtime
 internal import Supervision
@@ -8,8 +10,8 @@ internal import Supervision
 struct ImageCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "image",
-        abstract: "Import, pull, list and remove the node's images.",
-        subcommands: [Import.self, Pull.self, List.self, Remove.self]
+        abstract: "Load, import, pull, list, tag and remove the node's images.",
+        subcommands: [Load.self, Import.self, Pull.self, List.self, Tag.self, Remove.self, Prune.self]
     )
 
     /// The flags that locate the image store.
@@ -25,6 +27,28 @@ struct ImageCommand: AsyncParsableCommand {
     private static func report(_ lines: [String]) {
         var seen: Set<String> = []
         for line in lines where seen.insert(line).inserted { Console().line(line) }
+    }
+
+    /// It is synchronous, since it forks.
+    struct Load: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "load",
+            abstract: "Load images from Docker or Podman.",
+            discussion: "A named cluster that runs is sent only the layers that it lacks."
+        )
+
+        @Argument(help: "The names of the images.") var names: [String]
+        @Option(help: "The program to load them from; by default the first that has an image.")
+        var from: ImageLoad.Engine?
+        @Option(help: "The named cluster; by default that of kubectl's current context, if it has one.")
+        var cluster: String?
+        @Option(help: "The data directory of a cluster of `martlet up`.") var dataDir: String?
+
+        func run() throws {
+            let chosen = self.dataDir == nil ? CurrentProcess.environment(NamedCluster.variable)?.nonEmpty : nil
+            let load = try ImageLoad(cluster: self.cluster ?? chosen, dataDirectory: self.dataDir)
+            for name in self.names { try load.load(name, from: self.from) }
+        }
     }
 
     struct Import: AsyncParsableCommand {
@@ -92,12 +116,48 @@ struct ImageCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(commandName: "list", abstract: "List the images.")
 
         @OptionGroup var flags: Flags
+        @Flag(name: .shortAndLong, help: "Print only the names, or the ID of an image that has none.") var quiet = false
 
         func run() async throws {
-            let lines = try self.flags.stores().flatMap { try $0.list() }.flatMap { image in
-                (image.tags.isEmpty ? ["<none>"] : image.tags).map { "\($0)\t\(image.id)\t\(image.size)" }
+            let table = try ImageTable(self.flags.stores())
+            for line in self.quiet ? table.names : table.lines { Console().line(line) }
+        }
+    }
+
+    struct Tag: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(commandName: "tag", abstract: "Give an image a further name.")
+
+        @OptionGroup var flags: Flags
+        @Flag(help: "Take the name that is given first away.") var move = false
+        @Argument(help: "The image's name, digest or id.") var image: String
+        @Argument(help: "The new name.") var name: String
+
+        func run() async throws {
+            let stores = try self.flags.stores()
+            guard let found = try stores.compactMap({ try $0.find(self.image) }).first else {
+                throw BootstrapError(.file, "no image \(self.image)")
             }
-            ImageCommand.report(lines)
+            for store in stores where store.hasContent(of: found) {
+                try store.tag(found, as: self.name, insteadOf: self.move ? self.image : nil)
+            }
+        }
+    }
+
+    struct Prune: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "prune",
+            abstract: "Remove the images that have no tag, and that no container uses."
+        )
+
+        @OptionGroup var flags: Flags
+        @Flag(name: .shortAndLong, help: "Also remove unused images with a tag, even those that no registry has.")
+        var all = false
+
+        func run() async throws {
+            let removed = try self.flags.stores().flatMap { try $0.prune(includingTagged: self.all) }
+            ImageCommand.report(removed.flatMap(ImageTable.names).map { "Removed \($0)" })
+            if removed.isEmpty { Console().line("No image was removed.") }
+            try ClusterHome.pruneImageCacheFromInside(console: Console())
         }
     }
 
@@ -118,3 +178,5 @@ struct ImageCommand: AsyncParsableCommand {
         }
     }
 }
+
+extension ImageLoad.Engine: ExpressibleByArgument {}

@@ -13,10 +13,11 @@ package struct MartletCommand: AsyncParsableCommand {
         discussion: """
             Examples:
 
-              martlet up --detach      Start a cluster here, with or without root.
-              martlet mctl get pods    Use it as with kubectl.
-              martlet init             Start a cluster that other machines can join.
-              martlet reset            Remove the cluster from this machine.
+              martlet up --detach          Start a cluster here, with or without root.
+              martlet mctl get pods        Use it as with kubectl.
+              martlet cluster create dev   Start a named one, for commands with --cluster dev.
+              martlet init                 Start a cluster that other machines can join.
+              martlet reset                Remove the cluster from this machine.
             """,
         version: ProgramVersion.text,
         groupedSubcommands: [
@@ -27,7 +28,7 @@ package struct MartletCommand: AsyncParsableCommand {
                     ImageCommand.self, InstallCommand.self, UninstallCommand.self,
                 ]
             ),
-            CommandGroup(name: "Development", subcommands: [EnvtestCommand.self]),
+            CommandGroup(name: "Development", subcommands: [ClusterCommand.self, EnvtestCommand.self]),
             CommandGroup(
                 name: "Troubleshooting",
                 subcommands: [StatusCommand.self, CheckCommand.self, NodeLogsCommand.self, SupportBundleCommand.self]
@@ -60,31 +61,14 @@ package struct MartletCommand: AsyncParsableCommand {
     /// Made by the argument parser.
     package init() {}
 
-    /// Runs the command line and exits. `martlet up` starts before the process has a second thread.
+    /// Runs the command line and exits. The commands that fork run before the process has a second thread.
     package static func start() -> Never {
         CurrentProcess.limitFreedMemory()
         LoggingSystem.bootstrap { LogSink().logger(component: $0).handler }
         do {
-            if let purpose = Self.rootlessPurpose { try RootlessCluster(for: purpose)?.enter() }
-        } catch {
-            Self.fail(error)
-        }
-        guard CommandLine.arguments.dropFirst().first == UpCommand.configuration.commandName else {
-            AsyncMain.run {
-                do {
-                    var command = try Self.parseAsRoot()
-                    if var command = command as? any AsyncParsableCommand {
-                        try await command.run()
-                    } else {
-                        try command.run()
-                    }
-                } catch {
-                    Self.fail(error)
-                }
-            }
-        }
-        do {
-            var command = try Self.parseAsRoot()
+            let words = try Self.enterCluster(Array(CommandLine.arguments.dropFirst()))
+            guard Self.forks(words) else { AsyncMain.run { await Self.run(words) } }
+            var command = try Self.parseAsRoot(words)
             try command.run()
         } catch {
             Self.fail(error)
@@ -92,17 +76,70 @@ package struct MartletCommand: AsyncParsableCommand {
         Self.exit()
     }
 
-    /// The effect of the command line on the cluster of an ordinary user; nil if it has nothing to do with that.
-    private static var rootlessPurpose: RootlessCluster.Purpose? {
-        let words = CommandLine.arguments.dropFirst()
-        guard !words.contains(where: ["-h", "--help"].contains) else { return nil }
-        let commands: [RootlessCluster.Purpose: [any ParsableCommand.Type]] = [
+    private static func run(_ words: [String]) async {
+        do {
+            var command = try Self.parseAsRoot(words)
+            if var command = command as? any AsyncParsableCommand {
+                try await command.run()
+            } else {
+                try command.run()
+            }
+        } catch {
+            Self.fail(error)
+        }
+    }
+
+    private static func forks(_ words: [String]) -> Bool {
+        let names = [UpCommand.configuration.commandName, ClusterCommand.configuration.commandName]
+        return names.contains(words.first) || Self.loadsImage(words)
+    }
+
+    /// That command stays outside of the cluster's namespaces, since it needs the machine's Docker or Podman.
+    private static func loadsImage(_ words: [String]) -> Bool {
+        words.first == ImageCommand.configuration.commandName
+            && words.dropFirst().first == ImageCommand.Load.configuration.commandName
+    }
+
+    /// Enters the namespaces of the named cluster or of the ordinary user's, if the command line is about one.
+    /// - Returns: the words that are left to parse.
+    private static func enterCluster(_ words: [String]) throws -> [String] {
+        try Self.checkNoClusterIsIgnored(by: words.first)
+        guard let purpose = Self.purpose(of: words), !Self.loadsImage(words) else { return words }
+        let choice = try ClusterChoice(words)
+        guard !choice.words.prefix(while: { $0 != "--" }).contains(where: ["-h", "--help"].contains) else {
+            return choice.words
+        }
+        if let name = choice.name {
+            let cluster = try ClusterHome().cluster(named: name)
+            try IsolatedCluster(cluster, for: purpose, isChosenByFlag: choice.flagValue != nil).enter()
+        } else {
+            try IsolatedCluster(for: purpose)?.enter()
+        }
+        return choice.words
+    }
+
+    /// Throws for a command that would act on the machine's own node while the environment names another cluster.
+    private static func checkNoClusterIsIgnored(by name: String?) throws {
+        let commands: [any ParsableCommand.Type] = [
+            InitCommand.self, JoinCommand.self, TokenCommand.self, LeaveCommand.self, RecoverCommand.self,
+            MigrateCommand.self, InstallCommand.self, UninstallCommand.self,
+        ]
+        guard let cluster = CurrentProcess.environment(NamedCluster.variable)?.nonEmpty, let name,
+            commands.contains(where: { $0.configuration.commandName == name })
+        else { return }
+        let remedy = "unset \(NamedCluster.variable) if you mean the machine's own node"
+        throw BootstrapError(.badOption, "`martlet \(name)` does not work on the named cluster \(cluster): \(remedy)")
+    }
+
+    /// Returns the effect of a command line on a cluster in namespaces; nil if it has nothing to do with one.
+    private static func purpose(of words: [String]) -> IsolatedCluster.Purpose? {
+        let commands: [IsolatedCluster.Purpose: [any ParsableCommand.Type]] = [
             .create: [UpCommand.self], .restore: [RestoreCommand.self], .stop: [StopCommand.self],
             .remove: [ResetCommand.self],
             .use: [
                 ConfigCommand.self, KubeconfigCommand.self, ImageCommand.self, StatusCommand.self, CheckCommand.self,
                 NodeLogsCommand.self, SupportBundleCommand.self, UpgradeCommand.self, BackupCommand.self,
-                CertsCommand.self, SecretsCommand.self,
+                CertsCommand.self, SecretsCommand.self, NodeCommand.self,
             ],
         ]
         return commands.first { $0.value.contains { $0.configuration.commandName == words.first } }?.key

@@ -7,8 +7,10 @@ internal import Supervision
 struct NodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
-        abstract: "List, add, stop, pause, disconnect, start and enter the nodes of `martlet up --nodes`.",
-        subcommands: [List.self, Add.self, Stop.self, Pause.self, Disconnect.self, Start.self, Exec.self, Keep.self]
+        abstract: "List, add, remove, stop, pause, disconnect, start and enter the nodes of a cluster with --nodes.",
+        subcommands: [
+            List.self, Add.self, Remove.self, Stop.self, Pause.self, Disconnect.self, Start.self, Exec.self, Keep.self,
+        ]
     )
 
     struct Choice: ParsableArguments {
@@ -46,6 +48,22 @@ struct NodeCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await LocalCluster(installed: self.installed.options()).addNode(console: Console())
+        }
+    }
+
+    struct Remove: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "remove",
+            abstract: "Stop a worker's pods, and remove it from the cluster and from this machine."
+        )
+
+        @OptionGroup var choice: Choice
+        @Flag(help: "Also delete its local volumes that hold data, without which it is refused.") var deleteVolumes =
+            false
+
+        func run() async throws {
+            let (node, cluster) = try self.choice.find()
+            try await cluster.remove(node, deletingVolumes: self.deleteVolumes, console: Console())
         }
     }
 

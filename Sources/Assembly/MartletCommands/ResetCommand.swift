@@ -27,7 +27,7 @@ struct ResetCommand: AsyncParsableCommand {
         try HostRequirements.check()
         let plan = try ResetPlan(options)
         if plan.isEmpty, options.dataDirectory == SettingsFile.dataDirectory { try SettingsFile.checkDefault() }
-        if let directory = RootlessCluster.directory {
+        if let directory = IsolatedCluster.directory {
             console.line("This cluster runs without root. Its /etc and /var are not the machine's: see \(directory).")
         }
         let deletesVolumes = try self.removal.value.ask(

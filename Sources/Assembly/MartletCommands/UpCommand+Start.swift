@@ -24,7 +24,7 @@ extension UpCommand {
         try self.check(options)
         ProcessFlags.current = ProcessFlags(arguments: configuration.record.flags.map { "\($0.key)=\($0.value)" })
         BundledFiles.prefersHostPrograms = options.preferHostPrograms
-        try RootlessCluster.remember(dataDirectory: options.dataDirectory)
+        try IsolatedCluster.remember(dataDirectory: options.dataDirectory)
         guard ContainerInit.isNeeded, self.readyDescriptor == nil else {
             return try self.start(options, configuration, logger: logger)
         }

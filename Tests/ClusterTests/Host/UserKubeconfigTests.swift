@@ -6,6 +6,7 @@ import Testing
 
 /// The context that `martlet up` adds to the invoking user's kubeconfig.
 struct UserKubeconfigTests {
+    private static let file = UserKubeconfig(path: "unused", context: "martlet-local")
     private static let entries = """
         clusters: [{name: martlet-local, cluster: {server: new}}]
         users: [{name: martlet-local, user: {token: new}}]
@@ -27,10 +28,10 @@ struct UserKubeconfigTests {
 
     @Test func otherClustersAreKeptWithFieldsThatMartletDoesNotKnow() throws {
         var original = try Self.document(Self.other)
-        let merged = UserKubeconfig.adding(.object(try Self.document(Self.entries)), to: original)
+        let merged = Self.file.adding(.object(try Self.document(Self.entries)), to: original)
         #expect(merged["current-context"] == "martlet-local" && merged["users"]?.array?.count == 2)
         original["current-context"] = ""
-        #expect(UserKubeconfig.removingContext(from: merged) == original)
+        #expect(Self.file.removingContext(from: merged) == original)
     }
 
     @Test func aLaterStartRenewsTheCredentialsAndLeavesTheUsersChoices() throws {
@@ -42,7 +43,7 @@ struct UserKubeconfigTests {
             """
         let old = try Self.document(text)
         let entries = try Self.document(Self.entries)
-        let merged = UserKubeconfig.adding(.object(entries), to: old)
+        let merged = Self.file.adding(.object(entries), to: old)
         #expect(merged["clusters"] == entries["clusters"] && merged["users"] == entries["users"])
         #expect(merged["contexts"] == old["contexts"] && merged["current-context"] == "work")
     }

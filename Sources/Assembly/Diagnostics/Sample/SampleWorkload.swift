@@ -52,7 +52,7 @@ package struct SampleWorkload {
         try await self.console.step("pod network") { try await self.tryNetwork(service, client) }
         try await self.prove("ClusterIP", host: service.spec.clusterIP, port: 80)
         try await self.prove("NodePort", host: self.options.nodeAddress, port: self.nodePort)
-        if RootlessNetwork.isInUse { self.console.line("To reach it from this machine: \(self.wayFromHost)") }
+        if PrivateNetwork.isInUse { self.console.line("To reach it from this machine: \(self.wayFromHost)") }
     }
 
     private func waitForReplicas(_ client: KubernetesClient) async throws {
@@ -120,7 +120,7 @@ package struct SampleWorkload {
         guard answers.count == Self.replicas else {
             throw BootstrapError(.notReady, "\(what) \(url) answers from \(answers.count) replicas")
         }
-        let way = RootlessNetwork.isInUse ? "inside the cluster," : "curl"
+        let way = PrivateNetwork.isInUse ? "inside the cluster," : "curl"
         self.console.line("  \(way) \(url)  →  \(answers.sorted().joined(separator: ", "))")
     }
 

@@ -143,7 +143,7 @@ extension HostFacts {
         self.trackedConnectionsMax = Self.sysctl("net.netfilter.nf_conntrack_max") ?? 0
         self.missingCgroupControllers = KernelRequirements.missingControllers
         self.bundle = try? BundledFiles.directory(restoringLostFiles: true)
-        self.userDirectory = RootlessCluster.directory
+        self.userDirectory = IsolatedCluster.directory
         let links = (try? HostLinks().links) ?? [:]
         self.uplink = links.first { $0.value.addresses.contains(options.nodeAddress) }?.key
         self.uplinkMTU = self.uplink.flatMap { links[$0]?.mtu }

@@ -1,4 +1,5 @@
 internal import Linux
+internal import Runtime
 
 /// The host's `manifests` and `images` directories, which its local nodes read through links in their own.
 struct HostFiles {
@@ -13,6 +14,14 @@ struct HostFiles {
         // The directory is not made again once it may have had objects, because an empty one would prune them all.
         if Files.kind(of: link) == nil { try Files.makeDirectories(self.layout.manifests) }
         try Self.link(link, to: self.layout.manifests)
+    }
+
+    /// Gives a node the host's image cache, if that has one.
+    /// - Parameter first: the first node, with whose tags each further one begins.
+    func linkImageCache(into node: ClusterLayout, first: ClusterLayout) throws {
+        guard let cache = Files.linkTarget("\(self.layout.images)/\(ImageStore.cacheLink)") else { return }
+        try Self.link("\(node.images)/\(ImageStore.cacheLink)", to: cache)
+        if node != first { try Self.link("\(node.images)/\(ImageStore.modelLink)", to: first.images) }
     }
 
     /// Links each image archive into a node's directory, and removes the links of those that are gone.

@@ -23,13 +23,16 @@ package struct LocalCluster: Sendable {
     /// Throws `BootstrapError` if the options describe a single node.
     package init(installed options: ClusterOptions) throws {
         guard let cluster = LocalCluster(options) else {
-            throw BootstrapError(.badOption, "this cluster was not made by `martlet up --nodes`")
+            let remedy = "to add nodes later, make a cluster with --nodes 1"
+            throw BootstrapError(.badOption, "this cluster was made without --nodes, and has only one: \(remedy)")
         }
         self = cluster
     }
 
     /// All nodes, with the control planes first.
-    package var nodes: [LocalNode] { (1...self.shape.count).map(self.node) }
+    package var nodes: [LocalNode] {
+        (1...self.shape.count).filter { !self.options.localNodes.removed.contains($0) }.map(self.node)
+    }
 
     /// Looks up a node by its name. Throws `BootstrapError` if there is none.
     package func node(named name: String) throws -> LocalNode {
@@ -58,6 +61,9 @@ package struct LocalCluster: Sendable {
     /// The path of the backup whose `LocalRestore` has not ended.
     var restoreMark: SavedLines { SavedLines(path: "\(self.options.dataDirectory)/nodes.restoring") }
 
+    /// The keys of the settings that have been saved, but that not all nodes may have been started with.
+    private var pendingKeys: SavedLines { SavedLines(path: "\(self.options.dataDirectory)/nodes.pending") }
+
     /// The address at which other machines reach the API; nil if it is not published.
     var publishedEndpoint: ControlPlaneEndpoint? {
         let ports = PublicationRecord.read(ClusterLayout(self.options))?.open ?? []
@@ -81,6 +87,7 @@ package struct LocalCluster: Sendable {
         options.kubeconfig = "\(options.dataDirectory)/pki/admin.conf"
         return LocalNode(
             options: options,
+            number: number,
             isControlPlane: number <= self.shape.controlPlanes,
             networks: self.shape.networks,
             bridge: self.bridge,
@@ -93,7 +100,10 @@ package struct LocalCluster: Sendable {
     package func start(_ configuration: ClusterConfiguration, console: Console, withSample: Bool) async throws {
         try await self.claim(configuration)
         do {
-            try await self.startNodes(console: console)
+            let keys = self.pendingKeys.lines
+            let pending = NodeSettings.schema.settings.filter { keys.contains($0.key) }
+            try await self.startNodes(changing: Set(pending), console: console)
+            try Files.remove(self.pendingKeys.path)
         } catch  where self.isBlank {
             await self.undoFirstStart()
             throw error
@@ -121,15 +131,15 @@ package struct LocalCluster: Sendable {
         try? saved.write(SavedSettings.AppliedFile())
     }
 
-    private func startNodes(console: Console) async throws {
-        console.line("Starting a cluster of \(self.shape.count) nodes in \(self.shape.networks.flagText)")
+    private func startNodes(changing settings: Set<SettingDescriptor>, console: Console) async throws {
+        console.line("Starting a cluster of \(self.nodes.count) nodes in \(self.shape.networks.flagText)")
         try await console.step("network") { try await self.makeNetwork(console: console) }
         let first = self.node(1)
         let fresh = self.nodes.filter { !$0.isSetUp }
         // The nodes start concurrently, because a control plane is not ready until a quorum is running.
         try await Self.each(self.nodes) { node in
             try await self.powerOn(node)
-            if node.isSetUp { try await console.step(node.name) { try await Self.run(node) } }
+            if node.isSetUp { try await console.step(node.name) { try await Self.run(node, changing: settings) } }
         }
         if !first.isSetUp {
             var settings = first.options.document
@@ -161,12 +171,9 @@ package struct LocalCluster: Sendable {
     package func addNode(console: Console) async throws {
         let sponsor = try self.servingControlPlane()
         let last = self.node(self.shape.count)
-        let count = self.shape.count + (last.isSetUp || last.isControlPlane ? 1 : 0)
-        var given = NodeDocument()
-        given[\.$dataDirectory] = self.options.dataDirectory
-        given[\.localNodes.$count] = count
-        let configuration = try ClusterConfiguration(commandLine: given)
-        let grown = try LocalCluster(installed: configuration.options())
+        let isUnfinished = !last.isSetUp && !last.isControlPlane && self.nodes.last?.number == last.number
+        let count = self.shape.count + (isUnfinished ? 0 : 1)
+        let (grown, configuration) = try self.changed { $0[\.localNodes.$count] = count }
         let node = grown.node(count)
         try await grown.claim(configuration)
         try await console.step("network") { try await grown.makeNetwork(console: console) }
@@ -175,11 +182,56 @@ package struct LocalCluster: Sendable {
         console.line("Added \(node.name) (\(node.options.nodeAddresses.flagText)).")
     }
 
+    /// Stops a worker's pods, deletes its Node, and removes its machine with its files. It can be run again.
+    /// - Parameter deletingVolumes: false to refuse if the worker has volumes that hold data.
+    package func remove(_ node: LocalNode, deletingVolumes: Bool, console: Console) async throws {
+        guard !node.isControlPlane else {
+            throw BootstrapError(.badOption, "\(node.name) is a control plane, and only workers can be removed")
+        }
+        let sponsor = try self.servingControlPlane()
+        let removed = self.options.localNodes.removed.union([node.number])
+        let (shrunk, configuration) = try self.changed { $0[\.localNodes.$removed] = removed }
+        try shrunk.checkIsNotBeingRestored()
+        try shrunk.checkFitsWhatIsThere(changed: configuration.changed)
+        func checkVolumes() throws {
+            guard !deletingVolumes, !ResetPlan.volumes(of: node.options).isEmpty else { return }
+            let remedy = "--delete-volumes deletes them for good"
+            throw BootstrapError(.badOption, "\(node.name) has volumes that hold data, and was not removed: \(remedy)")
+        }
+        try checkVolumes()
+        try await console.step("pods") { try await Self.stopPods(of: node, asAtShutdown: true) }
+        // Pods may have written their first data as they ended.
+        try checkVolumes()
+        try await console.step("machine") { try await node.powerOff() }
+        try await console.step("Node") {
+            try await Self.withClient(of: sponsor) { client in
+                do {
+                    try await client.delete(CoreV1.Node.self, name: node.name)
+                } catch let error as StatusError where error.isNotFound {}
+            }
+        }
+        try await console.step("files") { try Files.removeTree(node.options.dataDirectory) }
+        try await shrunk.claim(configuration)
+        console.line("Removed \(node.name).")
+    }
+
+    /// Returns this cluster with other settings, which are not saved yet.
+    private func changed(_ change: (inout NodeDocument) -> Void) throws -> (LocalCluster, ClusterConfiguration) {
+        var given = NodeDocument()
+        given[\.$dataDirectory] = self.options.dataDirectory
+        change(&given)
+        let configuration = try ClusterConfiguration(commandLine: given)
+        return (try LocalCluster(installed: configuration.options()), configuration)
+    }
+
     /// Checks the settings and the host, and saves the settings.
     private func claim(_ configuration: ClusterConfiguration) async throws {
         try self.checkIsNotBeingRestored()
         try self.checkFitsWhatIsThere(changed: configuration.changed)
         try await Preflight(options: self.options).checkAndClaim()
+        if !self.isBlank {
+            try self.pendingKeys.write((self.pendingKeys.lines + configuration.changed.sorted().map(\.key)).distinct)
+        }
         try configuration.save()
     }
 
@@ -193,6 +245,7 @@ package struct LocalCluster: Sendable {
     func powerOn(_ node: LocalNode) async throws {
         let files = HostFiles(layout: ClusterLayout(self.options))
         if node.isControlPlane { try files.linkManifests(into: ClusterLayout(node.options)) }
+        try files.linkImageCache(into: ClusterLayout(node.options), first: ClusterLayout(self.node(1).options))
         try files.linkImages(into: ClusterLayout(node.options))
         try await node.powerOn()
     }
@@ -211,12 +264,16 @@ package struct LocalCluster: Sendable {
     /// Stops the pods of all running nodes, with their stop signals and grace periods.
     /// - Parameter asAtShutdown: true to run their `preStop` hooks, too.
     func stopPods(asAtShutdown: Bool = false) async throws {
-        try await Self.each(self.nodes.filter { $0.holder != nil && $0.isSetUp }) { node in
-            // A paused node must be resumed before it can stop its pods.
-            try await node.powerOn()
-            let flag = asAtShutdown ? "--shutdown" : "--all"
-            _ = try await node.martlet(["stop", flag, "--data-dir", node.options.dataDirectory])
-        }
+        try await Self.each(self.nodes) { try await Self.stopPods(of: $0, asAtShutdown: asAtShutdown) }
+    }
+
+    private static func stopPods(of node: LocalNode, asAtShutdown: Bool) async throws {
+        guard node.holder != nil, node.isSetUp else { return }
+        // A paused node must be resumed before it can stop its pods.
+        try await node.powerOn()
+        try await node.martlet([
+            "stop", asAtShutdown ? "--shutdown" : "--all", "--data-dir", node.options.dataDirectory,
+        ])
     }
 
     /// Powers all nodes off, and removes their bridge.
@@ -225,8 +282,8 @@ package struct LocalCluster: Sendable {
         if if_nametoindex(self.bridge) != 0 { try await Program.required("ip").run(["link", "delete", self.bridge]) }
     }
 
-    private static func run(_ node: LocalNode) async throws {
-        try await node.martlet(node.options.upArguments + ["--detach"])
+    private static func run(_ node: LocalNode, changing settings: Set<SettingDescriptor> = []) async throws {
+        try await node.martlet(node.options.upArguments + ["--detach"] + node.arguments(for: settings))
     }
 
     /// Throws if the nodes that exist could not follow a change of these settings.
@@ -252,12 +309,27 @@ package struct LocalCluster: Sendable {
                 "the cluster has \(flags.joined(separator: " ")), and only workers can be added to it"
             )
         }
-        // Nodes that exist start with the settings that they were set up with.
-        let asked = settings.filter { !$0.isAt("localNodes") }
-        let changed = before.document.differences(from: self.options.document, among: asked)
-        guard changed.isEmpty else {
+        try self.checkCanChange(settings.filter { !$0.isAt("localNodes") }, from: before)
+    }
+
+    /// Throws unless the nodes can be given these settings as flags at their next start.
+    private func checkCanChange(_ settings: Set<SettingDescriptor>, from before: ClusterOptions) throws {
+        let wanted = self.options.document
+        func differences(among settings: Set<SettingDescriptor>) -> String? {
+            before.document.differences(from: wanted, among: settings).joined(separator: "; ").nonEmpty
+        }
+        let networking = self.options.networking
+        let ranges = [networking.$podCIDRs.descriptor, networking.$serviceCIDRs.descriptor]
+        if let fixed = differences(among: settings.filter { $0.traits.contains(.identity) || ranges.contains($0) }) {
             let remedy = "`martlet reset` deletes it for good, to make another"
-            throw BootstrapError(.badOption, "in this cluster \(changed.joined(separator: "; ")): \(remedy)")
+            throw BootstrapError(.badOption, "in this cluster \(fixed): \(remedy)")
+        }
+        if let unset = differences(among: settings.filter { wanted.entries[$0] == nil }) {
+            throw BootstrapError(.badOption, "in this cluster \(unset): its nodes keep a value until they get another")
+        }
+        if let changed = differences(among: settings), self.nodes.contains(where: { $0.holder != nil }) {
+            let remedy = "run `martlet stop`, and then this command again"
+            throw BootstrapError(.badOption, "in this cluster \(changed): \(remedy)")
         }
     }
 
@@ -284,11 +356,21 @@ package struct LocalCluster: Sendable {
 
     /// Vouches for workers, which run on the same machine as the control planes.
     private func trust(_ workers: [String], through sponsor: LocalNode) async throws {
-        let kubeconfig = try Self.kubeconfig(of: sponsor.options, at: sponsor.options.nodeAddress)
-        let configuration = try ClientConfiguration(kubeconfig.connection(), userAgent: "martlet")
-        try await KubernetesClient.with(configuration, logger: Logger(label: "martlet")) { client in
+        try await Self.withClient(of: sponsor) { client in
             for name in workers { try await client.mark(node: name, labels: [NodeTrust.label: ""]) }
         }
+    }
+
+    /// Runs `body` with the administrator's client of a control plane.
+    private static func withClient(
+        of node: LocalNode,
+        _ body: @escaping @Sendable (KubernetesClient) async throws -> Void
+    )
+        async throws
+    {
+        let kubeconfig = try Self.kubeconfig(of: node.options, at: node.options.nodeAddress)
+        let configuration = try ClientConfiguration(kubeconfig.connection(), userAgent: "martlet")
+        try await KubernetesClient.with(configuration, logger: Logger(label: "martlet"), body)
     }
 
     /// Runs a command that prints a line of `martlet join`, and returns that line's arguments.

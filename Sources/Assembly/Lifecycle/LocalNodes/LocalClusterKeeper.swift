@@ -1,3 +1,4 @@
+internal import Blocking
 internal import Core
 internal import KubernetesAPI
 internal import Linux
@@ -86,8 +87,8 @@ package struct LocalClusterKeeper {
         let ports = self.logger.of("published-ports")
         let firewall = self.logger.of("firewall")
         await ports.attempt { try self.followSettings() }
-        let routes = self.routes()
-        let entries = await self.publisher.publish(routes, in: &relays)
+        let entries = await self.publish(in: &relays)
+        PublicationRecord.log(entries, to: ports)
         let record = PublicationRecord(flags: self.cluster.shapeSettings.flags, entries: entries)
         await firewall.attempt { try await self.keepNAT() }
         await firewall.attempt { try await self.keepFirewalls(opening: record.open) }
@@ -105,18 +106,35 @@ package struct LocalClusterKeeper {
         self.cluster = try LocalCluster(installed: InstalledNode.options(in: directory))
     }
 
-    /// Returns the ports to publish, each with the running nodes that may serve it.
-    private mutating func routes() -> [PortPublisher.Route] {
+    /// Publishes the ports, each with the running nodes that may serve it.
+    private mutating func publish(in relays: inout ThrowingDiscardingTaskGroup<any Error>) async
+        -> [PublicationRecord.Entry]
+    {
         let options = self.cluster.options
         let links = try? HostLinks()
         let running = self.cluster.nodes.filter { $0.state(links) == .running }
         for node in running where self.publishedPorts[node.name] == nil {
             self.publishedPorts[node.name] = node.options.watchPublishedPorts()
         }
-        let served = Set(running.flatMap { self.publishedPorts[$0.name]?() ?? [] } + [options.apiServer.port])
-        return self.cluster.shape.publication.ports(served: served).map { port in
+        func route(_ port: PublishedPort) -> PortPublisher.Route {
             let nodes = port.nodePort == options.apiServer.port ? running.filter(\.isControlPlane) : running
             return (port, nodes.map(\.options.nodeAddress))
+        }
+        let served = Set(running.flatMap { self.publishedPorts[$0.name]?() ?? [] } + [options.apiServer.port])
+        guard let network = PrivateNetwork(options) else {
+            return await self.publisher.publish(
+                self.cluster.shape.publication.ports(served: served).map(route),
+                in: &relays
+            )
+        }
+        // In a private network, this host stands in for a single node, at whose own ports the machine's arrive.
+        let wanted = network.ports.all(served: served)
+        let own = Set(wanted.map(\.nodePort)).sorted().map { PublishedPort($0, to: $0) }
+        let failed = await self.publisher.publish(own.map(route), in: &relays).filter { $0.failure != nil }
+        do {
+            return try await BlockingWork.run { try network.publish(served: served) } + failed
+        } catch {
+            return wanted.map { PublicationRecord.Entry(mapping: $0, failure: "\(error)") }
         }
     }
 

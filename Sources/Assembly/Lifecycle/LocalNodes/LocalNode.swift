@@ -14,6 +14,8 @@ package struct LocalNode: Sendable {
     }
 
     package let options: ClusterOptions
+    /// The number in its name, from 1 on.
+    let number: Int
     package let isControlPlane: Bool
     /// The networks of all nodes, whose first addresses are the host's.
     let networks: [CIDR]
@@ -60,6 +62,12 @@ package struct LocalNode: Sendable {
     /// The settings that `join` and `restore` need as arguments. The node gets the others from the cluster.
     var ownArguments: [String] {
         self.options.document.filter { $0.scope == .node || $0.scope == .controlPlane && self.isControlPlane }.arguments
+    }
+
+    /// Returns the arguments that give this node the values of some of its cluster's settings.
+    func arguments(for settings: Set<SettingDescriptor>) -> [String] {
+        let usable = settings.filter { !$0.isAt("localNodes") && (self.isControlPlane || !$0.scope.excludesWorkers) }
+        return self.options.document.filter(usable.contains).arguments
     }
 
     /// Creates the machine if it is off, resumes it if it is paused, and connects it to the bridge.

@@ -54,10 +54,8 @@ struct PortPublisher {
             do {
                 try await self.publish(route, in: &group)
                 entries.append(.init(mapping: route.port))
-                self.logger.succeeded(to: "publish a port", "\(route.port)")
             } catch {
                 entries.append(.init(mapping: route.port, failure: "\(error)"))
-                self.logger.failed(to: "publish a port", "\(route.port)", cause: error)
             }
         }
         return entries

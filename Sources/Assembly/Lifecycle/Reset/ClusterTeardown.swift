@@ -195,7 +195,7 @@ package struct ClusterTeardown {
                 try file.remove()
                 return nil
             } catch {
-                return "The context \(UserKubeconfig.contextName) stays in \(file.path): \(error)"
+                return "The context \(file.context) stays in \(file.path): \(error)"
             }
         }
         try self.options.hostPaths?.remove()

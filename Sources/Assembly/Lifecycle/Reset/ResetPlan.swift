@@ -67,8 +67,10 @@ package struct ResetPlan: Sendable {
     }
 
     /// The real paths of the directories of local volumes that hold data now, on this node and on those of `--nodes`.
-    static func volumes(of options: ClusterOptions) -> [String] {
-        let data = OwnedDirectory.data(options).place
+    static func volumes(of options: ClusterOptions) -> [String] { Self.volumes(in: OwnedDirectory.data(options).place) }
+
+    /// The same for the real path of a data directory.
+    package static func volumes(in data: String) -> [String] {
         let nodes = ((try? Files.names(in: "\(data)/nodes")) ?? []).map { "\(data)/nodes/\($0)" }
         return ([data] + nodes).map { "\($0)/volumes" }.filter { VolumeDirectory(root: $0).holdsData }
     }
@@ -111,6 +113,6 @@ package struct ResetPlan: Sendable {
         if let log { lines.append("\(log): the node's log") }
         if let podLogs { lines.append("\(podLogs): the logs of this cluster's pods") }
         if let kubeconfig { lines.append("\(kubeconfig): the admin kubeconfig") }
-        return lines + self.userKubeconfigs.map { "the context \(UserKubeconfig.contextName) in \($0.path)" }
+        return lines + self.userKubeconfigs.map { "the context \($0.context) in \($0.path)" }
     }
 }

@@ -42,8 +42,9 @@ package struct KubeconfigExport {
             var credentials = admin.users[AdministratorFile.userName]
         else { throw BootstrapError(.file, "\(options.kubeconfig) lacks this cluster: `martlet up` restores it") }
         // If local nodes have not published the API, the kubeconfig keeps the address at which their host reaches it.
-        let own = options.localShape == nil && !RootlessNetwork.isInUse ? options.endpoint ?? options.ownEndpoint : nil
-        let endpoint = self.server ?? own ?? LocalCluster(options)?.publishedEndpoint
+        let own = options.localShape == nil ? options.endpoint ?? options.ownEndpoint : nil
+        let endpoint =
+            self.server ?? PrivateNetwork(options)?.ports.apiEndpoint ?? own ?? LocalCluster(options)?.publishedEndpoint
         cluster.server = endpoint?.url ?? cluster.server
         // The server's certificate has this name, whatever address or tunnel leads to it.
         if self.server != nil { cluster.tlsServerName = "kubernetes" }

@@ -167,8 +167,11 @@ package struct Preflight {
                 problems.append("the pod network cannot be encrypted: \(problem)")
             }
             return problems
-        // Local nodes have ports of their own.
-        case .ports: return self.options.localShape == nil ? try await self.portProblems() : []
+        case .ports:
+            // Local nodes have ports of their own.
+            let own = self.options.localShape == nil ? try await self.portProblems() : []
+            let isPublishing = self.options.localShape != nil && ProcessLock.holder(path: layout.pidFile) != nil
+            return own + (isPublishing ? [] : try PrivateNetwork(self.options)?.portProblems() ?? [])
         case .diskSpace:
             guard self.options.runsStore else { return [] }
             return [try StoreRoom(path: layout.store).problem()].compactMap(\.self)
@@ -189,6 +192,6 @@ package struct Preflight {
             problems = plan.problems(PortCheck.problem)
             return problems.isEmpty
         }
-        return problems + (try RootlessNetwork(self.options)?.portProblems() ?? [])
+        return problems
     }
 }

@@ -19,7 +19,7 @@ package enum SettingsFile {
     package static let stateDirectory = Self.directory(\.$stateDirectory, in: Self.defaultPath)
 
     /// Reads the files. Only the one at the default path may be missing. All other problems stay in the document.
-    static func read(_ path: String) throws -> NodeDocument {
+    package static func read(_ path: String) throws -> NodeDocument {
         guard path == Self.defaultPath || Files.exists(path) else {
             let remedy = "name another, or forget a saved one with `martlet config unset config`"
             throw BootstrapError(.file, "the configuration file \(path) does not exist: \(remedy)")

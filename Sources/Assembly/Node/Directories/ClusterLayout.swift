@@ -66,6 +66,8 @@ package struct ClusterLayout: Hashable, Sendable {
     var stuckPods: SavedLines { SavedLines(path: "\(self.stateDirectory)/stuck-pods") }
     /// The `PublicationRecord` of a cluster of local nodes.
     package var publishedPorts: String { "\(self.stateDirectory)/published-ports.json" }
+    /// The ports of the load balancers that a node of a named cluster serves.
+    var balancerPorts: SavedLines { SavedLines(path: self.publishedPorts + ".load-balancers") }
     /// The name and the addresses of the host of local nodes, for their API servers' certificates.
     package var hostNames: SavedLines { Self.hostNames(in: self.dataDirectory) }
     /// The program and the backup that an upgrade can go back to.

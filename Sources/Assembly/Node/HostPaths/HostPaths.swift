@@ -152,13 +152,15 @@ package struct HostPaths: Sendable {
     /// inside its container.
     func installFiles() throws {
         let endpoint = "unix://" + (self.options.externalRuntime?.socket ?? self.layout.runtimeSocket)
-        // The /etc of a node without root is read-only, and no crictl would see it.
-        if !RootlessNetwork.isInUse {
+        // The /etc of a node in a `PrivateNetwork` is read-only, and no crictl would see it.
+        if !PrivateNetwork.isInUse {
             try self.record.install(self.crictlConfiguration, from: endpoint.replacing(" ", with: "%20"), mode: 0o644) {
                 Array("runtime-endpoint: \(endpoint)\nimage-endpoint: \(endpoint)\n".utf8)
             }
         }
         try self.record.makeDirectory(self.plugins)
+        // The copies would make a named cluster many times larger, and only a CNI provider needs them.
+        guard NamedClusterRecord.current == nil || self.options.hasExternalNetwork else { return }
         // Copies that cannot be run would hide the packaged plugins from the runtime.
         guard Files.allowsPrograms(at: self.plugins) else { return }
         // The bundled ones come last, since their copies run only where the bundle is.

@@ -1,6 +1,8 @@
+package import Logging
+internal import Logs
 internal import Runtime
 
-/// The ports of the host that lead to local nodes or to a node without root, as recorded for the commands.
+/// The ports of the host that lead to local nodes or into a `PrivateNetwork`, as recorded for the commands.
 package struct PublicationRecord: Codable, Equatable, Sendable {
     /// One port.
     package struct Entry: Codable, Equatable, Sendable {
@@ -27,6 +29,17 @@ package struct PublicationRecord: Codable, Equatable, Sendable {
     package static func read(_ layout: ClusterLayout) -> PublicationRecord? {
         guard ProcessLock.holder(path: layout.pidFile) != nil else { return nil }
         return try? JSONFile.read(PublicationRecord.self, at: layout.publishedPorts)
+    }
+
+    /// Reports the outcome of one pass.
+    package static func log(_ entries: [Entry], to logger: Logger) {
+        for entry in entries {
+            if let failure = entry.failure {
+                logger.failed(to: "publish a port", "\(entry.mapping)", cause: failure)
+            } else {
+                logger.succeeded(to: "publish a port", "\(entry.mapping)")
+            }
+        }
     }
 
     /// The ports at which the host listens.

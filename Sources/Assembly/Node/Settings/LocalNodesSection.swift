@@ -12,6 +12,12 @@ package struct LocalNodesSection: NodeBoundSection {
     @Setting("The number of control planes among these nodes.", flag: "control-planes", rule: .atLeast(1))
     var controlPlanes = 1
     @Setting(
+        "The numbers of the workers that `martlet node remove` has removed.",
+        flag: "removed-nodes",
+        traits: .hidden
+    )
+    package var removed: Set<Int> = []
+    @Setting(
         "CIDR ranges for these nodes' IPs, one per IP family; by default 172.30.0.0/24 and fd00:172:30::/64.",
         flag: "nodes-cidr",
         rule: .networks { $0.hostBits >= 8 ? nil : "of at least 256 addresses" }
@@ -19,30 +25,27 @@ package struct LocalNodesSection: NodeBoundSection {
     var cidrs: [CIDR]?
     @Setting(
         """
-        TCP ports of these nodes, or of a node without root, to publish on this machine beside those of the API and \
-        ingress. One that leads to the API or to ingress moves that port.
+        TCP ports of these nodes, of a named cluster or of one without root, to publish on this machine beside those \
+        of the API and ingress. One that leads to the API or to ingress moves that port.
         """,
         flag: "publish",
         traits: .repeatable,
         rule: SettingRule { $0.count <= 256 ? nil : "has more than 256 ports" }
     )
-    var publish: [PublishedPort] = []
+    package var publish: [PublishedPort] = []
     @Setting(
-        "This machine's address for published ports; by default all, and without root 127.0.0.1.",
+        "The address of published ports; by default all, and 127.0.0.1 for a named cluster or without root.",
         flag: "publish-address"
     )
     var publishAddress: IPAddress?
 
-    var publication: PortPublication {
-        PortPublication(chosen: self.publish, address: self.publishAddress?.description)
-    }
-
     package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
-        if RootlessNetwork.isInUse { return self.validateWithoutRoot(&problems, in: options) }
+        if let (first, second) = options.settings.publication.collision {
+            problems.add(self.$publish, "and \(second) have the same port of the host", item: "\(first)")
+        }
         guard let count = self.count else {
-            for setting in self.settings where setting.isChanged {
-                problems.add(setting, "needs \(self.$count)")
-            }
+            let unused: [any AnySetting] = PrivateNetwork.isInUse ? [self.$controlPlanes, self.$cidrs] : self.settings
+            for setting in unused where setting.isChanged { problems.add(setting, "needs \(self.$count)") }
             return
         }
         if options.role != .single || options.externalRuntime != nil {
@@ -52,9 +55,15 @@ package struct LocalNodesSection: NodeBoundSection {
         for network in self.cidrs ?? [] where !options.families.contains(network.family) {
             problems.add(self.$cidrs, "is of no IP family of the cluster", item: "\(network)")
         }
-        if let (first, second) = self.publication.collision {
-            problems.add(self.$publish, "and \(second) have the same port of the host", item: "\(first)")
-        }
+    }
+}
+
+extension NodeSettings {
+    /// The ports that the settings publish on the host of local nodes or of a `PrivateNetwork`.
+    var chosenPorts: [PublishedPort] { self.localNodes.publish + self.localRegistry.publishedPorts }
+
+    var publication: PortPublication {
+        PortPublication(chosen: self.chosenPorts, address: self.localNodes.publishAddress?.description)
     }
 }
 
@@ -81,7 +90,7 @@ extension ClusterOptions {
             count: count,
             controlPlanes: section.controlPlanes,
             networks: networks,
-            publication: section.publication
+            publication: self.settings.publication
         )
     }
 }

@@ -50,6 +50,7 @@ package struct NodeSettings: SettingsRoot {
     package var logging = LoggingSection()
     package var node = NodeSection()
     package var runtime = RuntimeSection()
+    package var localRegistry = LocalRegistryComponent()
     package var localNodes = LocalNodesSection()
     package var networking = NetworkingSection()
     package var proxy = ProxySection()

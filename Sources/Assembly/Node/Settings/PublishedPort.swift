@@ -9,6 +9,9 @@ package struct PublishedPort: Codable, Hashable, Sendable, CustomStringConvertib
     package var port: Int
     package var nodePort: Int
 
+    /// The address at which only the host itself can connect.
+    package static let loopback = "127.0.0.1"
+
     /// The form that `--publish` takes.
     package var description: String {
         (self.address.map { "\($0.asURLHost):" } ?? "") + "\(self.port):\(self.nodePort)"
@@ -24,6 +27,11 @@ package struct PublishedPort: Codable, Hashable, Sendable, CustomStringConvertib
     func collides(with other: PublishedPort) -> Bool {
         self.port == other.port && (self.address == nil || other.address == nil || self.address == other.address)
     }
+}
+
+extension PublishedPort {
+    /// Makes a port that names no address.
+    package init(_ port: Int, to nodePort: Int) { self.init(address: nil, port: port, nodePort: nodePort) }
 }
 
 extension PublishedPort: SettingValue {

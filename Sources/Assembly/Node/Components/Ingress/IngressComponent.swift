@@ -31,8 +31,10 @@ package struct IngressComponent: NodeComponent {
         scope: .cluster
     )
     package var enabled = true
-    @Setting("The nodes' port for Ingresses without TLS.", scope: .cluster, rule: .port) var httpPort = 80
-    @Setting("The nodes' port for Ingresses with TLS.", scope: .cluster, rule: .port) var httpsPort = 443
+    @Setting("The nodes' port for Ingresses without TLS.", scope: .cluster, rule: .port)
+    package var httpPort = 80
+    @Setting("The nodes' port for Ingresses with TLS.", scope: .cluster, rule: .port)
+    package var httpsPort = 443
     @Setting(
         "Name of a GatewayClass to create as soon as the Gateway API's CRDs are installed.",
         rule: SettingRule { NameRules.dnsSubdomain($0).first.map { "is not a name: \($0)" } }

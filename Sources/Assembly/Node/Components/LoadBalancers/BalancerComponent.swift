@@ -30,7 +30,7 @@ package struct BalancerComponent: NodeComponent {
     /// The pool's addresses for Ingresses: empty for any, and nil to use the nodes' own addresses.
     private var chosenAddresses: [IPAddress]? { self.ingressAddresses?.compactMap { IPAddress($0) } }
 
-    package var logNames: [String] { ["load-balancers"] }
+    package var logNames: [String] { ["load-balancers", "load-balancer-ports"] }
 
     package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
         guard let pool = self.pool else {
@@ -85,7 +85,30 @@ package struct BalancerComponent: NodeComponent {
         agent.ownPorts = node.options.ports.filter(\.isVital).map(\.port)
         let haproxy = IngressComponent.haproxy(node.options)
         agent.ingress = (IngressAddressService.key, { haproxy.configurationVersion != nil && haproxy.isRunning })
-        return [("load-balancers", { [agent] in try await agent.run(seed: .random(in: 0...UInt64.max)) })]
+        let run: ComponentTask = (
+            "load-balancers", { [agent] in try await agent.run(seed: .random(in: 0...UInt64.max)) }
+        )
+        guard NamedClusterRecord.current != nil else { return [run] }
+        return [run, ("load-balancer-ports", { try await Self.recordPorts(on: node) })]
+    }
+
+    /// Only a named cluster records any. Elsewhere, its tenants must not be able to open ports of the host.
+    package func watchPublishedPorts(_ options: ClusterOptions) -> PortWatch {
+        let record = ClusterLayout(options).balancerPorts
+        return { Set(record.lines.compactMap { Int($0) }) }
+    }
+
+    /// Keeps the record of the TCP ports of the load balancers that have this node's address.
+    private static func recordPorts(on node: NodeContext) async throws {
+        let informers = SharedInformers(node.registration.client, logger: node.logger.of("load-balancers"))
+        let services = try informers.informer(CoreV1.Service.self, fieldSelector: "spec.type=LoadBalancer")
+        try await informers.run(passingEvery: NodeContext.followInterval) {
+            let own = services.list().filter {
+                $0.status.loadBalancer.ingress.contains { $0.ip == node.options.nodeAddress }
+            }
+            let ports = own.flatMap(\.spec.ports).filter { $0.protocol == .tcp }.map { "\($0.port)" }
+            try node.layout.balancerPorts.write(ports.sorted())
+        }
     }
 
     private func supply(_ options: ClusterOptions) -> BalancerAddressController.Supply {

@@ -4,9 +4,9 @@ internal import Linux
 internal import Settings
 internal import Systemd
 
-/// The cluster of an ordinary user. It runs in namespaces in which that user is root, and its commands enter them, so
-/// that they work as on a machine of their own.
-package struct RootlessCluster {
+/// A cluster in namespaces of its own: a named one, or that of an ordinary user, who is root in them. Its commands
+/// enter them, so that they work as on a machine of their own.
+package struct IsolatedCluster {
     /// The effect of a command on a cluster's life.
     package enum Purpose {
         case create, restore, use, stop, remove
@@ -14,17 +14,33 @@ package struct RootlessCluster {
 
     /// The variable that asks for such a cluster where it is more likely that `sudo` was forgotten.
     private static let variable = "MARTLET_ROOTLESS"
-    private static let dataDirectories = SavedLines(path: RootlessNetwork.directory + "/data-directories")
+    private static let dataDirectories = SavedLines(path: PrivateNetwork.directory + "/data-directories")
 
-    private let files: RootlessFiles
+    private let files: IsolatedFiles
     private let purpose: Purpose
     private let isNew: Bool
+    /// A line for the user after a command that has failed.
+    private var remark: String?
+
+    /// Refers to a named cluster.
+    /// - Parameter isChosenByFlag: true if further commands need the flag that has named it, too.
+    package init(_ cluster: NamedCluster, for purpose: Purpose, isChosenByFlag: Bool) throws {
+        guard purpose != .remove else {
+            throw BootstrapError(.badOption, "to remove a named cluster, run `martlet cluster delete \(cluster.name)`")
+        }
+        self.files = cluster.files
+        self.purpose = purpose
+        self.isNew = false
+        guard isChosenByFlag else { return }
+        self.remark =
+            "This was about the cluster \(cluster.name): add --cluster \(cluster.name) to any martlet command above."
+    }
 
     /// Returns the calling user's cluster; nil for root, and if the user has none and the command makes none.
     /// - Throws: `BootstrapError` if it is more likely that `sudo` was forgotten, or if the kernel does not suffice.
     package init?(for purpose: Purpose) throws {
         Self.noteNeedlessSudo()
-        guard getuid() != 0, let files = RootlessFiles() else { return nil }
+        guard getuid() != 0, let files = IsolatedFiles() else { return nil }
         self.files = files
         self.purpose = purpose
         self.isNew = !Files.exists(files.lock)
@@ -39,19 +55,21 @@ package struct RootlessCluster {
         throw BootstrapError(.notPermitted, "this machine's cluster needs root: try sudo. \(other)")
     }
 
-    private static var machineHasCluster: Bool {
+    static var machineHasCluster: Bool {
         let usual = NodeSettings.defaults
         let signs = [ClusterLayout.pki(in: usual.dataDirectory), usual.stateDirectory, SettingsFile.defaultPath]
         return signs.contains(where: Files.exists)
     }
 
-    /// The directory that has the node's /var/lib, as its user sees it; nil outside of such a cluster.
-    package static var directory: String? { RootlessNetwork.isInUse ? RootlessFiles()?.data : nil }
+    /// The directory that has the node's /var/lib, as its user sees it; nil unless that cluster has no name.
+    package static var directory: String? {
+        PrivateNetwork.isInUse && NamedClusterRecord.current == nil ? IsolatedFiles()?.data : nil
+    }
 
     /// Prints a note if `sudo` keeps this command from the only cluster that its caller has.
     private static func noteNeedlessSudo() {
         guard getuid() == 0, !Self.machineHasCluster, let sudoer = UserKubeconfig.sudoer,
-            Files.exists(RootlessFiles(home: sudoer.home).lock)
+            Files.exists(IsolatedFiles(home: sudoer.home).lock)
         else { return }
         Console(standardError: true).line("Note: you have a cluster without root. For that one, leave out sudo.")
     }
@@ -59,14 +77,14 @@ package struct RootlessCluster {
     /// - Throws: `BootstrapError` if a file at this path would be hidden from the user, and end with the namespaces.
     package static func checkLasts(_ path: String) throws {
         let device = Files.identity(of: Files.nearestExisting(path))?.device
-        guard RootlessNetwork.isInUse, device == Files.identity(of: "/run")?.device else { return }
+        guard PrivateNetwork.isInUse, device == Files.identity(of: "/run")?.device else { return }
         let remedy = "choose a place in your home directory"
-        throw BootstrapError(.file, "\(path) would be lost when this cluster without root stops: \(remedy)")
+        throw BootstrapError(.file, "\(path) would be lost when this cluster stops: \(remedy)")
     }
 
     /// Records a node's data directory, if it runs without root. Commands enter the namespaces until all are reset.
     package static func remember(dataDirectory: String) throws {
-        guard RootlessNetwork.isInUse else { return }
+        guard PrivateNetwork.isInUse else { return }
         try Self.dataDirectories.write((Self.dataDirectories.lines + [dataDirectory]).distinct)
     }
 
@@ -74,73 +92,69 @@ package struct RootlessCluster {
     /// single thread, waits for the child and exits with its status.
     package func enter() throws {
         let directory = CurrentProcess.directory ?? "/"
-        let lock = try self.files.makeAndLock()
+        let hasRoot = getuid() == 0
+        let lock = try self.files.takeLock()
         let first: ProcessHandle
         do {
-            first = try self.join()
+            first = try self.join(holding: lock)
         } catch {
             if self.isNew { try? self.removeFiles() }
             throw error
         }
         guard chdir(directory) == 0 else {
             try self.endIfIdle(first, hasFailed: true)
-            throw BootstrapError(.file, "a cluster without root cannot see \(directory): change to another directory")
+            throw BootstrapError(.file, "this cluster cannot see \(directory): change to another directory")
         }
         // These describe the caller's place on the host, and would be misread inside.
-        for name in ["SUDO_UID", "NOTIFY_SOCKET", "JOURNAL_STREAM"] { unsetenv(name) }
+        for name in [NamedCluster.variable, "NOTIFY_SOCKET", "JOURNAL_STREAM"] { unsetenv(name) }
+        if !hasRoot { unsetenv("SUDO_UID") }
         let reaper = try Reaper(signals: [Signal.terminate, Signal.interrupt, Signal.hangUp, Signal.child])
         guard let child = try CurrentProcess.fork() else {
             Signal.unblockAll()
             return
         }
         flock(lock.number, LOCK_UN)
-        let status = try Self.wait(for: child, with: reaper)
+        let status = try reaper.wait(for: child)
+        if status != 0, let remark = self.remark { Console(standardError: true).line(remark) }
         try lock.lockWaiting()
         try self.endIfIdle(first, hasFailed: status != 0)
         withExtendedLifetime(lock) { CurrentProcess.exit(status) }
     }
 
-    /// Returns the lines by which a process is recognized, although PIDs are reused.
-    static func identity(of pid: Int32) -> [String] {
-        let boot = Files.line("/proc/sys/kernel/random/boot_id") ?? ""
-        return ["\(pid)", "\(ProcessHandle.startTime(ofPID: pid) ?? 0)", boot]
-    }
-
-    private func findFirstProcess() throws -> (pid: Int32, handle: ProcessHandle)? {
-        let lines = self.files.firstProcess.lines
-        guard let pid = lines.first.flatMap({ Int32($0) }), let handle = try? ProcessHandle(pid: pid),
-            lines == Self.identity(of: pid), try !handle.waitForExit(milliseconds: 0)
-        else { return nil }
-        return (pid, handle)
-    }
-
     /// Moves this process into the namespaces, and returns their first process.
-    private func join() throws -> ProcessHandle {
-        let scope = try Self.enterScope()
-        if try self.findFirstProcess() == nil {
+    private func join(holding lock: Descriptor) throws -> ProcessHandle {
+        let cgroup = self.files.cgroup
+        let scope = cgroup == nil ? try Self.enterScope() : nil
+        let isRunning = try self.files.findFirstProcess() != nil
+        if !isRunning {
             try Self.checkKernel()
-            try NamespaceKeeper(files: self.files, hasCgroup: scope != nil).start()
+            try cgroup?.make()
+        }
+        try cgroup?.enter()
+        if !isRunning {
+            try NamespaceKeeper(files: self.files, hasCgroup: scope != nil).start(holding: lock)
             if let scope { try ControlGroups.delegate(scope) }
         }
-        guard let (pid, first) = try self.findFirstProcess() else {
+        try cgroup?.delegate()
+        guard let (pid, first) = try self.files.findFirstProcess() else {
             throw BootstrapError(.process, "the cluster's namespaces have ended: run this command again")
         }
         // What this command starts must lie below the root of the cgroup namespace.
         if scope != nil, let group = Self.cgroup(of: pid), access(group, W_OK) == 0 {
             try Files.write(Array("0".utf8), to: group + "/cgroup.procs")
         }
-        let all: CurrentProcess.Namespaces = [.users, .mounts, .network, .hostname, .ipc, .cgroups, .processes]
-        try CurrentProcess.enter(all, of: first.descriptor)
+        let all: CurrentProcess.Namespaces = [.mounts, .network, .hostname, .ipc, .cgroups, .processes]
+        try CurrentProcess.enter(getuid() == 0 ? all : all.union(.users), of: first.descriptor)
         return first
     }
 
     private static func checkKernel() throws {
-        if let problem = KernelRequirements.versionProblem(minimum: (5, 11), for: "a cluster without root") {
+        if let problem = KernelRequirements.versionProblem(minimum: (5, 11), for: "a cluster in namespaces") {
             throw BootstrapError(.notPermitted, problem)
         }
         guard access("/dev/net/tun", R_OK | W_OK) == 0 else {
             let remedy = "run `sudo modprobe tun` and `sudo chmod 666 /dev/net/tun`"
-            throw BootstrapError(.notPermitted, "a cluster without root needs /dev/net/tun: \(remedy)")
+            throw BootstrapError(.notPermitted, "a cluster in namespaces needs /dev/net/tun: \(remedy)")
         }
     }
 
@@ -170,17 +184,9 @@ package struct RootlessCluster {
         return line.map { ControlGroups.root + $0.trimmingPrefix("0::") }
     }
 
-    /// Passes signals on to the child until it ends, and returns its status.
-    private static func wait(for child: Int32, with reaper: Reaper) throws -> Int32 {
-        while true {
-            let (signals, exits) = try reaper.waitForEvents()
-            if let exit = exits.first(where: { $0.pid == child }) { return exit.status }
-            for signal in signals { kill(child, signal) }
-        }
-    }
-
     /// Ends the namespaces unless a node, a pod or another command runs in them.
     private func endIfIdle(_ first: ProcessHandle, hasFailed: Bool) throws {
+        guard try !first.waitForExit(milliseconds: 0) else { return }
         // Only a child is in the PID namespace.
         guard let child = try CurrentProcess.fork() else {
             guard self.isIdle else { CurrentProcess.exit(EXIT_FAILURE) }

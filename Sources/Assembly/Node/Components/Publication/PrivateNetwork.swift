@@ -5,44 +5,50 @@ internal import Linux
 internal import Runtime
 internal import Settings
 
-/// The network of a node without root, which slirp4netns connects to the host's. Its calls block.
-package struct RootlessNetwork: Sendable {
+/// The network of a named cluster or of one without root, which slirp4netns connects to the host's. Its calls block.
+package struct PrivateNetwork: Sendable {
     /// The directory that the node shares with slirp4netns.
     package static let directory = "/var/lib/martlet-network"
     /// The socket of its API (slirp4netns(1)).
     package static let socket = Self.directory + "/api.sock"
     /// The address at which it passes queries on to the host's name server.
     package static let nameServer = "10.0.2.3"
-    /// The number that is added to a privileged port, so that ingress is at 8080 and 8443.
-    private static let offset = 8000
-    private static let privilegedPorts = 0..<1024
-    private static let loopback = "127.0.0.1"
 
-    /// True inside the namespaces of a user's cluster.
-    package static var isInUse: Bool { UserNamespace.current != nil && Files.exists(Self.directory) }
+    /// True inside the namespaces of such a cluster.
+    package static var isInUse: Bool { Files.exists(Self.directory) }
 
     private let options: ClusterOptions
+    /// The choice of the host's ports.
+    package let ports: PrivatePorts
 
-    /// Returns nil for any other node.
+    /// Returns nil outside of such a cluster, and for one of its local nodes, whose host publishes their ports.
     package init?(_ options: ClusterOptions) {
-        guard Self.isInUse else { return nil }
+        guard Self.isInUse, options.hostDirectory == nil else { return nil }
         self.options = options
+        let automatic = NamedClusterRecord.current?.ports ?? []
+        self.ports = PrivatePorts(options.settings, automatic: automatic, hasRoot: UserNamespace.current == nil)
     }
 
     /// Publishes the API and the chosen ports, and returns a problem for each that the host refuses.
     package func portProblems() throws -> [String] {
         try self.publish(served: self.options.watchPublishedPorts()()).compactMap { entry in
-            let isAPI = entry.mapping.nodePort == self.options.apiServer.port
-            let isChosen = self.options.localNodes.publish.contains { $0.port == entry.mapping.port }
-            guard let failure = entry.failure, isAPI || isChosen else { return nil }
-            let flag = isAPI ? self.options.apiServer.$port.flag : self.options.localNodes.$publish.flag
-            return "\(entry.mapping.place) cannot be published (\(failure)): choose another port with \(flag)"
+            guard let failure = entry.failure, let setting = self.setting(of: entry.mapping) else { return nil }
+            return "\(entry.mapping.place) cannot be published (\(failure)): choose another port with \(setting.flag)"
         }
     }
 
+    /// Returns the setting that moves a port without which the cluster must not start; nil for any other port.
+    private func setting(of port: PublishedPort) -> (any AnySetting)? {
+        let publish = self.options.localNodes.$publish
+        if publish.wrappedValue.contains(where: { $0.port == port.port }) { return publish }
+        if port.nodePort == self.options.localRegistry.port { return self.options.localRegistry.$port }
+        guard port.nodePort == self.options.apiServer.port else { return nil }
+        return port.port == port.nodePort ? self.options.apiServer.$port : publish
+    }
+
     /// Opens and closes the host's ports until it has those of the API, the chosen ones, and those that are served.
-    func publish(served: Set<Int>) throws -> [PublicationRecord.Entry] {
-        let wanted = self.ports(served: served)
+    package func publish(served: Set<Int>) throws -> [PublicationRecord.Entry] {
+        let wanted = self.ports.all(served: served)
         let answer = try Self.call("list_hostfwd")
         var open: Set<PublishedPort> = []
         for entry in (answer["return"] ?? answer)["entries"]?.array ?? [] {
@@ -53,25 +59,10 @@ package struct RootlessNetwork: Sendable {
             let isOpen = try open.contains(port) || Self.call("add_hostfwd", Self.fields(of: port))["error"] == nil
             // slirp4netns does not tell why.
             let cause =
-                Self.privilegedPorts.contains(port.port)
+                PrivatePorts.privileged.contains(port.port) && UserNamespace.current != nil
                 ? "only root may use it" : "it is taken, or no IPv4 address of this machine"
             return PublicationRecord.Entry(mapping: port, failure: isOpen ? nil : cause)
         }
-    }
-
-    private func ports(served: Set<Int>) -> [PublishedPort] {
-        let section = self.options.localNodes
-        let api = self.options.apiServer.port
-        let privileged = served.filter(Self.privilegedPorts.contains)
-        let moved = privileged.map { PublishedPort(port: $0 + Self.offset, nodePort: $0) }.filter { port in
-            !section.publish.contains { $0.nodePort == port.nodePort || $0.port == port.port }
-        }
-        let address = section.publishAddress?.description ?? Self.loopback
-        let publication = PortPublication(chosen: section.publish + moved, address: address)
-        // The user's kubeconfig has this address.
-        let local = address == "0.0.0.0" ? [] : [PublishedPort(address: Self.loopback, port: api, nodePort: api)]
-        let others = publication.ports(served: served.union([api]))
-        return local + others.filter { !local.contains($0) }
     }
 
     private static func fields(of port: PublishedPort) -> [String: JSONValue] {

@@ -1,3 +1,4 @@
+internal import CCrash
 internal import Core
 internal import Glibc
 internal import Linux
@@ -47,14 +48,63 @@ struct SubordinateIDs {
         }
     }
 
-    /// Makes the user root in the new user namespace of a process, and maps the other IDs.
-    func map(into pid: Int32) throws {
+    /// Runs `body` in a child that may read and change all files of this user's clusters. It needs a single thread.
+    /// - Throws: `ExitStatus` if the child has failed; it has then printed its error.
+    static func runAsOwner(_ body: () throws -> Void) throws {
+        let ids = getuid() == 0 ? nil : try SubordinateIDs()
+        let child = try DetachedProcess { parent in
+            martlet_end_with_parent()
+            if ids != nil { try Self.enterNamespace(mappedBy: parent) }
+            try body()
+        }
+        try ids?.map(into: child)
+        let status = try Child.wait(pid: child.pid)
+        guard status == 0 else { throw ExitStatus(status) }
+    }
+
+    /// Moves this process into a new user namespace, and waits until its parent has called `map`.
+    static func enterNamespace(mappedBy parent: Descriptor) throws {
+        try Self.explainingRefusal { try CurrentProcess.unshare(.users) }
+        try parent.sendByte()
+        try parent.waitForByte()
+    }
+
+    /// Makes the user root in the namespace that a child enters, and maps the other IDs.
+    func map(into child: DetachedProcess) throws {
+        try child.channel.waitForByte()
         for (program, ranges) in self.mappers {
             let numbers = ranges.flatMap { [$0.inside, $0.host, $0.count] }.map { "\($0)" }
-            let outcome = try program.child(["\(pid)"] + numbers).run(silenceMilliseconds: 60_000, collectsErrors: true)
+            let outcome = try program.child(["\(child.pid)"] + numbers).run(
+                silenceMilliseconds: 60_000,
+                collectsErrors: true
+            )
             guard outcome.status != 0 else { continue }
             let complaint = String(decoding: outcome.errors, as: UTF8.self).parts("\n").joined(separator: " ")
             throw BootstrapError(.notPermitted, "\(complaint): check that \(program.path) may run as set-user-ID root")
+        }
+        try child.channel.sendByte()
+    }
+
+    /// Runs a step that needs the rights of a user namespace, which distributions withhold in several ways.
+    static func explainingRefusal(_ step: () throws -> Void) throws {
+        do {
+            try step()
+        } catch let error as SyscallError where [EPERM, EACCES, ENOSPC, EINVAL].contains(error.errno) {
+            guard getuid() != 0 || UserNamespace.current != nil else {
+                throw BootstrapError(.notPermitted, "\(error): a container needs --privileged to have a cluster")
+            }
+            let switches = [
+                (name: "kernel.apparmor_restrict_unprivileged_userns", off: "1", on: "0"),
+                (name: "kernel.unprivileged_userns_clone", off: "0", on: "1"),
+                (name: "user.max_user_namespaces", off: "0", on: "16384"),
+            ]
+            let cause = switches.first { Files.line("/proc/sys/" + $0.name.replacing(".", with: "/")) == $0.off }
+            let remedy = cause.map { "run `sudo sysctl -w \($0.name)=\($0.on)`" } ?? "give a container --privileged"
+            throw BootstrapError(
+                .notPermitted,
+                "a cluster without root needs user namespaces, which are restricted here (\(error)): \(remedy), "
+                    + "or start the cluster with sudo"
+            )
         }
     }
 }

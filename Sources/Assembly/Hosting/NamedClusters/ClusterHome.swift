@@ -1,0 +1,182 @@
+internal import Core
+internal import Glibc
+internal import KubernetesAPI
+internal import Linux
+internal import Runtime
+internal import Settings
+
+/// The directory that has a user's named clusters, the saved ones, and what they share. All calls block, and need a
+/// process with a single thread.
+///
+/// Nothing is made or removed in its place. That is done in `unfinished`, in a directory that its maker keeps locked,
+/// so that `sweep` can tell what a killed command has left.
+package struct ClusterHome: Sendable {
+    /// The path of this directory inside each cluster.
+    static let pathInside = "/var/lib/martlet-shared"
+    /// The variable that names the directory above this one.
+    static let variable = "MARTLET_CLUSTERS_DIR"
+    private static let nameBytesMax = 40
+
+    let directory: String
+
+    var clusters: String { self.directory + "/clusters" }
+    var saved: String { self.directory + "/saved" }
+    /// The image store in which all clusters keep their blobs and layers.
+    var imageCache: String { self.directory + "/images" }
+    /// The `BundleStore` of all clusters.
+    var bundle: String { self.directory + "/bundle" }
+    private var unfinished: String { self.directory + "/unfinished" }
+
+    init(directory: String) { self.directory = directory }
+
+    /// Finds the directory of the calling user, which need not exist.
+    package init() throws {
+        if let given = CurrentProcess.environment(Self.variable)?.nonEmpty {
+            let path = Files.absolute(given)
+            self.init(directory: path + "/martlet-clusters")
+        } else if getuid() == 0 {
+            self.init(directory: "/var/lib/martlet-clusters")
+        } else if let data = UserDirectories.data ?? UserDirectories.home.map({ $0 + "/.local/share" }) {
+            self.init(directory: data + "/martlet-clusters")
+        } else {
+            throw BootstrapError(.badOption, "HOME is not set: name a directory for the clusters in \(Self.variable)")
+        }
+    }
+
+    /// Makes the directories. The outer one is closed to other users, since images have set-user-ID programs.
+    func make() throws {
+        try Files.makeDirectories(Files.parent(self.directory))
+        try Files.makeRestricted(self.directory)
+        for path in [self.clusters, self.saved, self.unfinished, self.imageCache] { try Files.makeRestricted(path) }
+        try Files.makeRestricted(self.bundle, mode: 0o755)
+    }
+
+    /// Throws unless a cluster or a saved one can have this name.
+    static func check(name: String) throws {
+        guard NameRules.dnsLabel(name).isEmpty, name.utf8.count <= Self.nameBytesMax else {
+            let rule = "use at most \(Self.nameBytesMax) lowercase letters, digits and inner dashes"
+            throw BootstrapError(.badOption, "\(GoSyntax.quoted(name)) cannot be a name: \(rule)")
+        }
+    }
+
+    /// Returns all clusters, by name.
+    package func all() throws -> [NamedCluster] {
+        try Files.names(inOptional: self.clusters).map { NamedCluster(name: $0, home: self) }
+    }
+
+    /// Returns a cluster. Throws `BootstrapError` if there is none of that name.
+    package func cluster(named name: String) throws -> NamedCluster {
+        let all = try self.all()
+        guard let cluster = all.first(where: { $0.name == name }) else {
+            let others = all.isEmpty ? "" : ", only \(OwnedDirectory.list(all.map(\.name)))"
+            let owner = getuid() == 0 ? "Those of other users need no sudo" : "Those of root need sudo"
+            throw BootstrapError(.badOption, "you have no cluster \(name)\(others). \(owner)")
+        }
+        return cluster
+    }
+
+    /// Runs `body` while no other command adds a directory, or chooses ports.
+    func inTurn<Result>(_ body: () throws -> Result) throws -> Result {
+        let lock = try Descriptor(path: self.directory, [.readOnly, .directory])
+        try lock.lockWaiting()
+        defer { withExtendedLifetime(lock) {} }
+        return try body()
+    }
+
+    /// Runs `body` with a new directory, which it may move elsewhere. It stays locked for as long as `body` runs. If
+    /// that ends without having moved it, or if this process is killed, it is removed.
+    func withUnfinishedDirectory<Result>(_ body: (_ path: String) throws -> Result) throws -> Result {
+        let path = "\(self.unfinished)/\(UInt64.random(in: 0...UInt64.max))"
+        let lock = try self.inTurn {
+            try Files.makeRestricted(path)
+            let lock = try Descriptor(path: path, [.readOnly, .directory])
+            try lock.lockWaiting()
+            return lock
+        }
+        defer { withExtendedLifetime(lock) {} }
+        // An error of the removal has been printed, and the next sweep tries again.
+        defer { try? Self.remove(path) }
+        return try body(path)
+    }
+
+    /// Has a process of its own call `sweep` once this one lets go of a directory, however that happens.
+    func sweep(afterUnlockOf path: String) throws {
+        let janitor = try DetachedProcess { parent in
+            CurrentProcess.setName("martlet-sweep")
+            CurrentProcess.leaveSession()
+            chdir("/")
+            let directory = try Descriptor(path: path, [.readOnly, .directory])
+            try parent.detach()
+            try directory.lockWaiting()
+            flock(directory.number, LOCK_UN)
+            self.sweep()
+        }
+        try janitor.channel.waitForByte()
+    }
+
+    /// Takes a directory away at once, and then removes its files.
+    func discard(_ path: String) throws {
+        try self.withUnfinishedDirectory { place in
+            try Files.rename(path, to: place + "/old")
+            try Self.remove(place)
+        }
+    }
+
+    /// Removes what killed commands have left: unfinished directories, and provisional clusters. It warns of failures.
+    package func sweep() {
+        func attempt(_ path: String, _ remove: () throws -> Void) {
+            do {
+                guard let lock = try? Descriptor(path: path, [.readOnly, .directory]),
+                    try self.inTurn(lock.lock), lock.isStill(at: path)
+                else { return }
+                try withExtendedLifetime(lock, remove)
+            } catch {
+                Console(standardError: true).line("Warning: \(path) is left of a killed command, and stays: \(error)")
+            }
+        }
+        for cluster in (try? self.all()) ?? [] where cluster.isProvisional {
+            attempt(cluster.files.data) { if cluster.isProvisional { try cluster.delete() } }
+        }
+        for name in (try? Files.names(in: self.unfinished)) ?? [] {
+            let path = "\(self.unfinished)/\(name)"
+            attempt(path) { try Self.remove(path) }
+        }
+    }
+
+    private static func remove(_ path: String) throws {
+        // Most directories have only files of the user's own ID, and a user may have no others.
+        guard (try? Files.removeTree(path)) == nil else { return }
+        try SubordinateIDs.runAsOwner { try Files.removeTree(path) }
+    }
+
+    // MARK: Images
+
+    /// Removes the images that no cluster and no saved one has from the cache, and says how much space that has freed.
+    package func pruneImageCache(console: Console) throws {
+        guard Files.exists(self.imageCache) else { return console.line("The image cache is empty.") }
+        try SubordinateIDs.runAsOwner { try self.pruneAsOwner(console: console) }
+    }
+
+    /// The same from inside a named cluster; elsewhere it does nothing.
+    package static func pruneImageCacheFromInside(console: Console) throws {
+        guard NamedClusterRecord.current != nil else { return }
+        try ClusterHome(directory: Self.pathInside).pruneAsOwner(console: console)
+    }
+
+    private func pruneAsOwner(console: Console) throws {
+        let cache = try ImageStore(directory: self.imageCache)
+        let before = try cache.usage().bytes
+        // No directory may move from one of the folders to another while they are read.
+        try cache.withoutIngests { try self.inTurn { try cache.pruneCache(of: self.imageStores()) } }
+        let after = try cache.usage().bytes
+        console.line("The image cache of your clusters has \(after >> 20) MiB, and had \(before >> 20) MiB.")
+    }
+
+    private func imageStores() throws -> [String] {
+        func entries(of folder: String) throws -> [String] {
+            try Files.names(inOptional: folder).map { "\(folder)/\($0)" }
+        }
+        let all = try [self.clusters, self.saved, self.unfinished].flatMap(entries)
+        return try all.flatMap(NamedCluster.nodeDirectories).map { $0 + "/images" }
+    }
+}

@@ -1,0 +1,47 @@
+internal import Settings
+
+extension NamedCluster {
+    /// The places at which the machine reaches a cluster. Those of a part that is off are nil.
+    struct Addresses {
+        var api: String?
+        var httpPort: Int?
+        var httpsPort: Int?
+        var registry: String?
+
+        var ingress: String? {
+            guard let httpPort, let httpsPort else { return nil }
+            return "http://localhost:\(httpPort) https://localhost:\(httpsPort)"
+        }
+    }
+
+    func addresses() throws -> Addresses {
+        let settings = self.settings
+        let ports = try self.ports()
+        var addresses = Addresses(api: ports.apiEndpoint.url, registry: settings.localRegistry.name)
+        guard settings.ingress.enabled else { return addresses }
+        addresses.httpPort = ports.hostPort(for: settings.ingress.httpPort)
+        addresses.httpsPort = ports.hostPort(for: settings.ingress.httpsPort)
+        return addresses
+    }
+
+    fileprivate var row: [String] {
+        let nodes = self.settings.localNodes
+        let rest = self.isProvisional ? "starting" : "stopped"
+        let state = self.isRunning ? "running" : rest
+        let addresses = (try? self.addresses()) ?? Addresses()
+        let places = [addresses.api, addresses.httpPort.map { "http://localhost:\($0)" }, addresses.registry]
+        return [self.name, state, "\((nodes.count ?? 1) - nodes.removed.count)"] + places.map { $0 ?? "<none>" }
+    }
+}
+
+extension ClusterHome {
+    /// Returns the lines of `martlet cluster list`: a table of the clusters, and one of the saved ones if there are
+    /// any.
+    package func listing() throws -> [String] {
+        let clusters = [["NAME", "STATUS", "NODES", "API", "INGRESS", "REGISTRY"]] + (try self.all().map(\.row))
+        let saved = try SavedCluster.all(in: self).map(\.row)
+        let lines = TextColumns(rows: clusters, gap: 3).lines
+        guard !saved.isEmpty else { return lines }
+        return lines + [""] + TextColumns(rows: [["SAVED", "AGE", "VERSION"]] + saved, gap: 3).lines
+    }
+}

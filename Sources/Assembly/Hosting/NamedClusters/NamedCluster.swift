@@ -1,0 +1,224 @@
+internal import Core
+internal import Glibc
+internal import Identity
+internal import Linux
+internal import Runtime
+internal import Settings
+
+/// A cluster of `martlet cluster`: an `IsolatedCluster` with a name, a context, and ports that were chosen for it.
+///
+/// Inside its namespaces it has the default paths and addresses, and the ordinary commands run it. So the copy of its
+/// directory is a cluster, too. All calls block, and need a process with a single thread.
+package struct NamedCluster {
+    /// The variable that makes a command work on a named cluster, as `--cluster` does.
+    package static let variable = "MARTLET_CLUSTER"
+    /// The name of the first node, which may be the only one.
+    static let firstNode = "node-1"
+
+    package let name: String
+    let home: ClusterHome
+
+    var files: IsolatedFiles { IsolatedFiles(directory: "\(self.home.clusters)/\(self.name)", in: self.home) }
+    var context: String { NamedClusterRecord(name: self.name).context }
+    /// The path of a kubeconfig that has only this cluster. An edit locks its directory, so it has one of its own.
+    var kubeconfig: String { self.files.data + "/.kube/config" }
+    private var userKubeconfigs: SavedLines { SavedLines(path: self.files.data + "/user-kubeconfigs") }
+    private var dataDirectory: String { self.files.data + NodeSettings.defaults.dataDirectory }
+
+    /// The file that marks a cluster which ends with the command that has locked its directory.
+    static let provisionalMark = "/provisional"
+    var isProvisional: Bool { Files.exists(self.files.data + Self.provisionalMark) }
+
+    /// Returns the data directories of the host and of all local nodes in a cluster's directory, or in a copy of it.
+    static func nodeDirectories(in directory: String) throws -> [String] {
+        let data = directory + NodeSettings.defaults.dataDirectory
+        let nodes = try Files.names(inOptional: data + "/nodes").map { "\(data)/nodes/\($0)" }
+        return [data] + nodes
+    }
+
+    /// The settings of its last start.
+    var settings: NodeSettings { SavedSettings(dataDirectory: self.dataDirectory).record.settings.decode().settings }
+
+    func record() throws -> NamedClusterRecord { try self.files.record() ?? NamedClusterRecord(name: self.name) }
+
+    func ports() throws -> PrivatePorts {
+        PrivatePorts(self.settings, automatic: try self.record().ports, hasRoot: getuid() == 0)
+    }
+
+    /// True while its control plane runs, or the host of its local nodes.
+    var isRunning: Bool {
+        guard let first = try? self.files.findFirstProcess(),
+            let options = try? ClusterOptions(
+                dataDirectory: NodeSettings.defaults.dataDirectory,
+                stateDirectory: NodeSettings.defaults.stateDirectory
+            )
+        else { return false }
+        return ProcessLock.holder(path: "/proc/\(first.pid)/root" + ClusterLayout(options).pidFile) != nil
+    }
+
+    // MARK: Starting and stopping
+
+    /// Starts the cluster unless it runs, gives the invoking user its context, and says how to reach it.
+    /// - Parameter arguments: flags of `martlet up` that change its settings.
+    package func start(_ arguments: [String], console: Console) throws {
+        try self.boot(arguments, console: console)
+        try self.announce(on: console)
+    }
+
+    /// Starts the cluster, and writes its own kubeconfig. It prints only warnings.
+    func boot(_ arguments: [String], console: Console) throws {
+        try self.replaceTakenPorts()
+        let output = try self.martlet(["up", "--detach"] + arguments)
+        for line in output.parts("\n") where line.hasPrefix("Warning: ") || line.hasPrefix("Note: ") {
+            console.line(line)
+        }
+        _ = try self.addContext(to: UserKubeconfig(path: self.kubeconfig, context: self.context))
+    }
+
+    /// Gives a stopped cluster other ports for those of its automatic ones that a program has taken meanwhile.
+    private func replaceTakenPorts() throws {
+        guard try self.files.findFirstProcess() == nil else { return }
+        try self.home.inTurn {
+            var record = try self.record()
+            var choice = try PortChoice(in: self.home)
+            // Images are named by the registry's port, so only the user may change that one.
+            let registry = self.settings.localRegistry.port
+            let ports = try record.ports.map { port in
+                port.nodePort == registry || PortChoice.isFree(port.port) ? port : try choice.next(to: port.nodePort)
+            }
+            guard ports != record.ports else { return }
+            record.ports = ports
+            try JSONFile.write(record, to: self.files.data + NamedClusterRecord.path)
+        }
+    }
+
+    /// Gives the invoking user the context, and says how to reach the cluster. It runs even if the context fails.
+    func announce(on console: Console) throws {
+        var advice = "export KUBECONFIG=\(self.kubeconfig)"
+        if var file = UserKubeconfig.invoking {
+            file.context = self.context
+            // The record comes first, so that the context of a cluster whose creation is killed is removed with it.
+            try file.note(in: self.userKubeconfigs)
+            do {
+                advice = try self.addContext(to: file)
+            } catch {
+                console.line("Warning: the cluster could not be added to \(file.path): \(error)")
+            }
+        }
+        console.line("The cluster \(self.name) is ready after \(console.elapsed): \(advice)")
+        let addresses = try self.addresses()
+        let rows = [("API", addresses.api), ("ingress", addresses.ingress), ("registry", addresses.registry)]
+        let table = TextColumns(rows: rows.compactMap { title, address in address.map { [title, $0] } })
+        for line in table.lines { console.line("  " + line) }
+    }
+
+    private func addContext(to file: UserKubeconfig) throws -> String {
+        try file.add(Kubeconfig(path: self.files.data + NodeSettings.defaults.kubeconfig), at: self.ports().apiEndpoint)
+    }
+
+    /// Stops the pods with their grace periods, and then all processes. The data stay.
+    package func stop() throws {
+        do {
+            if try self.files.findFirstProcess() != nil { try self.martlet(["stop", "--all"]) }
+        } catch {
+            Console(standardError: true).line("Warning: the pods are killed, since they could not be stopped: \(error)")
+        }
+        try withExtendedLifetime(self.files.takeLock()) { try self.powerOff() }
+    }
+
+    /// Ends the namespaces, with which the kernel removes all processes, mounts, links and rules. The caller has the
+    /// lock.
+    private func powerOff() throws {
+        if let first = try self.files.findFirstProcess()?.handle {
+            try first.signal(Signal.kill)
+            guard try first.waitForExit(milliseconds: 60_000) else {
+                throw BootstrapError(
+                    .process,
+                    "a process of the cluster \(self.name) does not end: it may wait for a disk"
+                )
+            }
+        }
+        try self.files.cgroup?.remove()
+    }
+
+    /// True if one of its local volumes holds data.
+    package var hasVolumes: Bool { !ResetPlan.volumes(in: self.dataDirectory).isEmpty }
+
+    /// Removes the cluster with its volumes and contexts. Its images stay in the cache. It can be run again.
+    package func delete() throws {
+        let lock: Descriptor
+        do {
+            lock = try self.files.takeLock()
+        } catch let error as SyscallError where error.isNotFound {
+            return
+        }
+        defer { withExtendedLifetime(lock) {} }
+        try self.powerOff()
+        for path in [self.userKubeconfigs.path, self.dataDirectory + "/user-kubeconfigs"] {
+            for file in UserKubeconfig.all(in: SavedLines(path: path)) { self.removeContext(from: file) }
+        }
+        try self.home.discard(self.files.data)
+    }
+
+    private func removeContext(from recorded: UserKubeconfig) {
+        // What an ordinary user's cluster has recorded by itself names its own root.
+        var file = getuid() == 0 ? recorded : UserKubeconfig(path: recorded.path, context: self.context)
+        file.context = self.context
+        do {
+            try file.remove()
+        } catch {
+            Console(standardError: true).line("Warning: the context \(self.context) stays in \(file.path): \(error)")
+        }
+    }
+
+    // MARK: Commands inside
+
+    /// Runs a command of this program on the cluster, and returns all that it has printed. It is killed with this one.
+    /// - Throws: `BootstrapError` with that output if it fails.
+    @discardableResult
+    func martlet(_ arguments: [String]) throws -> String {
+        let (status, output) = try self.outcome(of: arguments)
+        guard status != 0 else { return output }
+        let steps = output.firstRange(of: "Error: ").map { output[..<$0.lowerBound] }.map(String.init) ?? ""
+        let reasons = steps.parts("\n").filter { !$0.hasPrefix("  ✓ ") && !$0.hasPrefix("Starting ") }
+        let cause = (reasons + (BootstrapError.message(in: output) ?? output).parts("\n")).joined(separator: "\n")
+        // Those two commands would act on the machine's own cluster.
+        let advice = cause.replacing("`martlet reset`", with: "`martlet cluster delete \(self.name)`")
+            .replacing("`martlet stop`", with: "`martlet cluster stop \(self.name)`")
+        throw BootstrapError(.process, advice.nonEmpty ?? "martlet \(arguments[0]) has ended with status \(status)")
+    }
+
+    /// The same, but with the exit status instead of an error.
+    func outcome(of arguments: [String]) throws -> (status: Int32, output: String) {
+        func start() throws -> (pid: Int32, output: Descriptor) {
+            let (reading, writing) = try Descriptor.pipe()
+            let pid = try ForkedProcess.start {
+                CurrentProcess.redirectStandard(to: writing)
+                dup2(try Descriptor(path: "/dev/null", .readOnly).duplicate(), STDIN_FILENO)
+                chdir("/")
+                setenv(Self.variable, self.name, 1)
+                setenv(ClusterHome.variable, Files.parent(self.home.directory), 1)
+                // The node then leaves the user's kubeconfig to this command, which can see it wherever it is.
+                setenv("KUBECONFIG", NodeSettings.defaults.kubeconfig, 1)
+                try UserProgram.own.replaceProcess(arguments)
+            }
+            return (pid, reading)
+        }
+        let (pid, pipe) = try start()
+        let output = String(decoding: try Files.read(pipe, "the output of martlet", upTo: 16 << 20), as: UTF8.self)
+        return (try Child.wait(pid: pid), output)
+    }
+}
+
+extension UserProgram {
+    /// This program, by its own name if its file has not been replaced.
+    static var own: UserProgram {
+        get throws {
+            guard
+                let program = Files.linkTarget(Program.ownPath).flatMap(UserProgram.init)
+                    ?? UserProgram("/proc/self/exe")
+            else { throw BootstrapError(.file, "this program cannot be run again") }
+            return program
+        }
+    }
+}
