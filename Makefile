@@ -68,7 +68,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library test-small-machine conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -256,6 +256,10 @@ test-small-machine: test-deps release ## Run the CRDs below CRDS=directory, 20 H
 	@[ -d "$(CRDS)" ] || { echo "name a directory of CRDs with CRDS=DIRECTORY" >&2; exit 2; }
 	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" Tests/Release/small-machine.sh .build/release/martlet '$(CRDS)'
 
+test-cluster-run: build ## Run RUNS commands in clusters of their own, eight at a time, kill a tenth, and look for what they leave.
+	$(call install,jq procps)
+	$(SUDO) Tests/Release/cluster-run.sh $(CURRENT_PROGRAM) $(RUNS)
+
 compare-x509: test-build ## Compare the verdicts on COUNT new certificate chains, and on the x509-limbo vectors in LIMBO, with those of Go.
 	cd Tests/CertificatesTests/Oracle && { go run . chains $$$$ $(or $(COUNT),5000) $(if $(LIMBO),&& go run . limbo '$(abspath $(LIMBO))'); } > $(CURDIR)/.build/x509.jsonl
 	MARTLET_X509_CASES=$(CURDIR)/.build/x509.jsonl Tests/run.py CertificatesTests
@@ -356,6 +360,9 @@ bench-client: peers release ## Print what an informer on 10,000 pods of the kube
 bench-cluster: peers release ## Print what nodes cost to start and join, the pod network's rates, and the pauses of failovers; NODES join at once.
 	$(call install,iperf3 iputils-ping)
 	$(SUDO) Tests/Benchmarks/cluster.sh .build/release/martlet $(NODES)
+
+bench-develop: peers release-bench ## Print the costs of named clusters, copies and envtest (ENVTEST=program of Tests/Benchmarks/envtest.go), beside the programs in KUBERNETES=directory.
+	$(SUDO) env KUBERNETES='$(KUBERNETES)' ENVTEST='$(ENVTEST)' Tests/Benchmarks/develop.sh .build/release/martlet
 
 bench-network: peers release ## Print the costs of Services (beside those of KUBE_PROXY=path), policies, DNS, ingress and waking; QUICK=1 for a short look.
 	$(call install,python3 openssl dnsperf dnsmasq-base)
