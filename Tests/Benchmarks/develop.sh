@@ -66,8 +66,8 @@ apply_all() {
 }
 # The saved pods claim to be Ready until the kubelet has reported their new containers.
 has_restarted() {
-    mctl get pods -o 'jsonpath={range .items[*].status.containerStatuses[0]}{.ready} {.restartCount}{"\n"}{end}' |
-        [ "$(grep -c '^true [1-9]')" = 20 ]
+    local states='jsonpath={range .items[*].status.containerStatuses[0]}{.ready} {.restartCount}{"\n"}{end}'
+    [ "$(mctl get pods -o "$states" | grep -c '^true [1-9]')" = 20 ]
 }
 clone() {
     local deadline=$((SECONDS + 120))

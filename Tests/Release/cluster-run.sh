@@ -15,7 +15,7 @@ ip link set lo up
 mkdir $D.harness $HOME $TMPDIR
 
 traces() {
-    ps -eo comm= | grep -vxE 'bash|ps|grep|sort|diff' | sort
+    pgrep --list-name . | grep -vE ' (bash|grep|sort|diff)$' | sort
     cut -d ' ' -f 5 /proc/self/mountinfo
     ip -br link
     nft list ruleset

@@ -4,7 +4,7 @@ export MARTLET_CLUSTERS_DIR=$D KUBECONFIG=$D/home/config
 
 # traces: lists what clusters can leave on the machine, apart from their common image cache.
 traces() {
-    ps -eo stat=,comm= | grep -E '^[DRS][^ ]* +(martlet|slirp4netns|containerd-shim|haproxy|httpd)'
+    pgrep --runstates D,R,S --list-name . | grep -E ' (martlet|slirp4netns|containerd-shim|haproxy|httpd)'
     find $D/martlet-clusters/{clusters,unfinished} -mindepth 1 -maxdepth 1
     ip -br link | grep -vE '^(lo|up0|up1|[a-z0-9]+@NONE)[ @]'
     nft list tables
