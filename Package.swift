@@ -432,7 +432,7 @@ let package = Package(
             .assembly,
             "Envtest",
             [
-                "Core", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient", "ControllerRuntime",
+                "Core", "Documents", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", "ControllerRuntime",
                 "Scheduler", "Controllers", "Supervision", logging,
             ]
         ),

@@ -55,7 +55,8 @@ struct GuideTests {
             }
             #expect(unfollowed == [], "\(page)")
             for line in blocks.filter({ $0.language == "shell" }).flatMap(\.lines) {
-                let words = line.components(separatedBy: " ").drop { $0 == "sudo" }
+                let command = line.firstMatch(of: /\$\((martlet [^)]*)\)/).map { String($0.1) } ?? line
+                let words = command.components(separatedBy: " ").drop { $0 == "sudo" }
                 guard words.first?.hasSuffix("martlet") == true else { continue }
                 count += 1
                 #expect(throws: Never.self, "\(page): \(line)") {

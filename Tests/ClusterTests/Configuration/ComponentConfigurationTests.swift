@@ -119,7 +119,7 @@ struct ComponentConfigurationTests {
         }
         let manager: Set = [
             "client", "accountConnections", "rootCAPEM", "signingAuthority", "additionalControllers",
-            "leaderElectionIdentity",
+            "leaderElectionIdentity", "hasKubelets",
             "isOnlyCandidate", "clock", "seed", "logger",
         ]
         #expect(Self.constantFields(of: managers) == manager)
