@@ -95,9 +95,11 @@ package struct LocalNode: Sendable {
 
     private func makeNamespaces() async throws -> Int32 {
         // The host's stub resolver listens on the host's loopback, which the node cannot reach. A shell that waits
-        // reaps orphans. Duplicate address detection would block IPv6 on the new link for two seconds.
+        // reaps orphans. Duplicate address detection would block IPv6 on the new link for two seconds. Only the
+        // machine's own root may write the hostname to /proc.
         let script = """
-            echo \(self.name) > /proc/sys/kernel/hostname && mount --make-rshared / || exit
+            echo \(self.name) > /proc/sys/kernel/hostname || hostname \(self.name)
+            mount --make-rshared / || exit
             [ ! -e /run/systemd/resolve/resolv.conf ] || mount --bind /run/systemd/resolve/resolv.conf /etc/resolv.conf
             dad=/proc/sys/net/ipv6/conf/default/accept_dad; [ ! -w $dad ] || echo 0 > $dad
             : > "$0"; while :; do sleep 1000000; done
