@@ -44,7 +44,7 @@ package struct BackupWriter {
     {
         let directory = Files.parent(path)
         self.removeLeftovers(in: directory)
-        let name = "\(Self.partialPrefix)\(String(UInt32.random(in: 0 ... .max), radix: 36))"
+        let name = "\(Self.partialPrefix)\(RandomText.token(length: 7))"
         let partial = "\(directory)/\(name)"
         // Unencrypted data must never be written to the directory for encrypted backups, even briefly.
         let snapshotPath = self.key == nil ? "\(partial).db" : "\(self.layout.store)\(name).db"

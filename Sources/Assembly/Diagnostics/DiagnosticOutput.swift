@@ -18,7 +18,7 @@ package enum DiagnosticOutput: String, CaseIterable, Sendable {
 extension LocalNode {
     /// Runs `martlet status` or `martlet check` on the machine, and returns its report.
     func report<Report: Decodable>(of command: String, within limit: Duration) async throws -> Report {
-        let program = Files.linkTarget(Program.ownPath) ?? "martlet"
+        let program = Program.ownFile
         let arguments = try self.entering([program, command, "-o", "json", "--data-dir", self.options.dataDirectory])
         let outcome = try await withTimeLimit(limit) {
             try await Program.required("nsenter").outcome(arguments, outputBytesMax: 16 << 20)

@@ -11,17 +11,22 @@ package enum EnvtestAssets {
     ///   - flags: further flags of the API server.
     ///   - directory: the folder to use instead of one in the user's cache.
     package static func install(apiServerFlags flags: [String], in directory: String?) throws -> String {
-        let program = Files.linkTarget(Program.ownPath) ?? "martlet"
+        let program = Program.ownFile
         let commands = ["etcd": ["store"], "kube-apiserver": ["apiserver"] + flags, "kubectl": ["kubectl"]]
         let variant = String(FNV1a.hash32(([program] + flags).joined(separator: " ").utf8), radix: 36)
-        let folder = try directory.map(Files.absolute) ?? "\(Self.cacheDirectory())/martlet/envtest/\(variant)"
+        let cached = UserDirectories.cache.map { "\($0)/martlet/envtest/\(variant)" }
+        guard let folder = directory.map(Files.absolute) ?? cached else {
+            throw BootstrapError(.badOption, "HOME is not set: choose a folder with --bin-dir")
+        }
         for name in commands.keys where !Self.isReplaceable("\(folder)/\(name)") {
             throw BootstrapError(.file, "\(folder)/\(name) is another program: choose an empty folder with --bin-dir")
         }
         try Files.makeDirectories(folder)
         for (name, arguments) in commands {
             let words = ([program] + arguments).map(RemedyStep.quoted).joined(separator: " ")
-            let script = "\(Self.head)exec \(words) \"$@\"\n"
+            // Before each start, envtest searches a server's help for flags that Martlet does not have.
+            let help = "[ \"$1\" != --help ] || { echo 'See martlet \(arguments[0]) --help.'; exit; }\n"
+            let script = "\(Self.head)\(name == "kubectl" ? "" : help)exec \(words) \"$@\"\n"
             try Files.replace("\(folder)/\(name)", with: Array(script.utf8), mode: 0o755, durable: false)
         }
         return folder
@@ -32,13 +37,5 @@ package enum EnvtestAssets {
     private static func isReplaceable(_ path: String) -> Bool {
         guard let start = try? Descriptor(path: path, .readOnly).read(upTo: Self.head.utf8.count) else { return true }
         return start.isEmpty || start.elementsEqual(Self.head.utf8)
-    }
-
-    private static func cacheDirectory() throws -> String {
-        if let directory = CurrentProcess.environment("XDG_CACHE_HOME")?.nonEmpty { return directory }
-        guard let home = CurrentProcess.environment("HOME")?.nonEmpty else {
-            throw BootstrapError(.badOption, "HOME is not set: choose a folder with --bin-dir")
-        }
-        return home + "/.cache"
     }
 }

@@ -9,7 +9,7 @@ package struct TestServerFiles: Sendable {
     private let directory: String
     private let port: Int
     private let certificate: ServingCertificateFiles
-    private let token = String(UInt128.random(in: 0...UInt128.max), radix: 36)
+    private let token = RandomText.token()
 
     /// Makes the files in a new directory below `parent`, and chooses a free port.
     package init(in parent: String) throws {
@@ -17,7 +17,7 @@ package struct TestServerFiles: Sendable {
             throw BootstrapError(.notReady, "no port is free at 127.0.0.1")
         }
         self.port = port
-        self.directory = "\(Files.absolute(parent))/martlet-api-\(String(UInt64.random(in: 0...UInt64.max), radix: 36))"
+        self.directory = "\(Files.absolute(parent))/martlet-api-\(RandomText.token(length: 12))"
         try Files.makeRestricted(self.directory)
         self.certificate = try ServingCertificateFiles(in: self.directory, for: [])
         try Files.write(Array("\(self.token),admin,admin,system:masters\n".utf8), to: self.tokens, mode: 0o600)
@@ -42,7 +42,8 @@ package struct TestServerFiles: Sendable {
             certificateAuthorityPEM: try RequiredFile.read(self.certificate.certificatePath)
         )
         let file = Kubeconfig(clusterName: "test", cluster: cluster, userName: "admin", user: .init(token: self.token))
-        try await ClientConfiguration(file.connection(), userAgent: "martlet").waitUntilReady(logger: logger)
+        let server = try ClientConfiguration(file.connection(), userAgent: "martlet")
+        try await withStepTimeout(cluster.server) { try await server.waitUntilReady(logger: logger) }
         let path = self.directory + "/kubeconfig"
         try file.write(to: path)
         return path

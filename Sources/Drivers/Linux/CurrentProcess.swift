@@ -67,4 +67,10 @@ package enum CurrentProcess {
 extension Program {
     /// The path of this program, which stays valid when its file is replaced.
     package static var ownPath: String { "/proc/\(getpid())/exe" }
+
+    /// The path by which to start this program again. That is its file, so that the new process gets its name, unless
+    /// the file has been replaced.
+    package static var ownFile: String {
+        Files.linkTarget(Self.ownPath).flatMap { Files.exists($0) ? $0 : nil } ?? Self.ownPath
+    }
 }

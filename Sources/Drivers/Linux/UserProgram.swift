@@ -11,6 +11,11 @@ package struct UserProgram: Sendable {
         (CurrentProcess.environment("PATH") ?? "").parts(":").filter { $0.hasPrefix("/") }.distinct
     }
 
+    /// This program.
+    package static var own: UserProgram { UserProgram(path: Program.ownFile) }
+
+    private init(path: String) { self.path = path }
+
     /// Finds a program by its name or path; nil if there is none.
     package init?(_ name: String) {
         let candidates = name.contains("/") ? [name] : Self.directories.map { "\($0)/\(name)" }

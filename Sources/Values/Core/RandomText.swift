@@ -20,5 +20,10 @@ package enum RandomText {
         }
     }
 
+    /// Returns lowercase letters and digits from the system's secure generator. The default length holds 129 bits.
+    package static func token(length: Int = 25) -> String {
+        (0..<length).map { _ in String(Int.random(in: 0..<36), radix: 36) }.joined()
+    }
+
     private static let digits = Array("0123456789abcdef".utf8)
 }

@@ -57,7 +57,7 @@ package struct Migration {
         }
         let keys = try await FormerKeys(directory: self.source.pki, now: SystemWallClock().now())
         let parent = CurrentProcess.environment("TMPDIR")?.nonEmpty ?? "/var/tmp"
-        let scratch = "\(parent)/martlet-migrate-\(String(UInt64.random(in: .min ... .max), radix: 36))"
+        let scratch = "\(parent)/martlet-migrate-\(RandomText.token(length: 12))"
         try Files.makeRestricted(scratch)
         defer { try? Files.removeTree(scratch) }
         let (snapshot, report) = try await self.examine(in: scratch, keys: keys, own: own)

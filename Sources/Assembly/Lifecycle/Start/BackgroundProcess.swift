@@ -10,7 +10,7 @@ package struct BackgroundProcess {
     private static let listenerDescriptor: Int32 = 4
     /// The number that the `ProcessLock` has in the new process.
     private static let lockDescriptor: Int32 = 5
-    private static let pollInterval = Duration.milliseconds(20)
+    private static let pollInterval = Duration.milliseconds(5)
 
     let layout: ClusterLayout
     let console: Console
@@ -124,12 +124,9 @@ package struct BackgroundProcess {
         defer { for pointer in pointers { free(pointer) } }
         pointers.append(nil)
         var child: pid_t = 0
-        // The real path is used if it still exists, so that the process gets the program's name.
-        let own = Files.linkTarget(Program.ownPath).flatMap { Files.exists($0) ? $0 : nil } ?? Program.ownPath
-        let result = posix_spawn(&child, self.program ?? own, &actions, &attributes, pointers, environ)
-        guard result == 0 else {
-            throw SyscallError(call: "posix_spawn", object: self.program ?? own, errno: result)
-        }
+        let path = self.program ?? Program.ownFile
+        let result = posix_spawn(&child, path, &actions, &attributes, pointers, environ)
+        guard result == 0 else { throw SyscallError(call: "posix_spawn", object: path, errno: result) }
         try lock?.record(holder: child)
         return child
     }
