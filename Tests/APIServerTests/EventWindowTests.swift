@@ -142,9 +142,9 @@ import Wire
         let event = try Self.event(2)
         window.append([event], revision: 2, freeBytes: 1_000)
         #expect(self.encodes(event))
-        for _ in 0..<4 { window.age(isCrowded: true) }
+        for _ in 0..<4 { window.age(slowly: true) }
         #expect(!self.encodes(event))
-        window.age(isCrowded: true)
+        window.age(slowly: true)
         #expect(self.encodes(event))
     }
 
@@ -153,7 +153,7 @@ import Wire
         var window = EventWindow(startingAt: 1, limits: EventWindow.Limits(eventsMin: 0))
         for revision: Int64 in 2...40 {
             window.append([try Self.event(revision, bytes: 100)], revision: revision, freeBytes: 1_000)
-            window.age(isCrowded: isCrowded)
+            window.age(slowly: isCrowded)
         }
         #expect(window.bytes == 100 * kept)
     }

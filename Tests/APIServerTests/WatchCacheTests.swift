@@ -33,7 +33,7 @@ struct WatchCacheTests {
             try await eventually {
                 _ = try await store.put(Array("/registry/configmaps/default/a".utf8), [])
                 changes += 1
-                return changes >= 10 && cache.isCrowded == isCrowded
+                return changes >= 10 && cache.keepsChangesLong == isCrowded
             }
         }
     }

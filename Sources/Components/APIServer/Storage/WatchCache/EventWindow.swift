@@ -30,10 +30,10 @@ struct EventWindow {
         var bytesMin = 128 << 10
         /// The number of calls of `age()` that an older change survives.
         var ageMax = 1
-        /// The same with many watchers, which must not all turn to the store when they reconnect.
-        var crowdedAgeMax = 16
+        /// The same for a window that ages slowly, so that its watchers find their changes when they reconnect.
+        var slowAgeMax = 16
         /// The number of further calls for which a change keeps its encodings then, so that they can share those.
-        var crowdedReadyAges = 3
+        var slowReadyAges = 3
     }
 
     private let limits: Limits
@@ -80,13 +80,13 @@ struct EventWindow {
 
     /// Lets go of what no watcher is likely to ask for any more; to be called at a steady pace. The limits alone would
     /// let the window of every resource fill up over hours, however slowly it changes.
-    /// - Parameter isCrowded: true if the resource has many watchers.
-    mutating func age(isCrowded: Bool = false) {
-        if let previous = self.marks.dropLast(isCrowded ? self.limits.crowdedReadyAges : 0).last {
+    /// - Parameter slowly: true if it would be costly for watchers to turn to the store.
+    mutating func age(slowly: Bool = false) {
+        if let previous = self.marks.dropLast(slowly ? self.limits.slowReadyAges : 0).last {
             for event in self.events.suffix(self.limits.readyMax) where event.revision <= previous { event.release() }
         }
         self.marks.append(self.revision)
-        guard self.marks.count > (isCrowded ? self.limits.crowdedAgeMax : self.limits.ageMax) else { return }
+        guard self.marks.count > (slowly ? self.limits.slowAgeMax : self.limits.ageMax) else { return }
         let stale = self.marks.removeFirst()
         while self.events.count > self.limits.eventsMin || self.bytes > self.limits.bytesMin {
             guard self.dropOldestRevision(through: stale) else { return }

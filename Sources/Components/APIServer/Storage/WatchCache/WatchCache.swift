@@ -159,17 +159,16 @@ final class WatchCache: Sendable {
         for waiter in waiters { waiter.resume(returning: passed) }
     }
 
-    /// True once many watchers were woken together, if only by a progress notification.
-    var isCrowded: Bool { self.state.withLock { $0.isCrowded } }
+    /// True if it would be costly for watchers to turn to the store: there are many, or each of them would call the
+    /// conversion webhook again.
+    var keepsChangesLong: Bool {
+        self.state.withLock { $0.isCrowded } || self.codec.definition.custom?.converter != nil
+    }
 
     /// Lets the window forget what has grown old.
     func age() {
-        // Each watcher that turned to the store would call the conversion webhook again.
-        let isConverted = self.codec.definition.custom?.converter != nil
-        self.changeWindow { state in
-            let isCrowded = state.isCrowded || isConverted
-            state.window?.age(isCrowded: isCrowded)
-        }
+        let slowly = self.keepsChangesLong
+        self.changeWindow { $0.window?.age(slowly: slowly) }
     }
 
     /// The revision up to which the window is complete; waits until the cache follows the store.
