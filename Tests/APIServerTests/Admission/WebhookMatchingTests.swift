@@ -43,7 +43,7 @@ struct WebhookMatchingTests {
                     [
                         entry(
                             "good",
-                            #""name":"hook","port":\#(port),"path":"/by/service""#,
+                            #""name":"hook","port":\#(port),"path":"/by/service/""#,
                             resources: #""configmaps""#
                         ),
                         entry("gone", #""name":"gone","path":"/x""#, resources: #""secrets""#),

@@ -28,7 +28,7 @@ struct WebhookServices: Sendable {
         let query = "timeout=\(timeoutSeconds)s"
         do {
             var peer = try await self.peer(target)
-            peer.url.path += (peer.url.path.contains("?") ? "&" : "?") + query
+            peer.url.path = Target.cleaned(peer.url.path) + "?" + query
             peer.authorityPEM = target.caBundle.isEmpty ? nil : String(decoding: target.caBundle, as: UTF8.self)
             return try await servers.send("POST", peer, body: body, timeout: .seconds(timeoutSeconds))
         } catch {
@@ -68,7 +68,19 @@ extension WebhookServices.Target {
 
     /// The URL in messages, where a service has its DNS name.
     fileprivate var shownURL: String {
-        guard self.url == nil, let (namespace, name, port, path) = self.service else { return self.url ?? "" }
-        return "https://\(name).\(namespace).svc:\(port ?? 443)/\((path ?? "").trimmingPrefix("/"))"
+        if self.url == nil, let (namespace, name, port, path) = self.service {
+            return "https://\(name).\(namespace).svc:\(port ?? 443)\(Self.cleaned(path ?? ""))"
+        }
+        let (authority, path) = String((self.url ?? "").trimmingPrefix("https://")).cut(at: "/")
+        return "https://\(authority)\(Self.cleaned(path ?? ""))"
+    }
+
+    /// Returns a path as client-go requests it. envtest begins each with two slashes, which Go's servers redirect.
+    fileprivate static func cleaned(_ path: String) -> String {
+        var names: [String] = []
+        for name in path.parts("/") where name != "." {
+            if name == ".." { _ = names.popLast() } else { names.append(name) }
+        }
+        return "/" + names.joined(separator: "/")
     }
 }
