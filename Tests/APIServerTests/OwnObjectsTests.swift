@@ -117,6 +117,15 @@ struct OwnObjectsTests {
         }
     }
 
+    @Test func aServerWithoutANetworkStillHasItsService() async throws {
+        try await TestServer.run(store: MemoryStore(), { $0.advertiseAddress = "127.0.0.1" }) { server in
+            let core = "/api/v1/namespaces/default/"
+            let service = try await server.send("GET", core + "services/kubernetes")
+            #expect(service.status == 200)
+            #expect(try await server.send("GET", core + "endpoints/kubernetes").status == 404)
+        }
+    }
+
     @Test func aServerThatWithdrawsLeavesTheServiceAtOnce() async throws {
         let store = MemoryStore()
         func announcing(_ address: String) -> (inout APIServer.Configuration) -> Void {

@@ -30,7 +30,8 @@ struct APIServerCommand: AsyncParsableCommand {
     @Option(help: "Allow privileged containers. Only true is supported: Pod Security can forbid them.")
     var allowPrivileged = true
     @Option(help: "CA bundle for verifying client certificates (PEM).") var clientCaFile: String?
-    @Option(help: "Address at which the API server is advertised to the cluster.") var advertiseAddress: String?
+    @Option(help: "Address at which the API server is advertised to the cluster; by default the machine's.")
+    var advertiseAddress: String?
     @OptionGroup var kubelets: APIServerKubeletFlags
     @OptionGroup var aggregation: AggregationFlags
     @OptionGroup var features: FeatureGateFlags
@@ -59,7 +60,7 @@ struct APIServerCommand: AsyncParsableCommand {
         configuration.files.clientAuthority = self.clientCaFile
         let any = self.serviceClusterIpRange.contains(":") ? "::" : "0.0.0.0"
         configuration.addresses = [.tcp(host: self.bindAddress ?? any, port: settings.apiServer.port)]
-        configuration.advertiseAddress = self.advertiseAddress
+        configuration.advertiseAddress = self.advertiseAddress ?? self.defaultAdvertiseAddress
         configuration.serviceCIDRs = self.serviceClusterIpRange.split(separator: ",").map(String.init)
         configuration.serviceAccountKey = try await self.serviceAccountKey()
         configuration.takesBootstrapTokens = self.enableBootstrapTokenAuth
@@ -92,6 +93,13 @@ struct APIServerCommand: AsyncParsableCommand {
         return try files.certificate((own.certificatePath, "--cert-dir"), key: (own.keyPath, "--cert-dir"))
     }
 
+    /// The address that kube-apiserver chooses: the one that it binds, if others can reach that, or else the machine's.
+    private var defaultAdvertiseAddress: String {
+        if let bound = self.bindAddress, IPAddress(bound)?.isGlobalUnicast == true { return bound }
+        let family = CIDR(self.serviceClusterIpRange.cut(at: ",").head)?.family ?? .ipv4
+        return NodeAddress.detect(family)?.description ?? "127.0.0.1"
+    }
+
     private static func isSpecific(_ address: String) -> Bool {
         IPAddress(address).map { $0.specialRange != .unspecified } ?? false
     }
@@ -103,7 +111,7 @@ struct APIServerCommand: AsyncParsableCommand {
         logger: Logger
     ) throws -> (@Sendable () async throws -> Void)? {
         guard self.simulation.runsControllers else { return nil }
-        let token = String(UInt128.random(in: 0...UInt128.max), radix: 36)
+        let token = RandomText.token()
         var tokens = try configuration.staticTokens ?? StaticTokens(csv: "")
         tokens.add(token, ofAdministrator: "system:kube-controller-manager")
         configuration.staticTokens = tokens

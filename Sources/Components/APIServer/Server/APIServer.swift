@@ -152,17 +152,7 @@ package final class APIServer: Sendable {
             roles: self.access.roles,
             flow: self.parts.flow,
             aggregator: self.parts.aggregator,
-            announcement: self.announcedAddress.map { address in
-                ServerAnnouncement(
-                    service: self.service,
-                    clusterIP: self.parts.allocation.addresses.defaults[0].address(at: 1)?.description ?? "",
-                    address: address,
-                    port: port,
-                    leases: self.configuration.sharesStore
-                        ? ServerLeases(store: self.service.store, address: address) : nil,
-                    shouldWithdraw: self.configuration.shouldWithdraw
-                )
-            },
+            announcement: self.announcement(port: port),
             extensionAuthentication: { self.extensionAuthentication },
             interval: self.configuration.ownObjectsInterval
         )
@@ -170,6 +160,20 @@ package final class APIServer: Sendable {
 }
 
 extension APIServer {
+    private func announcement(port: Int) -> ServerAnnouncement? {
+        guard self.configuration.advertiseAddress != nil else { return nil }
+        let address = self.announcedAddress
+        let leases = address.map { ServerLeases(store: self.service.store, address: $0) }
+        return ServerAnnouncement(
+            service: self.service,
+            clusterIP: self.parts.allocation.addresses.defaults[0].address(at: 1)?.description ?? "",
+            address: address,
+            port: port,
+            leases: self.configuration.sharesStore ? leases : nil,
+            shouldWithdraw: self.configuration.shouldWithdraw
+        )
+    }
+
     /// The advertise address if other machines can reach it, as Endpoints require; otherwise nil.
     private var announcedAddress: String? {
         guard let address = self.configuration.advertiseAddress else { return nil }

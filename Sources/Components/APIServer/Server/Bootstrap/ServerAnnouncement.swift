@@ -10,8 +10,8 @@ struct ServerAnnouncement: Sendable {
 
     let service: ResourceService
     let clusterIP: String
-    /// The advertise address, at which in-cluster clients reach this server.
-    let address: String
+    /// The advertise address, at which in-cluster clients reach this server; nil if they cannot.
+    let address: String?
     let port: Int
     /// The leases that track the other API servers; nil if there are none.
     let leases: ServerLeases?
@@ -34,8 +34,9 @@ struct ServerAnnouncement: Sendable {
 
     /// Renews this server's lease, and writes the Endpoints and the EndpointSlice of all that have one.
     func keepEndpoints() async throws {
+        guard let address else { return }
         var addresses = self.shouldWithdraw() ? try await self.leases?.withdraw() ?? [] : []
-        if addresses.isEmpty { addresses = try await self.leases?.renew() ?? [self.address] }
+        if addresses.isEmpty { addresses = try await self.leases?.renew() ?? [address] }
         try await self.service.put(self.endpoints(addresses))
         try await self.service.put(self.slice(addresses))
     }
@@ -102,7 +103,7 @@ struct ServerAnnouncement: Sendable {
             $0.metadata.name = Self.name
             $0.metadata.namespace = Self.namespace
             $0.metadata.labels = [DiscoveryV1.EndpointSlice.serviceNameLabel: Self.name]
-            $0.addressType = (IPAddress(self.address)?.family ?? .ipv4).addressType
+            $0.addressType = (IPAddress(self.address ?? "")?.family ?? .ipv4).addressType
             $0.endpoints = addresses.map { address in
                 DiscoveryV1.Endpoint {
                     $0.addresses = [address]
