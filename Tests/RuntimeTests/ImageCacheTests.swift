@@ -51,6 +51,34 @@ struct ImageCacheTests {
         #expect(try Self.store("third", in: directory).list().map(\.id) == [new])
     }
 
+    @Test func aNewStoreLacksTheImagesThatNeedCredentials() throws {
+        let directory = "/tmp/martlet-cache-\(RandomText.token())"
+        defer { try? Files.removeTree(directory) }
+        let first = try Self.store("first", in: directory)
+        let open = try Self.add(1, as: "app:1", to: first)
+        var closed = try #require(try first.find("app:1"))
+        closed.id = ImageDigest(of: [2])
+        closed.tags = ["docker.io/library/private:1"]
+        closed.digests = []
+        closed.sharedNames = nil
+        try first.rememberInCache(closed)
+        #expect(try Self.store("second", in: directory).list().map(\.id) == [open])
+    }
+
+    @Test func blobsStayBetweenTheRequestsOfAPush() async throws {
+        let directory = "/tmp/martlet-cache-\(RandomText.token())"
+        defer { try? Files.removeTree(directory) }
+        let store = try ImageStore(directory: directory)
+        let uploads = BlobUploads(store)
+        try await uploads.continuePush(to: "app")
+        let blob = try store.content.store([1])
+        try store.sweep(layersInUse: [])
+        #expect(store.content.contains(blob))
+        uploads.endPush(to: "app")
+        try store.sweep(layersInUse: [])
+        #expect(!store.content.contains(blob))
+    }
+
     @Test func aRegistryRequestNamesOnlyImagesOfItsRegistry() {
         func request(_ path: String) -> RegistryRequest? { RegistryRequest(path: path, registry: "localhost:5001") }
         let digest = ImageDigest(of: [])

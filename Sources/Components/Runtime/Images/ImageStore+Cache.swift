@@ -1,7 +1,8 @@
 internal import Linux
+internal import Synchronization
 
 /// Several stores can keep their blobs and layers in one other store, their cache. Each has its own records, so that a
-/// tag which moves in one cluster does not move in the others. A new store begins with all images of the cache.
+/// tag which moves in one cluster does not move in the others. A new store begins with the cache's public images.
 extension ImageStore {
     /// The name of the link in a store's directory that leads to its cache.
     package static let cacheLink = "cache"
@@ -14,7 +15,8 @@ extension ImageStore {
         let model = ImagePaths(root: Files.linkTarget("\(self.paths.root)/\(Self.modelLink)") ?? cache)
         let atWork = try self.beginIngest()
         defer { withExtendedLifetime(atWork) {} }
-        let images = try ImageRecordFiles(paths: model).survey().index.images
+        // A kubelet lets any pod use an image that it has not pulled itself, even one that needs a pull Secret.
+        let images = try ImageRecordFiles(paths: model).survey().index.images.filter { $0.sharedNames != nil }
         for directory in [self.paths.spares, self.paths.records] {
             try Files.makeDirectories(directory)
             for image in images {
@@ -26,8 +28,11 @@ extension ImageStore {
 
     /// Lets later stores of the same cache begin with an image.
     func rememberInCache(_ record: ImageRecord) throws {
-        guard let cache = self.paths.cache else { return }
-        try ImageStore(directory: cache, clock: self.clock, logger: self.logger).change { $0.insert(record) }
+        guard let directory = self.paths.cache else { return }
+        let opened = self.openedCache.withLock { $0 }
+        let cache = try opened ?? ImageStore(directory: directory, clock: self.clock, logger: self.logger)
+        self.openedCache.withLock { $0 = cache }
+        try cache.change { $0.insert(record) }
     }
 
     /// Waits for the pulls and pushes in progress, whose content no record names yet, and holds up new ones during
@@ -36,6 +41,11 @@ extension ImageStore {
         let lock = try Descriptor(path: self.paths.ingestLock, [.readWrite, .create])
         try lock.lockWaiting()
         try withExtendedLifetime(lock, body)
+    }
+
+    /// Keeps the cache of the store in a directory from being pruned during `body`, which may move its records.
+    package static func withoutPruning(in directory: String, _ body: () throws -> Void) throws {
+        try withExtendedLifetime(ImageStore(directory: directory).beginIngest(), body)
     }
 
     /// Removes from a cache all that none of its stores and none of their containers needs. Call it `withoutIngests`.

@@ -20,12 +20,14 @@ package final class ImageStore: Sendable {
     /// Serializes the work that concurrent pulls share: on blobs by digest, and on layers by name.
     let turns = KeyedLock()
 
-    private struct Cache {
+    private struct LoadedIndex {
         var index = ImageIndex()
         /// The stamp from before the reading. It is kept open, or a later one could get its inode and be taken for it.
         var stamp: Descriptor?
     }
-    private let cache = Mutex(Cache())
+    private let loaded = Mutex(LoadedIndex())
+    /// The store in which this one keeps its content, once it has been opened.
+    let openedCache = Mutex<ImageStore?>(nil)
     /// True if a failed pull or import left data behind.
     private let hasRemains = Atomic(false)
 
@@ -112,14 +114,14 @@ package final class ImageStore: Sendable {
     // MARK: index
 
     func index() throws -> ImageIndex {
-        try self.cache.withLock { cache in
-            let known = cache.stamp.flatMap(Files.identity(of:))
+        try self.loaded.withLock { loaded in
+            let known = loaded.stamp.flatMap(Files.identity(of:))
             let identity = Files.identity(of: self.paths.stamp)
-            if let known, let identity, known == identity { return cache.index }
+            if let known, let identity, known == identity { return loaded.index }
             // On a disk that is too full for a stamp, every lookup reads the records.
             let stamp = try? Descriptor(path: self.paths.stamp, [.readOnly, .create])
-            cache = Cache(index: try self.records.survey().index, stamp: stamp)
-            return cache.index
+            loaded = LoadedIndex(index: try self.records.survey().index, stamp: stamp)
+            return loaded.index
         }
     }
 

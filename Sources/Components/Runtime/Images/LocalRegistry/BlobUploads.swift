@@ -22,10 +22,23 @@ final class BlobUploads: Sendable {
 
     private let store: ImageStore
     private let waiting = Mutex<[String: Upload]>([:])
+    /// The ingest lock of each push in progress, by its repository.
+    private let pushes = Mutex<[String: (lock: Descriptor, lastUse: Instant)]>([:])
 
     init(_ store: ImageStore) { self.store = store }
 
     private func path(_ id: String) -> String { "\(self.store.paths.ingest)/push-\(id)" }
+
+    /// Keeps the store from being pruned until `endPush`, since no image has a push's blobs before its last request.
+    func continuePush(to repository: String) async throws {
+        let lock = try await BlockingWork.run { try self.store.beginIngest() }
+        self.pushes.withLock { pushes in
+            guard pushes.count < Self.uploadsMax || pushes[repository] != nil else { return }
+            pushes[repository] = (lock, self.store.clock.steady())
+        }
+    }
+
+    func endPush(to repository: String) { self.pushes.withLock { $0[repository] = nil } }
 
     /// Begins an upload, which the caller must `finish`, `suspend` or `discard`.
     func begin() async throws -> Upload {
@@ -60,6 +73,7 @@ final class BlobUploads: Sendable {
     /// Discards the uploads whose clients have gone.
     func discardIdle() {
         let limit = self.store.clock.steady() - Self.idleTimeout
+        self.pushes.withLock { $0 = $0.filter { $0.value.lastUse >= limit } }
         let idle = self.waiting.withLock { waiting in
             waiting.values.filter { $0.lastUse < limit }.compactMap { waiting.removeValue(forKey: $0.id) }
         }

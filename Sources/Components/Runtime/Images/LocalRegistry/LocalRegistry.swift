@@ -71,6 +71,7 @@ package struct LocalRegistry: HTTPHandler {
         }
         switch (request.head.method, asked.subject) {
         case ("HEAD", .blob(let digest)):
+            try await self.uploads.continuePush(to: asked.reference.name)
             let headers: HTTPHeaders = ["content-length": "\(try self.store.content.size(of: digest))"]
             try await Self.describe(digest, status: 200, headers: headers, to: response)
         case ("GET", .blob(let digest)):
@@ -87,6 +88,7 @@ package struct LocalRegistry: HTTPHandler {
         case ("PUT", .manifest):
             let body = try await request.collectBody(upTo: ImageLimits.documentBytesMax)
             let digest = try await self.put(Array(body.readableBytesView), as: asked.reference)
+            if asked.reference.digest == nil { self.uploads.endPush(to: asked.reference.name) }
             let headers: HTTPHeaders = ["location": asked.location(of: "manifests/\(digest)")]
             try await Self.describe(digest, status: 201, headers: headers, to: response)
         default: throw RuntimeError(.unimplemented, "this registry does not support \(request.head.method) here")
@@ -105,6 +107,7 @@ package struct LocalRegistry: HTTPHandler {
     // MARK: Blobs
 
     private func beginUpload(_ asked: RegistryRequest, body: HTTPBody, to response: HTTPResponseWriter) async throws {
+        try await self.uploads.continuePush(to: asked.reference.name)
         // All repositories have the same blobs.
         if let digest = asked.digest(in: "mount"), self.store.content.contains(digest) {
             return try await Self.confirm(digest, asked: asked, to: response)
@@ -122,6 +125,7 @@ package struct LocalRegistry: HTTPHandler {
         var upload = upload
         do {
             try await self.uploads.append(body, to: &upload)
+            try await self.uploads.continuePush(to: asked.reference.name)
         } catch {
             self.uploads.discard(upload)
             throw error
