@@ -60,7 +60,9 @@ package enum ControlGroups {
     }
 
     private static func directories(of name: String) -> [String] {
-        ["\(Self.root)/\(name)"] + ((try? Files.names(in: Self.root)) ?? []).map { "\(Self.root)/\($0)/\(name)" }
+        // With cgroup v2, the root's entries are no hierarchies, but cgroups such as those of named clusters.
+        guard !Files.exists("\(Self.root)/cgroup.controllers") else { return ["\(Self.root)/\(name)"] }
+        return ((try? Files.names(in: Self.root)) ?? []).map { "\(Self.root)/\($0)/\(name)" }
     }
 
     /// Returns a cgroup and its descendants, innermost first. The kernel removes a cgroup's files along with it.
