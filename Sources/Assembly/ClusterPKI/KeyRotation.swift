@@ -57,7 +57,9 @@ package struct KeyRotation: Sendable {
     /// Prepares a rotation from this node. Throws `BootstrapError` if the node cannot rotate keys.
     package init(_ options: ClusterOptions) throws {
         guard options.isMultiNode else {
-            let remedy = "`martlet stop` and `martlet init` make it one, with all its objects"
+            let isNamed = NamedClusterRecord.current != nil
+            let steps = isNamed ? "`martlet up --nodes 1` makes" : "`martlet stop` and `martlet init` make"
+            let remedy = "\(steps) it one, with all its objects"
             throw BootstrapError(.badOption, "this needs a cluster of `martlet init`: \(remedy)")
         }
         // This fails at once on a worker, which would otherwise wait for keys that it never gets.

@@ -53,11 +53,8 @@ package struct UserKubeconfig: Equatable, Sendable {
     }
 
     /// The files that have the context of the cluster with this layout.
-    package static func all(in layout: ClusterLayout) -> [UserKubeconfig] { Self.all(in: layout.userKubeconfigs) }
-
-    /// The files that a record lists.
-    package static func all(in record: SavedLines) -> [UserKubeconfig] {
-        record.lines.compactMap { line in
+    package static func all(in layout: ClusterLayout) -> [UserKubeconfig] {
+        layout.userKubeconfigs.lines.compactMap { line in
             let fields = line.split(separator: " ", maxSplits: 2)
             guard fields.count == 3, let user = uid_t(fields[0]), let group = gid_t(fields[1]) else { return nil }
             return UserKubeconfig(path: String(fields[2]), user: user, group: group)
@@ -99,7 +96,7 @@ package struct UserKubeconfig: Equatable, Sendable {
         let admin = try Kubeconfig(path: options.kubeconfig)
         let advice = try self.add(admin, at: PrivateNetwork(options)?.ports.apiEndpoint)
         // The file is recorded only after the edit, so that a reset does not report a file that never had the context.
-        try self.note(in: ClusterLayout(options).userKubeconfigs)
+        try self.note(in: ClusterLayout(options))
         return advice
     }
 
@@ -118,8 +115,9 @@ package struct UserKubeconfig: Equatable, Sendable {
             : "`kubectl config use-context \(self.context)` switches to this cluster"
     }
 
-    /// Adds the file to a record, unless that has it.
-    package func note(in record: SavedLines) throws {
+    /// Adds the file to those that have a cluster's context.
+    package func note(in layout: ClusterLayout) throws {
+        let record = layout.userKubeconfigs
         try record.write((record.lines + ["\(self.user) \(self.group) \(self.path)"]).distinct)
     }
 

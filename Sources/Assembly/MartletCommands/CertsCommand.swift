@@ -79,14 +79,16 @@ struct CertsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let options = try self.node.nodeOptions()
+            let renewal = NamedClusterRecord.current == nil ? "" : " `martlet up` renews your own context."
             try await CertsCommand.rotate(.clusterAuthority, of: options) { stage in
                 switch stage {
                 case .trust:
                     "all nodes trust the new CA beside the old one. Restart the pods that talk to the API server, and "
-                        + "copy \(options.kubeconfig) again to where it is used."
+                        + "copy \(options.kubeconfig) again to where it is used.\(renewal)"
                 case .sign:
                     "all nodes have certificates from the new CA. Copy \(options.kubeconfig) again, and have other "
                         + "client certificates issued anew. Join commands from before this rotation no longer work."
+                        + renewal
                 case .retire: "the old CA is no longer trusted."
                 }
             }

@@ -28,6 +28,19 @@ struct ClusterCommand: ParsableCommand {
         return home
     }
 
+    /// The flag of the commands that start a cluster which may have pods.
+    struct WaitFlag: ParsableArguments {
+        @Option(help: ArgumentHelp("The longest wait for the cluster's pods to be Ready again.", valueName: "duration"))
+        var wait = "1m"
+
+        func podTimeout() throws -> Duration {
+            guard let nanoseconds = DurationText.decode(self.wait), nanoseconds >= 0 else {
+                throw ValidationError("--wait \(self.wait) is not a duration such as 5m, 30s or 0")
+            }
+            return .nanoseconds(nanoseconds)
+        }
+    }
+
     /// The flags that describe a new cluster.
     struct Flags: ParsableArguments {
         static let discussion = """
@@ -41,11 +54,13 @@ struct ClusterCommand: ParsableCommand {
         var from: String?
         @Option(help: ArgumentHelp("Give all nodes a file or folder of this machine.", valueName: "source:target[:ro]"))
         var mount: [String] = []
+        @OptionGroup var waiting: WaitFlag
         @OptionGroup(visibility: .private) var node: NodeFlags
 
         func request() throws -> ClusterRequest {
             var request = try ClusterRequest(flags: self.node.document, config: self.node.config)
             request.source = self.from
+            request.podTimeout = try self.waiting.podTimeout()
             for text in self.mount { try request.mount(text) }
             return request
         }
@@ -64,7 +79,7 @@ struct ClusterCommand: ParsableCommand {
         func run() throws {
             let request = try self.flags.request()
             guard let name = self.name ?? request.name else {
-                throw ValidationError("the cluster needs a name, such as dev")
+                throw BootstrapError(.badOption, "the cluster needs a name, as in `martlet cluster create dev`")
             }
             try ClusterCreation(request, name: name, in: ClusterCommand.home(), console: Console()).run()
         }
@@ -132,11 +147,13 @@ struct ClusterCommand: ParsableCommand {
         )
 
         @Argument(help: "The cluster's name.") var name: String
+        @OptionGroup var waiting: WaitFlag
         @OptionGroup(visibility: .private) var node: NodeFlags
 
         func run() throws {
             let arguments = try ClusterRequest.arguments(changing: self.node.document, config: self.node.config)
-            try ClusterCommand.home().cluster(named: self.name).start(arguments, console: Console())
+            let cluster = try ClusterCommand.home().cluster(named: self.name)
+            try cluster.start(arguments, podTimeout: self.waiting.podTimeout(), console: Console())
         }
     }
 
@@ -150,11 +167,13 @@ struct ClusterCommand: ParsableCommand {
         @Argument(help: "The cluster's name.") var name: String
         @Argument(help: "The name of the copy; by default the same.") var saved: String?
         @Flag(help: "Replace a saved cluster of that name.") var replace = false
+        @OptionGroup var waiting: WaitFlag
 
         func run() throws {
             let home = try ClusterCommand.home()
             let saved = try SavedCluster(named: self.saved ?? self.name, in: home)
-            try saved.save(home.cluster(named: self.name), replacing: self.replace, console: Console())
+            let cluster = try home.cluster(named: self.name)
+            try saved.save(cluster, replacing: self.replace, podTimeout: self.waiting.podTimeout(), console: Console())
         }
     }
 

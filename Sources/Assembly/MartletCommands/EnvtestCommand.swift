@@ -45,15 +45,28 @@ struct EnvtestCommand: AsyncParsableCommand {
         @Argument(parsing: .postTerminator, help: "Further flags of `martlet apiserver`, after --.")
         var flags: [String] = []
 
+        func validate() throws {
+            let own = ["--secure-port", "--cert-dir", "--tls-cert-file", "--token-auth-file"]
+            guard let flag = self.flags.map({ $0.cut(at: "=").head }).first(where: own.contains) else { return }
+            throw ValidationError("\(flag) would not fit the kubeconfig: leave it out, or run `martlet apiserver`")
+        }
+
         func run() async throws {
             let files = try TestServerFiles(in: self.dir ?? CurrentProcess.temporaryDirectory)
             defer { try? files.remove() }
             let server = try APIServerCommand.parse(files.flags + self.simulation.arguments + self.flags)
             let logger = server.logging.logger(component: "apiserver")
-            try await withThrowingTaskGroup(of: Void.self) { group in
-                group.addTask { Console().line(try await files.writeKubeconfigWhenReady(logger: logger)) }
+            try await withThrowingTaskGroup(of: Bool.self) { group in
+                group.addTask {
+                    Console().line(try await files.writeKubeconfigWhenReady(logger: logger))
+                    return false
+                }
+                group.addTask {
+                    try await server.run()
+                    return true
+                }
                 defer { group.cancelAll() }
-                try await server.run()
+                for try await hasEnded in group where hasEnded { return }
             }
         }
     }

@@ -154,7 +154,11 @@ struct ImageCommand: AsyncParsableCommand {
         var all = false
 
         func run() async throws {
-            let removed = try self.flags.stores().flatMap { try $0.prune(includingTagged: self.all) }
+            let stores = try self.flags.stores()
+            let pruned = try stores.flatMap { try $0.prune(includingTagged: self.all) }
+            // An image that one of the local nodes uses stays there.
+            let kept = Set(try stores.flatMap { try $0.list() }.map(\.id))
+            let removed = pruned.filter { !kept.contains($0.id) }
             ImageCommand.report(removed.flatMap(ImageTable.names).map { "Removed \($0)" })
             if removed.isEmpty { Console().line("No image was removed.") }
             try ClusterHome.pruneImageCacheFromInside(console: Console())

@@ -3,6 +3,7 @@ internal import Hosting
 internal import Linux
 internal import Logging
 internal import Logs
+internal import Node
 internal import Supervision
 
 /// `martlet`: Kubernetes in one binary.
@@ -67,6 +68,7 @@ package struct MartletCommand: AsyncParsableCommand {
         LoggingSystem.bootstrap { LogSink().logger(component: $0).handler }
         do {
             let words = try Self.enterCluster(Array(CommandLine.arguments.dropFirst()))
+            SuggestedCommands.current = SuggestedCommands(cluster: NamedClusterRecord.current?.name)
             guard Self.forks(words) else { AsyncMain.run { await Self.run(words) } }
             var command = try Self.parseAsRoot(words)
             try command.run()
@@ -103,7 +105,7 @@ package struct MartletCommand: AsyncParsableCommand {
     /// Enters the namespaces of the named cluster or of the ordinary user's, if the command line is about one.
     /// - Returns: the words that are left to parse.
     private static func enterCluster(_ words: [String]) throws -> [String] {
-        try Self.checkNoClusterIsIgnored(by: words.first)
+        try Self.checkNoClusterIsIgnored(by: words)
         guard let purpose = Self.purpose(of: words), !Self.loadsImage(words) else { return words }
         let choice = try ClusterChoice(words)
         guard !choice.words.prefix(while: { $0 != "--" }).contains(where: ["-h", "--help"].contains) else {
@@ -111,23 +113,28 @@ package struct MartletCommand: AsyncParsableCommand {
         }
         if let name = choice.name {
             let cluster = try ClusterHome().cluster(named: name)
-            try IsolatedCluster(cluster, for: purpose, isChosenByFlag: choice.flagValue != nil).enter()
+            try IsolatedCluster(cluster, for: purpose).enter()
         } else {
+            let namesDirectory = words.contains { $0.hasPrefix("--data-dir") }
+            if purpose != .create, !namesDirectory, let remark = IsolatedCluster.missingChoice {
+                Console(standardError: true).line("Note: \(remark)")
+            }
             try IsolatedCluster(for: purpose)?.enter()
         }
         return choice.words
     }
 
-    /// Throws for a command that would act on the machine's own node while the environment names another cluster.
-    private static func checkNoClusterIsIgnored(by name: String?) throws {
+    /// Throws for a command that would act on the machine's own node although a named cluster was chosen.
+    private static func checkNoClusterIsIgnored(by words: [String]) throws {
         let commands: [any ParsableCommand.Type] = [
             InitCommand.self, JoinCommand.self, TokenCommand.self, LeaveCommand.self, RecoverCommand.self,
             MigrateCommand.self, InstallCommand.self, UninstallCommand.self,
         ]
-        guard let cluster = CurrentProcess.environment(NamedCluster.variable)?.nonEmpty, let name,
-            commands.contains(where: { $0.configuration.commandName == name })
-        else { return }
-        let remedy = "unset \(NamedCluster.variable) if you mean the machine's own node"
+        guard let name = words.first, commands.contains(where: { $0.configuration.commandName == name }) else { return }
+        let choice = try ClusterChoice(words)
+        guard let cluster = choice.name else { return }
+        let step = choice.flagValue == nil ? "unset \(NamedCluster.variable)" : "leave out --cluster"
+        let remedy = "\(step) if you mean the machine's own node"
         throw BootstrapError(.badOption, "`martlet \(name)` does not work on the named cluster \(cluster): \(remedy)")
     }
 

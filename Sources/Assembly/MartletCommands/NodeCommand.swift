@@ -47,7 +47,7 @@ struct NodeCommand: AsyncParsableCommand {
         @OptionGroup var installed: InstalledNodeFlag
 
         func run() async throws {
-            try await LocalCluster(installed: self.installed.options()).addNode(console: Console())
+            try await LocalCluster.addNode(to: self.installed.options(), console: Console())
         }
     }
 

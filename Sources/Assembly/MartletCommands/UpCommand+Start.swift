@@ -84,7 +84,7 @@ extension UpCommand {
                 try await BootstrapError.advising { try await Preflight(options: options).checkAndClaim() }
                 guard detach else { return }
                 let arguments = CommandLine.arguments.dropFirst().filter { !["--detach", "--sample"].contains($0) }
-                try await BackgroundProcess(layout: layout, console: console).start(arguments)
+                try await BackgroundProcess(layout: layout, console: console).start(arguments + ["--preflight-done"])
                 if let unit = ServiceUnit(options), unit.isEnabled, !ServiceNotifier.isExpected {
                     try await unit.takeOver(console: console, logger: logger)
                 }
@@ -92,7 +92,7 @@ extension UpCommand {
             if hasSample { try await SampleWorkload(options: options, console: console, logger: logger).run() }
         }
         if self.detach { AsyncMain.run(prepare) }
-        try ForkedProcess.run(prepare)
+        if !self.preflightDone { try ForkedProcess.run(prepare) }
         if let holder, ProcessLock.holder(path: layout.pidFile) == holder { return }
         let log = NodeLog(options).open(level: logger.logLevel)
         try ForegroundCluster(

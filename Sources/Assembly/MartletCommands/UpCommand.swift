@@ -41,6 +41,8 @@ struct UpCommand: ParsableCommand {
     /// The file descriptor of the `ProcessLock` that the starting command has taken for this process.
     @Option(help: .hidden)
     var lockDescriptor: Int32?
+    /// True if the command that has started this process has just run the checks, with the same settings.
+    @Flag(help: .private) var preflightDone = false
 
     /// The file descriptor of the API server's socket, which `martlet upgrade` has kept listening.
     @Option(help: .hidden)

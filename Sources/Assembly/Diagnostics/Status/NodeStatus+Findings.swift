@@ -80,7 +80,8 @@ extension NodeStatus {
 
     private var deletionFindings: [Finding] {
         guard self.isNodeDeleted else { return [] }
-        let cause = "it was deleted, or is not in a restored backup. If it is to stay away, run `martlet reset`"
+        let removal = self.remedies.isLocalNode ? "martlet node remove \(self.name)" : "martlet reset"
+        let cause = "it was deleted, or is not in a restored backup. If it is to stay away, run `\(removal)`"
         return [
             Finding(.nodeDeleted, "the cluster has no Node \(self.name)", cause: cause, steps: self.remedies.restart)
         ]

@@ -158,11 +158,16 @@ package struct Installer {
     /// Removes the machine's cluster as `martlet reset` does, and then the installation.
     package func uninstall(_ removal: Removal) async throws {
         try Self.checkIsInstalled()
+        let named = try ClusterHome()
+        try named.checkIsUnused()
         let plan = try ResetPlan(self.options)
         if plan.isEmpty { try SettingsFile.checkDefault() }
         let deletesVolumes = try removal.ask(about: plan, heading: "This removes for good:", console: self.console)
         try await self.teardown(plan).leaveStore(force: removal.confirmation.force)
         try await self.reset(plan, deletingVolumes: deletesVolumes)
+        // The user may have taken a long time to answer.
+        try named.checkIsUnused()
+        try Files.removeTree(named.directory)
         let bundles = try await self.removeFiles()
         for path in bundles { self.console.line("\(path) stays: another cluster of this machine uses it.") }
         let settings = Files.parent(SettingsFile.defaultPath)

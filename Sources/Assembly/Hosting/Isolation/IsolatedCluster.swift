@@ -19,21 +19,15 @@ package struct IsolatedCluster {
     private let files: IsolatedFiles
     private let purpose: Purpose
     private let isNew: Bool
-    /// A line for the user after a command that has failed.
-    private var remark: String?
 
     /// Refers to a named cluster.
-    /// - Parameter isChosenByFlag: true if further commands need the flag that has named it, too.
-    package init(_ cluster: NamedCluster, for purpose: Purpose, isChosenByFlag: Bool) throws {
+    package init(_ cluster: NamedCluster, for purpose: Purpose) throws {
         guard purpose != .remove else {
             throw BootstrapError(.badOption, "to remove a named cluster, run `martlet cluster delete \(cluster.name)`")
         }
         self.files = cluster.files
         self.purpose = purpose
         self.isNew = false
-        guard isChosenByFlag else { return }
-        self.remark =
-            "This was about the cluster \(cluster.name): add --cluster \(cluster.name) to any martlet command above."
     }
 
     /// Returns the calling user's cluster; nil for root, and if the user has none and the command makes none.
@@ -66,6 +60,15 @@ package struct IsolatedCluster {
         PrivateNetwork.isInUse && NamedClusterRecord.current == nil ? IsolatedFiles()?.data : nil
     }
 
+    /// A sentence for a command without `--cluster`, if all of the user's clusters have names; otherwise nil.
+    package static var missingChoice: String? {
+        let hasRootless = IsolatedFiles().map { Files.exists($0.lock) } ?? false
+        guard let names = try? ClusterHome().all().map(\.name), !names.isEmpty, !PrivateNetwork.isInUse, !hasRootless,
+            !Self.machineHasCluster
+        else { return nil }
+        return "no named cluster was chosen: add --cluster with one of \(OwnedDirectory.list(names))"
+    }
+
     /// Prints a note if `sudo` keeps this command from the only cluster that its caller has.
     private static func noteNeedlessSudo() {
         guard getuid() == 0, !Self.machineHasCluster, let sudoer = UserKubeconfig.sudoer,
@@ -74,11 +77,19 @@ package struct IsolatedCluster {
         Console(standardError: true).line("Note: you have a cluster without root. For that one, leave out sudo.")
     }
 
-    /// - Throws: `BootstrapError` if a file at this path would be hidden from the user, and end with the namespaces.
+    /// - Throws: `BootstrapError` if a file at this path would be hidden from the user, and end with the cluster.
     package static func checkLasts(_ path: String) throws {
+        let remedy = "choose a place in your home directory"
+        // An upgrade keeps its backup in the data directory.
+        if NamedClusterRecord.current != nil, !path.hasPrefix(NodeSettings.defaults.dataDirectory + "/"),
+            let holder = try LinuxSystemCalls().mountTable().holder(of: Files.nearestExisting(Files.absolute(path)))?
+                .target,
+            IsolatedFiles.kept.contains(holder)
+        {
+            throw BootstrapError(.file, "this cluster has its own \(holder), which is deleted with it: \(remedy)")
+        }
         let device = Files.identity(of: Files.nearestExisting(path))?.device
         guard PrivateNetwork.isInUse, device == Files.identity(of: "/run")?.device else { return }
-        let remedy = "choose a place in your home directory"
         throw BootstrapError(.file, "\(path) would be lost when this cluster stops: \(remedy)")
     }
 
@@ -115,8 +126,9 @@ package struct IsolatedCluster {
         }
         flock(lock.number, LOCK_UN)
         let status = try reaper.wait(for: child)
-        if status != 0, let remark = self.remark { Console(standardError: true).line(remark) }
         try lock.lockWaiting()
+        // The kernel kills a command when the namespaces end, which then take no further process.
+        if status == 128 + Signal.kill { _ = try first.waitForExit(milliseconds: 1000) }
         try self.endIfIdle(first, hasFailed: status != 0)
         withExtendedLifetime(lock) { CurrentProcess.exit(status) }
     }

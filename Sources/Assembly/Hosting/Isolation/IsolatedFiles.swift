@@ -10,7 +10,7 @@ struct IsolatedFiles {
     /// The directories that get a link for each of the host's entries, so that the node can add its own.
     private static let mirrored = ["/etc", "/opt", "/var"]
     /// The directories that the node has to itself, and that persist.
-    private static let kept = ["/etc/cni", "/opt/cni", "/var/lib", "/var/log"]
+    static let kept = ["/etc/cni", "/opt/cni", "/var/lib", "/var/log"]
     /// The entries of /run that hold the user's files and NixOS' programs. The others belong to the host's services.
     private static let sharedState = ["user", "media", "current-system", "wrappers"]
 
@@ -51,9 +51,18 @@ struct IsolatedFiles {
     /// The cgroup of a cluster of root's. That of an ordinary user gets one from systemd, or has none.
     var cgroup: ClusterCgroup? { self.hasRoot ? ClusterCgroup(ofDirectory: self.data) : nil }
 
+    /// The paths at which the machine has the node's data.
+    var layout: ClusterLayout { ClusterLayout(below: self.data) }
+
     /// Returns nil for the cluster that has no name.
     func record() throws -> NamedClusterRecord? {
-        try JSONFile.read(NamedClusterRecord.self, at: self.data + NamedClusterRecord.path)
+        let path = self.data + NamedClusterRecord.path
+        do {
+            return try JSONFile.read(NamedClusterRecord.self, at: path)
+        } catch {
+            let remedy = "remove it, and a start chooses new ports, without the cluster's mounts"
+            throw BootstrapError(.file, "\(path) is damaged (\(error)): \(remedy)")
+        }
     }
 
     /// The file that commands lock while they start, enter or end the namespaces. It exists as long as the cluster.

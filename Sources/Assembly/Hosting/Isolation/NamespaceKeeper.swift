@@ -54,7 +54,8 @@ struct NamespaceKeeper {
         try CurrentProcess.unshare([.mounts, .network, .hostname, .ipc, .cgroups])
         try SubordinateIDs.explainingRefusal { try self.files.enterRoot(hasCgroup: self.hasCgroup) }
         // A node is named after its machine, and the copy of a cluster must have the same on any other.
-        if self.files.clusters != nil { sethostname(NamedCluster.firstNode, NamedCluster.firstNode.utf8.count) }
+        let name = LocalNode.name(1)
+        if self.files.clusters != nil { sethostname(name, name.utf8.count) }
         try keeper.detach()
         CurrentProcess.reapForEver()
     }

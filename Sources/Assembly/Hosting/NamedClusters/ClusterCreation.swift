@@ -13,7 +13,7 @@ package struct ClusterCreation {
     /// Throws if the name cannot be that of a cluster.
     package init(_ request: ClusterRequest, name: String, in home: ClusterHome, console: Console) throws {
         try ClusterHome.check(name: name)
-        guard !["local", "rootless"].contains(name) else {
+        guard !NamedCluster.reservedNames.contains(name) else {
             throw BootstrapError(.badOption, "the context martlet-\(name) is that of `martlet up`: choose another name")
         }
         self.request = request
@@ -37,7 +37,6 @@ package struct ClusterCreation {
     func provisionally<Result>(prefersUsualPorts: Bool, _ body: (NamedCluster) throws -> Result) throws -> Result {
         let home = self.cluster.home
         try home.make()
-        try self.checkIsNew()
         return try home.withUnfinishedDirectory { directory in
             try home.sweep(afterUnlockOf: directory)
             let files = IsolatedFiles(directory: directory, in: home)
@@ -46,7 +45,9 @@ package struct ClusterCreation {
                 try self.claimNameAndPorts(for: files, prefersUsualPorts: prefersUsualPorts)
             }
             let outcome = Swift.Result {
-                try self.cluster.boot(arguments, console: self.console)
+                // Only a copy has pods.
+                let podTimeout = self.request.source == nil ? .zero : self.request.podTimeout
+                try self.cluster.boot(arguments, podTimeout: podTimeout, console: self.console)
                 try self.labelNodes()
                 return try body(self.cluster)
             }
@@ -81,7 +82,7 @@ package struct ClusterCreation {
             return try SavedCluster(named: source, in: self.cluster.home).restore(into: files.data)
         }
         try files.make()
-        let images = files.data + NodeSettings.defaults.dataDirectory + "/images"
+        let images = files.layout.images
         try Files.makeDirectories(images, mode: 0o700)
         try Files.replaceLink(
             "\(images)/\(ImageStore.cacheLink)",
@@ -103,13 +104,9 @@ package struct ClusterCreation {
         record.mounts =
             inherited.filter { old in !request.mounts.contains { $0.target == old.target } } + request.mounts
         var choice = try PortChoice(in: self.cluster.home)
-        let usual = NodeSettings.defaults
-        record.ports = [try choice.next(to: usual.apiServer.port)]
-        // The machine's own ingress may need its ports later.
-        let offset = getuid() == 0 && !IsolatedCluster.machineHasCluster ? 0 : PrivatePorts.offset
-        for port in [usual.ingress.httpPort, usual.ingress.httpsPort] {
-            record.ports.append(try choice.next(to: port, preferring: prefersUsualPorts ? port + offset : nil))
-        }
+        // A copy must not take the ports that were chosen for its original.
+        let own = files.layout.settings.record.settings.decode().settings
+        record.ports = try choice.forServers(of: own, prefersUsual: prefersUsualPorts)
         if try self.needsRegistryPort(in: files) {
             let registry = try choice.next()
             record.ports.append(registry)
@@ -124,7 +121,7 @@ package struct ClusterCreation {
     private func needsRegistryPort(in files: IsolatedFiles) throws -> Bool {
         guard try [self.request.settings, self.request.fileSettings()].allSatisfy({ $0[\.localRegistry.$port] == nil })
         else { return false }
-        let saved = SavedSettings(dataDirectory: files.data + NodeSettings.defaults.dataDirectory).record.settings
+        let saved = files.layout.settings.record.settings
         let savedPort = saved[\.localRegistry.$port] ?? 0
         return self.request.source == nil || savedPort != 0
     }

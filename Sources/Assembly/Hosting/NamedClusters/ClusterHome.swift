@@ -15,6 +15,8 @@ package struct ClusterHome: Sendable {
     static let pathInside = "/var/lib/martlet-shared"
     /// The variable that names the directory above this one.
     static let variable = "MARTLET_CLUSTERS_DIR"
+    /// The name of the process that sweeps after a command.
+    static let janitorName = "martlet-sweep"
     private static let nameBytesMax = 40
 
     let directory: String
@@ -36,7 +38,7 @@ package struct ClusterHome: Sendable {
             self.init(directory: path + "/martlet-clusters")
         } else if getuid() == 0 {
             self.init(directory: "/var/lib/martlet-clusters")
-        } else if let data = UserDirectories.data ?? UserDirectories.home.map({ $0 + "/.local/share" }) {
+        } else if let data = UserDirectories.data {
             self.init(directory: data + "/martlet-clusters")
         } else {
             throw BootstrapError(.badOption, "HOME is not set: name a directory for the clusters in \(Self.variable)")
@@ -86,7 +88,7 @@ package struct ClusterHome: Sendable {
     /// Runs `body` with a new directory, which it may move elsewhere. It stays locked for as long as `body` runs. If
     /// that ends without having moved it, or if this process is killed, it is removed.
     func withUnfinishedDirectory<Result>(_ body: (_ path: String) throws -> Result) throws -> Result {
-        let path = "\(self.unfinished)/\(UInt64.random(in: 0...UInt64.max))"
+        let path = "\(self.unfinished)/\(RandomText.token())"
         let lock = try self.inTurn {
             try Files.makeRestricted(path)
             let lock = try Descriptor(path: path, [.readOnly, .directory])
@@ -102,7 +104,7 @@ package struct ClusterHome: Sendable {
     /// Has a process of its own call `sweep` once this one lets go of a directory, however that happens.
     func sweep(afterUnlockOf path: String) throws {
         let janitor = try DetachedProcess { parent in
-            CurrentProcess.setName("martlet-sweep")
+            CurrentProcess.setName(Self.janitorName)
             CurrentProcess.leaveSession()
             chdir("/")
             let directory = try Descriptor(path: path, [.readOnly, .directory])
@@ -116,10 +118,7 @@ package struct ClusterHome: Sendable {
 
     /// Takes a directory away at once, and then removes its files.
     func discard(_ path: String) throws {
-        try self.withUnfinishedDirectory { place in
-            try Files.rename(path, to: place + "/old")
-            try Self.remove(place)
-        }
+        try self.withUnfinishedDirectory { try Files.rename(path, to: $0 + "/old") }
     }
 
     /// Removes what killed commands have left: unfinished directories, and provisional clusters. It warns of failures.
@@ -135,7 +134,11 @@ package struct ClusterHome: Sendable {
             }
         }
         for cluster in (try? self.all()) ?? [] where cluster.isProvisional {
-            attempt(cluster.files.data) { if cluster.isProvisional { try cluster.delete() } }
+            attempt(cluster.files.data) {
+                guard cluster.isProvisional else { return }
+                ClusterRun.killProcesses(of: cluster)
+                try cluster.delete()
+            }
         }
         for name in (try? Files.names(in: self.unfinished)) ?? [] {
             let path = "\(self.unfinished)/\(name)"
@@ -147,6 +150,14 @@ package struct ClusterHome: Sendable {
         // Most directories have only files of the user's own ID, and a user may have no others.
         guard (try? Files.removeTree(path)) == nil else { return }
         try SubordinateIDs.runAsOwner { try Files.removeTree(path) }
+    }
+
+    /// Throws if there are clusters or saved ones, which nothing could stop or delete once Martlet is uninstalled.
+    func checkIsUnused() throws {
+        let names = try self.all().map(\.name) + SavedCluster.all(in: self).map { "\($0.name) (saved)" }
+        guard !names.isEmpty else { return }
+        let remedy = "remove those that you no longer need with `martlet cluster delete`, or add --keep-cluster"
+        throw BootstrapError(.badOption, "root has the named clusters \(OwnedDirectory.list(names)): \(remedy)")
     }
 
     // MARK: Images
@@ -177,6 +188,6 @@ package struct ClusterHome: Sendable {
             try Files.names(inOptional: folder).map { "\(folder)/\($0)" }
         }
         let all = try [self.clusters, self.saved, self.unfinished].flatMap(entries)
-        return try all.flatMap(NamedCluster.nodeDirectories).map { $0 + "/images" }
+        return try all.flatMap(NamedCluster.layouts).map(\.images)
     }
 }

@@ -13,6 +13,8 @@ package struct ClusterRequest {
     var labels: [String: [String: String]] = [:]
     /// The saved cluster of which it is a copy.
     package var source: String?
+    /// The longest wait for the pods of that copy.
+    package var podTimeout = Duration.zero
 
     /// - Parameter config: the path of a configuration file, which may be kind's. The flags override it.
     /// - Throws: `BootstrapError` for a setting that a named cluster cannot have.
@@ -74,6 +76,12 @@ package struct ClusterRequest {
             target: "/" + words.joined(separator: "/"),
             isReadOnly: isReadOnly
         )
+        // Copies have the same mounts, and would change and delete each other's data.
+        let data = NodeSettings.defaults.dataDirectory.parts("/")
+        let isInData = words.starts(with: data) && !words.starts(with: data + ["manifests"])
+        guard !isInData, !data.starts(with: words) else {
+            throw BootstrapError(.badOption, "\(target) has the node's own data: choose a path such as /mnt/data")
+        }
         guard !self.mounts.contains(mount) else { return }
         guard !self.mounts.contains(where: { $0.target == mount.target }) else {
             throw BootstrapError(.badOption, "\(target) is mounted in two ways, but all nodes have the same mounts")

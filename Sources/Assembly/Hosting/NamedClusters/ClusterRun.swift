@@ -5,6 +5,8 @@ internal import Linux
 package struct ClusterRun {
     /// The status of a shell that does not find a command.
     private static let notFound: Int32 = 127
+    /// The variable by which the command's processes are found, even after all of their ancestors have been killed.
+    static let variable = "MARTLET_RUN"
 
     private let request: ClusterRequest
     private let command: [String]
@@ -24,10 +26,11 @@ package struct ClusterRun {
             self.console.line("Error: \(self.command.first ?? "") is not a program on the PATH")
             return Self.notFound
         }
-        let name = "run-" + String(UInt32.random(in: 1 << 26...UInt32.max), radix: 36)
+        let name = "run-" + RandomText.token(length: 7)
         let creation = try ClusterCreation(self.request, name: name, in: home, console: self.console)
         return try creation.provisionally(prefersUsualPorts: false) { cluster in
             let status = try self.execute(program, on: cluster)
+            Self.killProcesses(of: cluster)
             // Somebody who presses Ctrl-C does not want to wait, and knows why it has ended.
             if status != 0, status != 128 + Signal.interrupt { self.explain(status, on: cluster) }
             return status
@@ -37,8 +40,8 @@ package struct ClusterRun {
     private func execute(_ program: UserProgram, on cluster: NamedCluster) throws -> Int32 {
         let addresses = try cluster.addresses()
         let variables = [
-            "KUBECONFIG": cluster.kubeconfig, NamedCluster.variable: cluster.name,
-            "MARTLET_REGISTRY": addresses.registry,
+            "KUBECONFIG": cluster.kubeconfig, NamedCluster.variable: cluster.name, Self.variable: cluster.name,
+            ClusterHome.variable: Files.parent(cluster.home.directory), "MARTLET_REGISTRY": addresses.registry,
             "MARTLET_HTTP_PORT": addresses.httpPort.map(String.init),
             "MARTLET_HTTPS_PORT": addresses.httpsPort.map(String.init),
         ]
@@ -50,6 +53,17 @@ package struct ClusterRun {
         // A terminal sends Ctrl-C to the command, too, and a second one would cut its own cleanup short.
         let isInForeground = tcgetpgrp(STDERR_FILENO) == getpgrp()
         return try reaper.wait(for: child, withholding: isInForeground ? [Signal.interrupt] : [])
+    }
+
+    /// Kills the processes that the command of a cluster has left running.
+    static func killProcesses(of cluster: NamedCluster) {
+        let mark = Array("\(Self.variable)=\(cluster.name)".utf8)
+        // A run within this one needs its janitor.
+        for process in ProcessTree.all where process.pid != getpid() && process.name != ClusterHome.janitorName {
+            let handle = try? ProcessHandle(pid: process.pid)
+            let environment = (try? Files.read("/proc/\(process.pid)/environ")) ?? []
+            if environment.split(separator: 0).contains(mark[...]) { _ = try? handle?.signal(Signal.kill) }
+        }
     }
 
     /// Prints what is wrong in the cluster, and keeps a support bundle. A failure must not hide the command's.

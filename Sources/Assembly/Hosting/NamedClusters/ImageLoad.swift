@@ -22,13 +22,18 @@ package struct ImageLoad {
     ///   - dataDirectory: the data directory of a cluster of `martlet up`.
     package init(cluster name: String?, dataDirectory: String?) throws {
         self.dataDirectory = dataDirectory
-        if let name {
-            self.cluster = try ClusterHome().cluster(named: name)
-            return
+        let chosen = name ?? (dataDirectory == nil ? Self.currentCluster : nil)
+        if chosen == nil, dataDirectory == nil, let remark = IsolatedCluster.missingChoice {
+            throw BootstrapError(.badOption, remark)
         }
-        let file = dataDirectory == nil ? UserKubeconfig.invoking : nil
-        let context = file.flatMap { try? Kubeconfig(path: $0.path) }?.currentContext
-        self.cluster = try? ClusterHome().all().first { $0.context == context }
+        self.cluster = try chosen.map { try ClusterHome().cluster(named: $0) }
+    }
+
+    /// The named cluster of kubectl's current context, which need not be one of this user's.
+    private static var currentCluster: String? {
+        let context = UserKubeconfig.invoking.flatMap { try? Kubeconfig(path: $0.path) }?.currentContext ?? ""
+        let name = String(context.trimmingPrefix(NamedClusterRecord.contextPrefix))
+        return name == context || NamedCluster.reservedNames.contains(name) ? nil : name
     }
 
     /// Loads an image under the same name.
@@ -53,6 +58,7 @@ package struct ImageLoad {
             if outcome.status == 0, let id = Self.text(outcome.output).nonEmpty { return (engine, program, id) }
             answers.append("\(engine.rawValue): \(Self.text(outcome.errors))")
         }
+        if Files.exists(name) { answers.append("`martlet image import` reads an archive") }
         throw BootstrapError(.badOption, "the image \(name) was not found:" + answers.map { "\n  \($0)" }.joined())
     }
 
@@ -62,7 +68,7 @@ package struct ImageLoad {
             return false
         }
         // Anybody on the machine can push. Only the cluster's owner can then give the image a name of another registry.
-        let pushed = "\(registry)/martlet-load:\(String(UInt128.random(in: 0...UInt128.max), radix: 36))"
+        let pushed = "\(registry)/martlet-load:\(RandomText.token())"
         let outcome: Child.Outcome
         switch engine {
         case .docker:
@@ -97,7 +103,7 @@ package struct ImageLoad {
             )
             let arguments = ["image", "import", "--name", name, ImageImport.standardInput] + place
             let load = Child(
-                path: try UserProgram.own.path,
+                path: Program.ownFile,
                 arguments: arguments,
                 environment: environment,
                 standard: (reading, nil, errors)

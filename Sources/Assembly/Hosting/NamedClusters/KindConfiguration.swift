@@ -71,7 +71,7 @@ struct KindConfiguration {
         // The control planes have the first numbers.
         let order = nodes.indices.filter { !isWorker[$0] } + nodes.indices.filter { isWorker[$0] }
         for (position, index) in order.enumerated() {
-            self.readNode(nodes[index], named: "node-\(position + 1)", at: "nodes[\(index)]")
+            self.readNode(nodes[index], named: LocalNode.name(position + 1), at: "nodes[\(index)]")
         }
     }
 

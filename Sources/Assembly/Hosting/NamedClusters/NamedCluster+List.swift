@@ -1,25 +1,33 @@
+internal import Glibc
 internal import Settings
 
 extension NamedCluster {
     /// The places at which the machine reaches a cluster. Those of a part that is off are nil.
     struct Addresses {
-        var api: String?
+        var api: ControlPlaneEndpoint
+        var ingressHost = "localhost"
         var httpPort: Int?
         var httpsPort: Int?
         var registry: String?
 
+        var httpURL: String? { self.httpPort.map { "http://\(self.ingressHost):\($0)" } }
+
         var ingress: String? {
-            guard let httpPort, let httpsPort else { return nil }
-            return "http://localhost:\(httpPort) https://localhost:\(httpsPort)"
+            guard let httpURL, let httpsPort else { return nil }
+            return "\(httpURL) https://\(self.ingressHost):\(httpsPort)"
         }
     }
 
     func addresses() throws -> Addresses {
         let settings = self.settings
-        let ports = try self.ports()
-        var addresses = Addresses(api: ports.apiEndpoint.url, registry: settings.localRegistry.name)
+        let ports = PrivatePorts(settings, automatic: try self.record().ports, hasRoot: getuid() == 0)
+        var addresses = Addresses(api: ports.apiEndpoint, registry: settings.localRegistry.name)
         guard settings.ingress.enabled else { return addresses }
-        addresses.httpPort = ports.hostPort(for: settings.ingress.httpPort)
+        let http = ports.all(served: [settings.ingress.httpPort]).first { $0.nodePort == settings.ingress.httpPort }
+        if let host = http?.address, ![PublishedPort.loopback, "0.0.0.0"].contains(host) {
+            addresses.ingressHost = host
+        }
+        addresses.httpPort = http?.port
         addresses.httpsPort = ports.hostPort(for: settings.ingress.httpsPort)
         return addresses
     }
@@ -28,8 +36,8 @@ extension NamedCluster {
         let nodes = self.settings.localNodes
         let rest = self.isProvisional ? "starting" : "stopped"
         let state = self.isRunning ? "running" : rest
-        let addresses = (try? self.addresses()) ?? Addresses()
-        let places = [addresses.api, addresses.httpPort.map { "http://localhost:\($0)" }, addresses.registry]
+        let addresses = try? self.addresses()
+        let places = [addresses?.api.url, addresses?.httpURL, addresses?.registry]
         return [self.name, state, "\((nodes.count ?? 1) - nodes.removed.count)"] + places.map { $0 ?? "<none>" }
     }
 }

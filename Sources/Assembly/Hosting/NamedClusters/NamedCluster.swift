@@ -12,8 +12,8 @@ internal import Settings
 package struct NamedCluster {
     /// The variable that makes a command work on a named cluster, as `--cluster` does.
     package static let variable = "MARTLET_CLUSTER"
-    /// The name of the first node, which may be the only one.
-    static let firstNode = "node-1"
+    /// The names whose contexts are those of `martlet up`.
+    static let reservedNames = ["local", "rootless"]
 
     package let name: String
     let home: ClusterHome
@@ -22,60 +22,63 @@ package struct NamedCluster {
     var context: String { NamedClusterRecord(name: self.name).context }
     /// The path of a kubeconfig that has only this cluster. An edit locks its directory, so it has one of its own.
     var kubeconfig: String { self.files.data + "/.kube/config" }
-    private var userKubeconfigs: SavedLines { SavedLines(path: self.files.data + "/user-kubeconfigs") }
-    private var dataDirectory: String { self.files.data + NodeSettings.defaults.dataDirectory }
 
     /// The file that marks a cluster which ends with the command that has locked its directory.
     static let provisionalMark = "/provisional"
     var isProvisional: Bool { Files.exists(self.files.data + Self.provisionalMark) }
 
-    /// Returns the data directories of the host and of all local nodes in a cluster's directory, or in a copy of it.
-    static func nodeDirectories(in directory: String) throws -> [String] {
-        let data = directory + NodeSettings.defaults.dataDirectory
-        let nodes = try Files.names(inOptional: data + "/nodes").map { "\(data)/nodes/\($0)" }
-        return [data] + nodes
+    /// Returns the layouts of the host and of all local nodes, in a cluster's directory or in a copy of it.
+    static func layouts(below directory: String) throws -> [ClusterLayout] {
+        let host = ClusterLayout(below: directory)
+        return try [host] + host.localNodes()
     }
 
     /// The settings of its last start.
-    var settings: NodeSettings { SavedSettings(dataDirectory: self.dataDirectory).record.settings.decode().settings }
+    var settings: NodeSettings { self.files.layout.settings.record.settings.decode().settings }
 
     func record() throws -> NamedClusterRecord { try self.files.record() ?? NamedClusterRecord(name: self.name) }
 
-    func ports() throws -> PrivatePorts {
-        PrivatePorts(self.settings, automatic: try self.record().ports, hasRoot: getuid() == 0)
-    }
+    /// The path of the root directory that its nodes see; nil while it has no namespaces.
+    private var root: String? { (try? self.files.findFirstProcess()).map { "/proc/\($0.pid)/root" } }
 
     /// True while its control plane runs, or the host of its local nodes.
-    var isRunning: Bool {
-        guard let first = try? self.files.findFirstProcess(),
-            let options = try? ClusterOptions(
-                dataDirectory: NodeSettings.defaults.dataDirectory,
-                stateDirectory: NodeSettings.defaults.stateDirectory
-            )
-        else { return false }
-        return ProcessLock.holder(path: "/proc/\(first.pid)/root" + ClusterLayout(options).pidFile) != nil
-    }
+    var isRunning: Bool { self.root.flatMap { ProcessLock.holder(path: ClusterLayout(below: $0).pidFile) } != nil }
 
     // MARK: Starting and stopping
 
     /// Starts the cluster unless it runs, gives the invoking user its context, and says how to reach it.
-    /// - Parameter arguments: flags of `martlet up` that change its settings.
-    package func start(_ arguments: [String], console: Console) throws {
-        try self.boot(arguments, console: console)
+    /// - Parameters:
+    ///   - arguments: flags of `martlet up` that change its settings.
+    ///   - podTimeout: the longest wait for its pods.
+    package func start(_ arguments: [String], podTimeout: Duration, console: Console) throws {
+        try self.inTurn { try self.boot(arguments, podTimeout: podTimeout, console: console) }
         try self.announce(on: console)
     }
 
-    /// Starts the cluster, and writes its own kubeconfig. It prints only warnings.
-    func boot(_ arguments: [String], console: Console) throws {
+    /// Runs `body` while no other command starts or saves the cluster.
+    func inTurn(_ body: () throws -> Void) throws {
+        let lock = try Descriptor(path: self.files.data + "/turn", [.readOnly, .create], mode: 0o600)
+        try lock.lockWaiting()
+        try withExtendedLifetime(lock, body)
+    }
+
+    /// Starts the cluster, writes its own kubeconfig, and waits for the pods that it has. It prints only warnings.
+    func boot(_ arguments: [String], podTimeout: Duration, console: Console) throws {
         try self.replaceTakenPorts()
         let output = try self.martlet(["up", "--detach"] + arguments)
         for line in output.parts("\n") where line.hasPrefix("Warning: ") || line.hasPrefix("Note: ") {
             console.line(line)
         }
-        _ = try self.addContext(to: UserKubeconfig(path: self.kubeconfig, context: self.context))
+        _ = try self.addContext(to: UserKubeconfig(path: self.kubeconfig, context: self.context), self.addresses())
+        guard podTimeout > .zero, let root = self.root else { return }
+        let pods = try ResumingPods(kubeconfig: self.kubeconfig, host: ClusterLayout(below: root))
+        try ForkedProcess.run { [name] in
+            SuggestedCommands.current = SuggestedCommands(cluster: name)
+            try await pods.wait(atMost: podTimeout, console: console)
+        }
     }
 
-    /// Gives a stopped cluster other ports for those of its automatic ones that a program has taken meanwhile.
+    /// Gives a stopped cluster other ports for those of its automatic ones that are taken, or were lost.
     private func replaceTakenPorts() throws {
         guard try self.files.findFirstProcess() == nil else { return }
         try self.home.inTurn {
@@ -86,34 +89,34 @@ package struct NamedCluster {
             let ports = try record.ports.map { port in
                 port.nodePort == registry || PortChoice.isFree(port.port) ? port : try choice.next(to: port.nodePort)
             }
-            guard ports != record.ports else { return }
-            record.ports = ports
+            guard ports != record.ports || ports.isEmpty else { return }
+            record.ports = ports.isEmpty ? try choice.forServers(of: self.settings, prefersUsual: false) : ports
             try JSONFile.write(record, to: self.files.data + NamedClusterRecord.path)
         }
     }
 
     /// Gives the invoking user the context, and says how to reach the cluster. It runs even if the context fails.
     func announce(on console: Console) throws {
+        let addresses = try self.addresses()
         var advice = "export KUBECONFIG=\(self.kubeconfig)"
         if var file = UserKubeconfig.invoking {
             file.context = self.context
             // The record comes first, so that the context of a cluster whose creation is killed is removed with it.
-            try file.note(in: self.userKubeconfigs)
+            try file.note(in: self.files.layout)
             do {
-                advice = try self.addContext(to: file)
+                advice = try self.addContext(to: file, addresses)
             } catch {
                 console.line("Warning: the cluster could not be added to \(file.path): \(error)")
             }
         }
         console.line("The cluster \(self.name) is ready after \(console.elapsed): \(advice)")
-        let addresses = try self.addresses()
-        let rows = [("API", addresses.api), ("ingress", addresses.ingress), ("registry", addresses.registry)]
+        let rows = [("API", addresses.api.url), ("ingress", addresses.ingress), ("registry", addresses.registry)]
         let table = TextColumns(rows: rows.compactMap { title, address in address.map { [title, $0] } })
         for line in table.lines { console.line("  " + line) }
     }
 
-    private func addContext(to file: UserKubeconfig) throws -> String {
-        try file.add(Kubeconfig(path: self.files.data + NodeSettings.defaults.kubeconfig), at: self.ports().apiEndpoint)
+    private func addContext(to file: UserKubeconfig, _ addresses: Addresses) throws -> String {
+        try file.add(Kubeconfig(path: self.files.data + NodeSettings.defaults.kubeconfig), at: addresses.api)
     }
 
     /// Stops the pods with their grace periods, and then all processes. The data stay.
@@ -121,7 +124,7 @@ package struct NamedCluster {
         do {
             if try self.files.findFirstProcess() != nil { try self.martlet(["stop", "--all"]) }
         } catch {
-            Console(standardError: true).line("Warning: the pods are killed, since they could not be stopped: \(error)")
+            Console(standardError: true).line("Warning: the pods are killed, since they could not be stopped.")
         }
         try withExtendedLifetime(self.files.takeLock()) { try self.powerOff() }
     }
@@ -142,7 +145,7 @@ package struct NamedCluster {
     }
 
     /// True if one of its local volumes holds data.
-    package var hasVolumes: Bool { !ResetPlan.volumes(in: self.dataDirectory).isEmpty }
+    package var hasVolumes: Bool { !ResetPlan.volumes(in: self.files.layout).isEmpty }
 
     /// Removes the cluster with its volumes and contexts. Its images stay in the cache. It can be run again.
     package func delete() throws {
@@ -154,9 +157,7 @@ package struct NamedCluster {
         }
         defer { withExtendedLifetime(lock) {} }
         try self.powerOff()
-        for path in [self.userKubeconfigs.path, self.dataDirectory + "/user-kubeconfigs"] {
-            for file in UserKubeconfig.all(in: SavedLines(path: path)) { self.removeContext(from: file) }
-        }
+        for file in UserKubeconfig.all(in: self.files.layout) { self.removeContext(from: file) }
         try self.home.discard(self.files.data)
     }
 
@@ -174,18 +175,14 @@ package struct NamedCluster {
     // MARK: Commands inside
 
     /// Runs a command of this program on the cluster, and returns all that it has printed. It is killed with this one.
-    /// - Throws: `BootstrapError` with that output if it fails.
+    /// - Throws: `ExitStatus` if it fails, after that output has been printed.
     @discardableResult
     func martlet(_ arguments: [String]) throws -> String {
         let (status, output) = try self.outcome(of: arguments)
         guard status != 0 else { return output }
-        let steps = output.firstRange(of: "Error: ").map { output[..<$0.lowerBound] }.map(String.init) ?? ""
-        let reasons = steps.parts("\n").filter { !$0.hasPrefix("  ✓ ") && !$0.hasPrefix("Starting ") }
-        let cause = (reasons + (BootstrapError.message(in: output) ?? output).parts("\n")).joined(separator: "\n")
-        // Those two commands would act on the machine's own cluster.
-        let advice = cause.replacing("`martlet reset`", with: "`martlet cluster delete \(self.name)`")
-            .replacing("`martlet stop`", with: "`martlet cluster stop \(self.name)`")
-        throw BootstrapError(.process, advice.nonEmpty ?? "martlet \(arguments[0]) has ended with status \(status)")
+        let silence = "Error: martlet \(arguments[0]) has ended with status \(status)"
+        for line in (output.nonEmpty ?? silence).parts("\n") { Console(standardError: true).line(line) }
+        throw ExitStatus(EXIT_FAILURE)
     }
 
     /// The same, but with the exit status instead of an error.
@@ -196,6 +193,7 @@ package struct NamedCluster {
                 CurrentProcess.redirectStandard(to: writing)
                 dup2(try Descriptor(path: "/dev/null", .readOnly).duplicate(), STDIN_FILENO)
                 chdir("/")
+                unsetenv(ClusterRun.variable)
                 setenv(Self.variable, self.name, 1)
                 setenv(ClusterHome.variable, Files.parent(self.home.directory), 1)
                 // The node then leaves the user's kubeconfig to this command, which can see it wherever it is.
@@ -207,18 +205,5 @@ package struct NamedCluster {
         let (pid, pipe) = try start()
         let output = String(decoding: try Files.read(pipe, "the output of martlet", upTo: 16 << 20), as: UTF8.self)
         return (try Child.wait(pid: pid), output)
-    }
-}
-
-extension UserProgram {
-    /// This program, by its own name if its file has not been replaced.
-    static var own: UserProgram {
-        get throws {
-            guard
-                let program = Files.linkTarget(Program.ownPath).flatMap(UserProgram.init)
-                    ?? UserProgram("/proc/self/exe")
-            else { throw BootstrapError(.file, "this program cannot be run again") }
-            return program
-        }
     }
 }

@@ -6,8 +6,6 @@ internal import Linux
 package struct SavedCluster {
     /// The entries of a cluster's directory that have its nodes' files.
     private static let parts = ["/etc", "/opt", "/var"]
-    /// The entries of a node's data directory that a copy must not have, or that only take space.
-    private static let transient = ["/containers", "/sandboxes", "/user-kubeconfigs", "/crashes"]
     private static let versionFile = "/version"
 
     let name: String
@@ -34,15 +32,19 @@ package struct SavedCluster {
     }
 
     /// Saves a cluster. One that runs is stopped meanwhile, so that its volumes are consistent, and started again.
-    /// - Parameter replacing: true to replace a saved cluster of this name, which stays if saving fails.
-    package func save(_ cluster: NamedCluster, replacing: Bool, console: Console) throws {
-        try self.checkIsFree(orReplacing: replacing)
-        let wasRunning = cluster.isRunning
-        try cluster.stop()
-        let outcome = Result { try self.copyStopped(cluster, replacing: replacing) }
-        if case .success = outcome { console.line("Saved \(cluster.name) as \(self.name).") }
-        if wasRunning { try cluster.boot([], console: console) }
-        try outcome.get()
+    /// - Parameters:
+    ///   - replacing: true to replace a saved cluster of this name, which stays if saving fails.
+    ///   - podTimeout: the longest wait for the pods after that start.
+    package func save(_ cluster: NamedCluster, replacing: Bool, podTimeout: Duration, console: Console) throws {
+        try cluster.inTurn {
+            try self.checkIsFree(orReplacing: replacing)
+            let wasRunning = cluster.isRunning
+            try cluster.stop()
+            let outcome = Result { try self.copyStopped(cluster, replacing: replacing) }
+            if case .success = outcome { console.line("Saved \(cluster.name) as \(self.name).") }
+            if wasRunning { try cluster.boot([], podTimeout: podTimeout, console: console) }
+            try outcome.get()
+        }
     }
 
     private func checkIsFree(orReplacing replacing: Bool) throws {
@@ -58,10 +60,10 @@ package struct SavedCluster {
         }
         try self.home.withUnfinishedDirectory { copy in
             try Self.copy(cluster.files.data, to: copy, failure: "nothing was saved") {
-                let transient = try NamedCluster.nodeDirectories(in: copy).flatMap { node in
-                    Self.transient.map { node + $0 }
+                for node in try NamedCluster.layouts(below: copy) {
+                    let transient = node.runtimeRecords + [node.userKubeconfigs.path, node.crashes]
+                    for path in transient { try Files.removeTree(path) }
                 }
-                for path in transient { try Files.removeTree(path) }
                 try Files.write(Array(ProgramVersion.release.utf8), to: copy + Self.versionFile)
             }
             try self.checkIsFree(orReplacing: replacing)

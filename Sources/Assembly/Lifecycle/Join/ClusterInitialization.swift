@@ -63,7 +63,7 @@ package struct ClusterInitialization {
         let uploads = self.uploadCerts && !options.skips(.uploadCertificates)
         let logger = self.logger
         let command = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) { client in
-            while (try? await ClusterInfo(client)) == nil { try await SystemWallClock().sleep(for: .milliseconds(20)) }
+            try await ClusterInfo.waitUntilPublished(client)
             if uploads {
                 try await UploadedCertificates.upload(SharedKeys(directory: layout.pki), sealedWith: key, client)
             }
@@ -103,7 +103,22 @@ package struct ClusterInitialization {
         if try options.rangeProblems(isJoining: false).isEmpty || options.nodeAddress == options.podGateway {
             try options.checkIsOnNetwork()
         }
-        for range in options.podRanges where range.prefixLength >= range.nodeMaskSize {
+        try options.checkHasPodRangesForOtherNodes()
+        return options
+    }
+}
+
+extension ClusterInfo {
+    /// Returns when other nodes can join a control plane that has just been started.
+    static func waitUntilPublished(_ client: KubernetesClient) async throws {
+        while (try? await ClusterInfo(client)) == nil { try await SystemWallClock().sleep(for: .milliseconds(20)) }
+    }
+}
+
+extension ClusterOptions {
+    /// Throws if the first node would take a whole pod CIDR.
+    func checkHasPodRangesForOtherNodes() throws {
+        for range in self.podRanges where range.prefixLength >= range.nodeMaskSize {
             let share = range.family == .ipv4 ? 24 : 120
             let remedy = "choose a /\(share - 8) or leave the flag out"
             throw BootstrapError(
@@ -111,6 +126,5 @@ package struct ClusterInitialization {
                 "--pod-network-cidr \(range) is too small: each node takes a /\(share), so \(remedy)"
             )
         }
-        return options
     }
 }

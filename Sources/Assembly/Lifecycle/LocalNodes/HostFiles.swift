@@ -8,6 +8,31 @@ struct HostFiles {
     /// The layout of the host.
     let layout: ClusterLayout
 
+    /// The file which says that the first node has the data of a former single node, even before it has been set up.
+    var handoverMark: String { "\(self.layout.dataDirectory)/nodes.handed-over" }
+
+    /// Moves the objects, keys, volumes and images of the single node that the host has been, if any, to a local node.
+    /// `martlet init` takes them over there. It can be run again after an interruption.
+    func handOverSingleNode(to node: ClusterLayout) throws {
+        guard self.layout.hasStore, !node.hasStore else { return }
+        try Files.replace(self.handoverMark, with: [])
+        try ImageStore.withoutPruning(in: self.layout.images) {
+            try Files.makeDirectories(node.images, mode: 0o700)
+            for name in ImageArchives(directory: self.layout.images).otherNames ?? [] {
+                let target = "\(node.images)/\(name)"
+                if !Files.exists(target) { try Files.rename("\(self.layout.images)/\(name)", to: target) }
+            }
+        }
+        for path in self.layout.runtimeRecords + [ClusterLayout.spareKeys(of: self.layout.pki).path] {
+            try Files.removeTree(path)
+        }
+        // The store comes last, since its absence says that all has been moved.
+        let parts = [\ClusterLayout.kubelet, \.manifestRecord, \.volumes, \.pki, \.store]
+        for part in parts where Files.exists(self.layout[keyPath: part]) {
+            try Files.rename(self.layout[keyPath: part], to: node[keyPath: part])
+        }
+    }
+
     /// Links the directory of manifests into that of a control plane.
     func linkManifests(into node: ClusterLayout) throws {
         let link = "\(node.manifests)/\(Self.linkName)"

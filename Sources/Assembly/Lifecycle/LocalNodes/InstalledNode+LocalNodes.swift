@@ -10,14 +10,18 @@ extension InstalledNode {
     package static func nodeOptions(in directory: String) throws -> ClusterOptions {
         let options = try Self.options(in: directory)
         guard let node = LocalCluster(options)?.nodes.first else { return options }
-        var words = CommandLine.arguments.dropFirst().filter { !$0.hasPrefix("--data-dir=") }
-        if let index = words.firstIndex(of: "--data-dir") { words.removeSubrange(index..<min(index + 2, words.count)) }
-        let program = Files.linkTarget(Program.ownPath) ?? "martlet"
+        var words = Array(CommandLine.arguments.dropFirst())
+        for flag in ["--data-dir", "--cluster"] {
+            words.removeAll { $0.hasPrefix(flag + "=") }
+            if let index = words.firstIndex(of: flag) { words.removeSubrange(index..<min(index + 2, words.count)) }
+        }
+        let program = Program.ownFile
         let place = directory == SettingsFile.dataDirectory ? "" : " --data-dir \(directory)"
+        let entry = SuggestedCommands.current.fitted(command: "martlet node exec \(node.name)\(place)")
         throw BootstrapError(
             .badOption,
             "this cluster was made with --nodes, and the command is for one node. To run it on \(node.name), where "
-                + "relative paths begin at /:\n  martlet node exec \(node.name)\(place) -- \(program) "
+                + "relative paths begin at /:\n  \(entry) -- \(program) "
                 + "\(words.joined(separator: " ")) --data-dir \(node.options.dataDirectory)"
         )
     }

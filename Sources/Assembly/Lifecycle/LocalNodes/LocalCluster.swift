@@ -23,7 +23,9 @@ package struct LocalCluster: Sendable {
     /// Throws `BootstrapError` if the options describe a single node.
     package init(installed options: ClusterOptions) throws {
         guard let cluster = LocalCluster(options) else {
-            let remedy = "to add nodes later, make a cluster with --nodes 1"
+            let remedy =
+                options.canBecomeLocalNode
+                ? "`martlet node add` adds a second" : "to add nodes later, make a cluster with --nodes 1"
             throw BootstrapError(.badOption, "this cluster was made without --nodes, and has only one: \(remedy)")
         }
         self = cluster
@@ -78,7 +80,7 @@ package struct LocalCluster: Sendable {
         var options = self.options
         options.localNodes = NodeSettings.defaults.localNodes
         options.endpoint = nil
-        options.nodeName = "node-\(number)"
+        options.nodeName = LocalNode.name(number)
         options.nodeAddress = self.shape.address(10 + number)
         options.secondNodeAddress = self.shape.addresses(10 + number).dropFirst().first
         options.isSecondNodeAddressFixed = options.secondNodeAddress != nil
@@ -98,6 +100,10 @@ package struct LocalCluster: Sendable {
     /// Starts the nodes that are off, and sets up those that are new.
     /// - Parameter configuration: the settings that the options were made from.
     package func start(_ configuration: ClusterConfiguration, console: Console, withSample: Bool) async throws {
+        var configuration = configuration
+        try await self.stopSingleNode(changing: configuration.changed, console: console)
+        // From now on, the store is that of the first node.
+        configuration.record.hasStore = false
         try await self.claim(configuration)
         do {
             let keys = self.pendingKeys.lines
@@ -114,10 +120,26 @@ package struct LocalCluster: Sendable {
 
     /// True until a node has been set up, and so while all settings can still be changed.
     private var isBlank: Bool {
-        let directory = "\(self.options.dataDirectory)/nodes"
+        let host = ClusterLayout(self.options)
         // What cannot be read is not known to be blank.
-        guard let nodes = try? Files.names(inOptional: directory) else { return false }
-        return nodes.allSatisfy { SavedSettings(dataDirectory: "\(directory)/\($0)").isBlank }
+        guard let nodes = try? host.localNodes() else { return false }
+        return !host.hasStore && !Files.exists(HostFiles(layout: host).handoverMark)
+            && nodes.allSatisfy(\.settings.isBlank)
+    }
+
+    /// Stops a cluster that has run without local nodes so far, so that its node can become the first of them.
+    private func stopSingleNode(changing settings: Set<SettingDescriptor>, console: Console) async throws {
+        guard let single = try? InstalledNode.options(in: self.options.dataDirectory), single.canBecomeLocalNode else {
+            return
+        }
+        // There is no way back once the data have moved.
+        try self.checkFitsWhatIsThere(changed: settings)
+        try self.options.checkHasPodRangesForOtherNodes()
+        try self.checkNetworksAreFree()
+        console.line("Note: \(single.nodeName) moves to a network that further nodes can join, so its pods restart.")
+        let logger = Logger(label: "martlet")
+        try await ClusterTeardown(options: single, plan: ResetPlan(single), console: console, logger: logger)
+            .stopWithPods()
     }
 
     /// Takes down what a failed first start has made, and forgets its settings.
@@ -135,6 +157,7 @@ package struct LocalCluster: Sendable {
         console.line("Starting a cluster of \(self.nodes.count) nodes in \(self.shape.networks.flagText)")
         try await console.step("network") { try await self.makeNetwork(console: console) }
         let first = self.node(1)
+        try HostFiles(layout: ClusterLayout(self.options)).handOverSingleNode(to: ClusterLayout(first.options))
         let fresh = self.nodes.filter { !$0.isSetUp }
         // The nodes start concurrently, because a control plane is not ready until a quorum is running.
         try await Self.each(self.nodes) { node in
@@ -167,13 +190,27 @@ package struct LocalCluster: Sendable {
         try await Self.run(node)
     }
 
+    /// Adds a worker to a cluster of local nodes, or to a single node that can become one of them.
+    package static func addNode(to installed: ClusterOptions, console: Console) async throws {
+        let turn = try Descriptor(path: "\(installed.dataDirectory)/nodes.lock", [.readOnly, .create], mode: 0o600)
+        defer { withExtendedLifetime(turn) {} }
+        guard try turn.lock() else { throw BootstrapError(.notReady, "another node is being added: wait for that") }
+        guard installed.canBecomeLocalNode else {
+            return try await Self(installed: installed).addNode(console: console)
+        }
+        let (grown, configuration) = try Self.changing(installed) { $0[\.localNodes.$count] = 2 }
+        try await grown.start(configuration, console: console, withSample: false)
+        let pods = try ResumingPods(kubeconfig: installed.kubeconfig, host: ClusterLayout(installed))
+        try await pods.wait(atMost: .seconds(60), console: console)
+    }
+
     /// Adds a worker, or finishes one whose addition was interrupted. The other nodes stay as they are.
-    package func addNode(console: Console) async throws {
+    private func addNode(console: Console) async throws {
         let sponsor = try self.servingControlPlane()
         let last = self.node(self.shape.count)
         let isUnfinished = !last.isSetUp && !last.isControlPlane && self.nodes.last?.number == last.number
         let count = self.shape.count + (isUnfinished ? 0 : 1)
-        let (grown, configuration) = try self.changed { $0[\.localNodes.$count] = count }
+        let (grown, configuration) = try Self.changing(self.options) { $0[\.localNodes.$count] = count }
         let node = grown.node(count)
         try await grown.claim(configuration)
         try await console.step("network") { try await grown.makeNetwork(console: console) }
@@ -190,7 +227,7 @@ package struct LocalCluster: Sendable {
         }
         let sponsor = try self.servingControlPlane()
         let removed = self.options.localNodes.removed.union([node.number])
-        let (shrunk, configuration) = try self.changed { $0[\.localNodes.$removed] = removed }
+        let (shrunk, configuration) = try Self.changing(self.options) { $0[\.localNodes.$removed] = removed }
         try shrunk.checkIsNotBeingRestored()
         try shrunk.checkFitsWhatIsThere(changed: configuration.changed)
         func checkVolumes() throws {
@@ -215,10 +252,12 @@ package struct LocalCluster: Sendable {
         console.line("Removed \(node.name).")
     }
 
-    /// Returns this cluster with other settings, which are not saved yet.
-    private func changed(_ change: (inout NodeDocument) -> Void) throws -> (LocalCluster, ClusterConfiguration) {
+    /// Returns a cluster with other settings, which are not saved yet.
+    private static func changing(_ options: ClusterOptions, _ change: (inout NodeDocument) -> Void) throws -> (
+        LocalCluster, ClusterConfiguration
+    ) {
         var given = NodeDocument()
-        given[\.$dataDirectory] = self.options.dataDirectory
+        given[\.$dataDirectory] = options.dataDirectory
         change(&given)
         let configuration = try ClusterConfiguration(commandLine: given)
         return (try LocalCluster(installed: configuration.options()), configuration)
@@ -283,6 +322,11 @@ package struct LocalCluster: Sendable {
     }
 
     private static func run(_ node: LocalNode, changing settings: Set<SettingDescriptor> = []) async throws {
+        let given = node.options.document.entries
+        let unset = settings.filter { given[$0] == nil && !$0.isAt("localNodes") }.map(\.key)
+        if !unset.isEmpty {
+            try await node.martlet(["config", "unset", "--data-dir", node.options.dataDirectory] + unset)
+        }
         try await node.martlet(node.options.upArguments + ["--detach"] + node.arguments(for: settings))
     }
 
@@ -292,7 +336,7 @@ package struct LocalCluster: Sendable {
         guard let before, !self.isBlank || DirectoryMarker.ofCluster(in: self.options.dataDirectory) != nil else {
             return
         }
-        guard let shape = before.localShape else {
+        guard let shape = before.canBecomeLocalNode ? self.shape : before.localShape else {
             throw BootstrapError(
                 .badOption,
                 "\(self.options.dataDirectory) holds a cluster that was made without --nodes: leave the flag out, "
@@ -324,8 +368,9 @@ package struct LocalCluster: Sendable {
             let remedy = "`martlet reset` deletes it for good, to make another"
             throw BootstrapError(.badOption, "in this cluster \(fixed): \(remedy)")
         }
-        if let unset = differences(among: settings.filter { wanted.entries[$0] == nil }) {
-            throw BootstrapError(.badOption, "in this cluster \(unset): its nodes keep a value until they get another")
+        // The nodes would find these only after the settings have been saved.
+        if !settings.isEmpty, let problem = Preflight(options: self.node(1).options).settingProblems.first {
+            throw BootstrapError(.badOption, problem)
         }
         if let changed = differences(among: settings), self.nodes.contains(where: { $0.holder != nil }) {
             let remedy = "run `martlet stop`, and then this command again"
@@ -336,6 +381,8 @@ package struct LocalCluster: Sendable {
     /// Joins nodes to the cluster of a control plane. Those that have been set up before join anew, as after a restore.
     func join(_ nodes: [LocalNode], through sponsor: LocalNode, console: Console) async throws {
         guard !nodes.isEmpty else { return }
+        // The sponsor's `init`, which waits for this, may have been interrupted.
+        try await Self.withClient(of: sponsor, ClusterInfo.waitUntilPublished)
         let token =
             ["token", "create", "--print-join-command", "--ttl", "1h"]
             + ["--kubeconfig", sponsor.options.kubeconfig]
@@ -378,13 +425,17 @@ package struct LocalCluster: Sendable {
         try await node.martlet(arguments).split(whereSeparator: \.isWhitespace).dropFirst().map(String.init)
     }
 
-    /// Creates the bridge with the host's address, and starts the process that keeps the host's rules and ports.
-    func makeNetwork(console: Console) async throws {
+    private func checkNetworksAreFree() throws {
         for (name, link) in try HostLinks().links where name != self.bridge {
             for network in self.shape.networks where link.networks.contains(where: { network.contains($0.address) }) {
                 throw BootstrapError(.badOption, "the link \(name) is in \(network): choose another with --nodes-cidr")
             }
         }
+    }
+
+    /// Creates the bridge with the host's address, and starts the process that keeps the host's rules and ports.
+    func makeNetwork(console: Console) async throws {
+        try self.checkNetworksAreFree()
         try KernelSettingsRecord(path: ClusterLayout(self.options).kernelSettings).note(withIPv6: self.options.hasIPv6)
         let ip = try Program.required("ip")
         if if_nametoindex(self.bridge) == 0 {
@@ -425,5 +476,14 @@ package struct LocalCluster: Sendable {
             for node in nodes { group.addTask { try await body(node) } }
             try await group.waitForAll()
         }
+    }
+}
+
+extension ClusterOptions {
+    /// True for a single node that has the name of the first local node, as that of a named cluster has. Its pods and
+    /// volumes are bound to that name. Blocks.
+    fileprivate var canBecomeLocalNode: Bool {
+        self.localShape == nil && self.role == .single && self.nodeName == LocalNode.name(1) && PrivateNetwork.isInUse
+            && ClusterLayout(self).hasStore
     }
 }

@@ -23,6 +23,9 @@ package struct LocalNode: Sendable {
     /// The host's end of the node's veth pair.
     let link: String
 
+    /// Returns the name of the node with a number.
+    package static func name(_ number: Int) -> String { "node-\(number)" }
+
     package var name: String { self.options.nodeName }
     private var pidFile: SavedLines { SavedLines(path: "\(self.options.stateDirectory).pid") }
 
@@ -166,7 +169,7 @@ package struct LocalNode: Sendable {
     /// Runs this program on the machine, and returns what it printed.
     @discardableResult
     func martlet(_ arguments: [String], onlyNetwork: Bool = false) async throws -> String {
-        let program = Files.linkTarget(Program.ownPath) ?? "martlet"
+        let program = Program.ownFile
         let command = try self.entering([program] + arguments, onlyNetwork: onlyNetwork)
         do {
             return try await Program.required("nsenter").output(command)

@@ -67,12 +67,15 @@ package struct ResetPlan: Sendable {
     }
 
     /// The real paths of the directories of local volumes that hold data now, on this node and on those of `--nodes`.
-    static func volumes(of options: ClusterOptions) -> [String] { Self.volumes(in: OwnedDirectory.data(options).place) }
+    static func volumes(of options: ClusterOptions) -> [String] {
+        let data = OwnedDirectory.data(options).place
+        return Self.volumes(in: ClusterLayout(dataDirectory: data, stateDirectory: options.stateDirectory))
+    }
 
-    /// The same for the real path of a data directory.
-    package static func volumes(in data: String) -> [String] {
-        let nodes = ((try? Files.names(in: "\(data)/nodes")) ?? []).map { "\(data)/nodes/\($0)" }
-        return ([data] + nodes).map { "\($0)/volumes" }.filter { VolumeDirectory(root: $0).holdsData }
+    /// The same, but with the paths that a layout has.
+    package static func volumes(in layout: ClusterLayout) -> [String] {
+        let nodes = (try? layout.localNodes()) ?? []
+        return ([layout] + nodes).map(\.volumes).filter { VolumeDirectory(root: $0).holdsData }
     }
 
     /// Throws if the marker names other directories than the options do. Directories of different clusters must not be

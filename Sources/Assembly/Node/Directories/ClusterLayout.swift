@@ -9,15 +9,39 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The name of the built-in network's CNI configuration file.
     static let networkListName = "10-martlet.conflist"
 
-    private let dataDirectory: String
+    package let dataDirectory: String
     private let stateDirectory: String
 
     /// The layout for the directories that `options` names.
     package init(_ options: ClusterOptions) {
-        self.dataDirectory = options.dataDirectory
-        self.stateDirectory = options.stateDirectory
+        self.init(dataDirectory: options.dataDirectory, stateDirectory: options.stateDirectory)
     }
 
+    /// The default layout of a machine whose root directory is at this path.
+    package init(below root: String) {
+        let usual = NodeSettings.defaults
+        self.init(dataDirectory: root + usual.dataDirectory, stateDirectory: root + usual.stateDirectory)
+    }
+
+    package init(dataDirectory: String, stateDirectory: String) {
+        self.dataDirectory = dataDirectory
+        self.stateDirectory = stateDirectory
+    }
+
+    /// Returns the layouts of the local nodes that have a directory in this one. Blocks.
+    package func localNodes() throws -> [ClusterLayout] {
+        try Files.names(inOptional: "\(self.dataDirectory)/nodes").map { name in
+            let path = "/nodes/\(name)"
+            return ClusterLayout(dataDirectory: self.dataDirectory + path, stateDirectory: self.stateDirectory + path)
+        }
+    }
+
+    /// The settings of the last start.
+    package var settings: SavedSettings { SavedSettings(dataDirectory: self.dataDirectory) }
+    /// The runtime's records, with what containers have written.
+    package var runtimeRecords: [String] { ["containers", "sandboxes"].map { "\(self.dataDirectory)/\($0)" } }
+    /// The OCI bundles of the containers that were created since the machine's boot, by their IDs.
+    package var containerBundles: String { "\(self.stateDirectory)/containers" }
     /// Keys and certificates.
     package var pki: String { Self.pki(in: self.dataDirectory) }
     /// The store's EncryptionConfiguration, including the keys; readable by its owner only.

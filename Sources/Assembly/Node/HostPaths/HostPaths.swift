@@ -62,9 +62,7 @@ package struct HostPaths: Sendable {
     /// True if pods run, whose mounts and open logs cannot move.
     func hasRunningPods() throws -> Bool {
         let mounts = try LinuxSystemCalls().mountTable().entries
-        let places = ["\(self.layout.kubelet)/pods", "\(self.options.stateDirectory)/containers"].compactMap(
-            Files.realPath
-        )
+        let places = ["\(self.layout.kubelet)/pods", self.layout.containerBundles].compactMap(Files.realPath)
         return mounts.contains { mount in places.contains { mount.target.hasPrefix($0 + "/") } }
     }
 

@@ -29,6 +29,9 @@ package struct Remedies: Codable, Sendable {
         self.backupKeyFile = backupKeyFile
     }
 
+    /// True for a node of `martlet up --nodes`.
+    package var isLocalNode: Bool { self.dataDirectory.hasSuffix("/nodes/\(self.nodeName)") }
+
     package var start: RemedyStep { self.isService ? .run("systemctl restart martlet") : self.martlet("up --detach") }
     package var restart: [RemedyStep] { self.isService ? [self.start] : [self.martlet("stop"), self.start] }
 
@@ -93,7 +96,7 @@ package struct Remedies: Codable, Sendable {
 
     /// Other nodes are taken to have their data where this one has, except for those of `martlet up --nodes`.
     private func dataDirectory(of node: String?) -> String {
-        guard let node, self.dataDirectory.hasSuffix("/nodes/\(self.nodeName)") else { return self.dataDirectory }
+        guard let node, self.isLocalNode else { return self.dataDirectory }
         return "\(Files.parent(self.dataDirectory))/\(node)"
     }
 }

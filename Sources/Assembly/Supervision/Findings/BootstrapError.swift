@@ -23,7 +23,7 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
     /// Makes an error of the given kind.
     package init(_ code: Code, _ message: String) {
         self.code = code
-        self.message = message
+        self.message = SuggestedCommands.current.fitted(text: message)
     }
 
     /// Makes an error whose remedy `martlet status` can show, too.

@@ -58,7 +58,7 @@ package struct RemedyStep: Codable, Hashable, Sendable {
     ) {
         self.action = action
         self.node = node
-        self.command = command
+        self.command = command.map(SuggestedCommands.current.fitted(command:))
         self.arguments = arguments
         self.path = path
         self.text = text

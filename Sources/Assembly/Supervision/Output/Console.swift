@@ -61,6 +61,7 @@ package final class Console: Sendable {
 
     /// Writes a line.
     package func line(_ text: String) {
+        let text = SuggestedCommands.current.fitted(text: text)
         if let sink = self.sink {
             for line in text.split(separator: "\n") {
                 sink.put(String(line), level: .notice, component: Self.component)

@@ -19,6 +19,8 @@ extension LocalNodesSection: NodeComponent {
         let logger = node.logger.of("published-ports")
         let served = node.options.watchPublishedPorts()
         var recorded: [PublicationRecord.Entry] = []
+        // A start waits for the ports that the node has served before, and a test for those of its first objects.
+        let endOfHurry = node.clock.steady() + .seconds(10)
         while true {
             let entries = try await BlockingWork.run { try network.publish(served: served()) }
             PublicationRecord.log(entries, to: logger)
@@ -27,7 +29,11 @@ extension LocalNodesSection: NodeComponent {
                 try JSONFile.write(record, to: node.layout.publishedPorts, durable: false)
                 recorded = entries
             }
-            try await node.clock.tick(every: NodeContext.followInterval)
+            if node.clock.steady() < endOfHurry {
+                try await node.clock.sleep(for: .milliseconds(100))
+            } else {
+                try await node.clock.tick(every: NodeContext.followInterval)
+            }
         }
     }
 }
