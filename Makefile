@@ -68,7 +68,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -219,13 +219,18 @@ test-long: test-deps lint test-build ## Like make test, with the tests and seeds
 test-release: test-deps test-build package ## Run the cluster tests, or those of PARTS, on the programs as they are released.
 	$(TEST_AS_ROOT) MARTLET_PROGRAM='$(CURDIR)/$(STATIC_PROGRAM)' Tests/run.py --long $(or $(PARTS),Transcripts)
 
+MACHINE_PACKAGES := qemu-system-x86 qemu-utils debootstrap openssh-client e2fsprogs kmod
 ON_MACHINES = $(SUDO) env ACCELERATOR=$(ACCELERATOR) Tests/Machines
 EVERYTHING = $(if $(SYSTEMS)$(PARTS),,yes)
 
 test-vm: $(if $(DIST),,dist) ## Try the files of make dist, or those in DIST, on virtual machines; SYSTEMS="busybox user …", PARTS="node cluster firewalls".
-	$(call install,qemu-system-x86 qemu-system-arm qemu-utils debootstrap openssh-client e2fsprogs kmod openssl curl)
+	$(call install,$(MACHINE_PACKAGES) qemu-system-arm openssl curl)
 	$(if $(SYSTEMS)$(EVERYTHING),$(ON_MACHINES)/systems.sh $(or $(DIST),.build/dist) $(SYSTEMS))
 	$(if $(PARTS)$(EVERYTHING),$(ON_MACHINES)/run.sh $(or $(DIST),.build/dist)/martlet_*_amd64.deb $(PARTS))
+
+test-vm-named: package ## Try named clusters on a virtual machine with systemd, Docker and Podman, with and without root.
+	$(call install,$(MACHINE_PACKAGES))
+	$(ON_MACHINES)/named-clusters.sh $(STATIC_PROGRAM)
 
 test-upgrade: test-deps build ## Take a busy cluster of four nodes from the martlet FORMER to this one, and back.
 	@[ -x "$(FORMER)" ] || { echo "name the martlet of an earlier build with FORMER=FILE" >&2; exit 2; }

@@ -11,11 +11,8 @@ systems=(debian-12 debian-13 rpm busybox openrc arm64 256-mb docker docker-cgrou
 export MACHINES=${MACHINES:-$build/systems} BASE_IMAGE MEMORY KERNEL_FLAGS
 export EXTRA_DISK=$MACHINES/files.img
 # shellcheck source=/dev/null
-. "$here/report.sh" && . "$here/conditions.sh"
+. "$here/report.sh" && . "$here/conditions.sh" && . "$here/scenario.sh"
 
-machine() { "$here/machine.sh" "$1" one "${@:2}"; }
-as_root() { timeout 900 "$here/machine.sh" ssh one "$@"; }
-as_ada() { as_root "runuser -l ada -c $(printf %q "PATH=~/.local/bin:\$PATH; $*")"; }
 # The owner of the cluster is root, or the ordinary user ada.
 mctl() { $owner "/files/mctl-$architecture" "$@"; }
 martlet() { if [ "$way" = container ]; then as_root "$engine" exec martlet martlet "$@"; else $owner martlet "$@"; fi; }
@@ -61,12 +58,6 @@ gather_files() {
 }
 
 mounts_files() { as_root 'mkdir -p /files && mount -t ext4 -o ro /dev/vdb /files'; }
-# All that an installation could leave behind, but for the volumes, and for what the system changes by itself.
-traces() {
-    as_root "{ find / -xdev -name '*martlet*' -o -name mctl -o -path '/opt/*' -o -path '/usr/local/*' -o -path '/etc/cni*' \
-        -o -name kubelet -o -name crictl.yaml -o -path /var/log/pods; ls /sys/class/net /sys/fs/cgroup /run /run/* | grep martlet; \
-        cat /proc/mounts /proc/[0-9]*/comm | grep -E 'martlet|kubelet|haproxy|slirp'; } 2> /dev/null | sort"
-}
 # Debian 12's image has Docker only as a download.
 has_an_engine() {
     [ "$way" != container ] || as_root 'command -v docker || apt-get install -y -q --no-install-recommends docker.io'
@@ -129,23 +120,14 @@ refuses_bad_input() {
 
 runs_the_workload() {
     martlet up --detach --sample && mctl delete deployment/hello service/hello --wait=false &&
-        mctl create secret tls server --cert /files/tls.crt --key /files/tls.key && mctl apply -f /files/scenario.yaml &&
-        mctl wait --for condition=Ready pod/server pod/client --timeout "${PATIENCE:-300}s" &&
-        mctl exec server -- "sh -c 'echo hello > /data/index.html'"
+        mctl create secret tls server --cert /files/tls.crt --key /files/tls.key && deploys_the_scenario
 }
-fetch() { mctl exec client -- "busybox sh -c 'timeout 20 wget -qO- $1'"; }
-answers_inside() { eventually prints hello fetch server && eventually prints hello fetch "\$NODE:8081"; }
 answers_at_the_node_port() { eventually prints hello curl -sSm 20 --noproxy '*' "127.0.0.1:$(machine port 30081)"; }
 answers_with_tls() {
     eventually prints hello curl -sSm 20 --noproxy '*' --cacert "$MACHINES/files/tls.crt" \
         --connect-to "::127.0.0.1:$(machine port "$https")" https://server.test
 }
 answers() { answers_inside && answers_at_the_node_port && answers_with_tls; }
-has_limits() {
-    mctl exec server -- "busybox sh -c 'cd /sys/fs/cgroup; grep -qsw ^50000 cpu.max cpu/cpu.cfs_quota_us'" &&
-        mctl apply -f /files/greedy.yaml &&
-        eventually prints OOMKilled mctl get pod greedy -o 'jsonpath={..state.terminated.reason}' && mctl delete pod greedy
-}
 restores() {
     mctl create configmap before && martlet backup backup.tar && mctl delete configmap before &&
         martlet stop && martlet restore backup.tar && eventually mctl get configmap before && answers
