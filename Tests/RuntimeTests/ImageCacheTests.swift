@@ -62,6 +62,7 @@ struct ImageCacheTests {
         closed.digests = []
         closed.sharedNames = nil
         try first.rememberInCache(closed)
+        try first.tag(closed, as: "renamed:1")
         #expect(try Self.store("second", in: directory).list().map(\.id) == [open])
     }
 

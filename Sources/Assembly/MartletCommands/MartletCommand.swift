@@ -105,17 +105,18 @@ package struct MartletCommand: AsyncParsableCommand {
     /// Enters the namespaces of the named cluster or of the ordinary user's, if the command line is about one.
     /// - Returns: the words that are left to parse.
     private static func enterCluster(_ words: [String]) throws -> [String] {
-        try Self.checkNoClusterIsIgnored(by: words)
+        let asksForHelp = words.prefix { $0 != "--" }.contains(where: ["-h", "--help"].contains)
+        if !asksForHelp { try Self.checkNoClusterIsIgnored(by: words) }
         guard let purpose = Self.purpose(of: words), !Self.loadsImage(words) else { return words }
         let choice = try ClusterChoice(words)
-        guard !choice.words.prefix(while: { $0 != "--" }).contains(where: ["-h", "--help"].contains) else {
-            return choice.words
-        }
-        if let name = choice.name {
+        guard !asksForHelp else { return choice.words }
+        let namesDirectory = words.contains { $0.hasPrefix("--data-dir") }
+        // All commands for images choose their cluster as `image load` does.
+        let followsContext = words.first == ImageCommand.configuration.commandName && !namesDirectory
+        if let name = choice.name ?? (followsContext ? ClusterHome.clusterOfContext : nil) {
             let cluster = try ClusterHome().cluster(named: name)
             try IsolatedCluster(cluster, for: purpose).enter()
         } else {
-            let namesDirectory = words.contains { $0.hasPrefix("--data-dir") }
             if purpose != .create, !namesDirectory, let remark = IsolatedCluster.missingChoice {
                 Console(standardError: true).line("Note: \(remark)")
             }
@@ -126,11 +127,7 @@ package struct MartletCommand: AsyncParsableCommand {
 
     /// Throws for a command that would act on the machine's own node although a named cluster was chosen.
     private static func checkNoClusterIsIgnored(by words: [String]) throws {
-        let commands: [any ParsableCommand.Type] = [
-            InitCommand.self, JoinCommand.self, TokenCommand.self, LeaveCommand.self, RecoverCommand.self,
-            MigrateCommand.self, InstallCommand.self, UninstallCommand.self,
-        ]
-        guard let name = words.first, commands.contains(where: { $0.configuration.commandName == name }) else { return }
+        guard let name = words.first, SuggestedCommands.machineOnly.contains(name) else { return }
         let choice = try ClusterChoice(words)
         guard let cluster = choice.name else { return }
         let step = choice.flagValue == nil ? "unset \(NamedCluster.variable)" : "leave out --cluster"

@@ -13,6 +13,18 @@ struct KindConfigurationTests {
         return try #require(KindConfiguration(try YAMLReader.value(Array(text.utf8)), path: "kind.yaml")).request()
     }
 
+    @Test func aFileForAnotherNetworkAndAnotherAPIVersionIsValid() throws {
+        let request = try Self.request(
+            """
+            networking: {disableDefaultCNI: true, kubeProxyMode: none}
+            runtimeConfig: {resource.k8s.io/v1beta2: "true"}
+            nodes: [{role: control-plane, labels: {a: "x,y"}}]
+            """
+        )
+        try request.settings.problems.check()
+        #expect(request.settings.entries.count == 3 && request.labels == ["node-1": ["a": "x,y"]])
+    }
+
     @Test func aFileForAnIngressIsTranslated() throws {
         let request = try Self.request(
             """

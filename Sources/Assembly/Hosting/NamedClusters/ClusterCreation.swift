@@ -24,7 +24,7 @@ package struct ClusterCreation {
     /// Makes and starts the cluster, and gives the invoking user its context (`martlet cluster create`).
     package func run() throws {
         try self.checkIsNew()
-        try self.checkContextIsFree()
+        try UserKubeconfig.invoking.map(self.cluster.checkContextIsFree)
         try self.provisionally(prefersUsualPorts: true) { cluster in
             try cluster.announce(on: self.console)
             try Files.remove(cluster.files.data + NamedCluster.provisionalMark)
@@ -37,6 +37,7 @@ package struct ClusterCreation {
     func provisionally<Result>(prefersUsualPorts: Bool, _ body: (NamedCluster) throws -> Result) throws -> Result {
         let home = self.cluster.home
         try home.make()
+        try home.checkHasRoom(or: "no cluster was created")
         return try home.withUnfinishedDirectory { directory in
             try home.sweep(afterUnlockOf: directory)
             let files = IsolatedFiles(directory: directory, in: home)
@@ -51,7 +52,11 @@ package struct ClusterCreation {
                 try self.labelNodes()
                 return try body(self.cluster)
             }
-            if self.cluster.isProvisional { try self.cluster.delete() }
+            do {
+                if self.cluster.isProvisional { try self.cluster.delete() }
+            } catch {
+                self.console.line("Warning: the cluster \(self.cluster.name) is not removed yet: \(error)")
+            }
             return try outcome.get()
         }
     }
@@ -63,16 +68,6 @@ package struct ClusterCreation {
             .badOption,
             "a cluster \(name) exists: choose another name, or run `martlet cluster start \(name)`"
         )
-    }
-
-    /// Root's clusters and those of the user who calls sudo have their contexts in one file.
-    private func checkContextIsFree() throws {
-        let context = self.cluster.context
-        guard let path = UserKubeconfig.invoking?.path, (try? Kubeconfig(path: path))?.contexts[context] != nil else {
-            return
-        }
-        let remedy = "choose another name or, if that cluster is gone, run `kubectl config delete-context \(context)`"
-        throw BootstrapError(.badOption, "\(path) has a context \(context) for another cluster: \(remedy)")
     }
 
     /// Gives the directory the files of a saved cluster, or those that lead an empty one to what it shares.
@@ -105,7 +100,7 @@ package struct ClusterCreation {
             inherited.filter { old in !request.mounts.contains { $0.target == old.target } } + request.mounts
         var choice = try PortChoice(in: self.cluster.home)
         // A copy must not take the ports that were chosen for its original.
-        let own = files.layout.settings.record.settings.decode().settings
+        let own = files.layout.lastSettings
         record.ports = try choice.forServers(of: own, prefersUsual: prefersUsualPorts)
         if try self.needsRegistryPort(in: files) {
             let registry = try choice.next()

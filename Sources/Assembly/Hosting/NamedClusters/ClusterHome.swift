@@ -1,5 +1,6 @@
 internal import Core
 internal import Glibc
+internal import Identity
 internal import KubernetesAPI
 internal import Linux
 internal import Runtime
@@ -66,13 +67,35 @@ package struct ClusterHome: Sendable {
         try Files.names(inOptional: self.clusters).map { NamedCluster(name: $0, home: self) }
     }
 
+    /// The named cluster of kubectl's current context, which need not be one of this user's; nil inside a cluster.
+    package static var clusterOfContext: String? {
+        guard NamedClusterRecord.current == nil else { return nil }
+        let context = UserKubeconfig.invoking.flatMap { try? Kubeconfig(path: $0.path) }?.currentContext ?? ""
+        let name = String(context.trimmingPrefix(NamedClusterRecord.contextPrefix))
+        return name == context || NamedCluster.reservedNames.contains(name) ? nil : name
+    }
+
+    /// Throws if the disk has no room for a store, whose start would then wait for some.
+    /// - Parameter failure: the consequence, as in "nothing was saved".
+    func checkHasRoom(or failure: String) throws {
+        let usage = try LinuxSystemCalls().usage(ofFileSystemAt: self.directory)
+        if usage.availableBytes < 1 << 20 { throw Self.fullDisk(at: self.directory, failure: failure) }
+    }
+
+    static func fullDisk(at directory: String, failure: String) -> BootstrapError {
+        let remedy = "free some space there, for example with `martlet cluster prune`"
+        return BootstrapError(.file, "the disk of \(directory) is full, so \(failure): \(remedy)")
+    }
+
     /// Returns a cluster. Throws `BootstrapError` if there is none of that name.
     package func cluster(named name: String) throws -> NamedCluster {
         let all = try self.all()
         guard let cluster = all.first(where: { $0.name == name }) else {
             let others = all.isEmpty ? "" : ", only \(OwnedDirectory.list(all.map(\.name)))"
             let owner = getuid() == 0 ? "Those of other users need no sudo" : "Those of root need sudo"
-            throw BootstrapError(.badOption, "you have no cluster \(name)\(others). \(owner)")
+            let isSaved = try SavedCluster.all(in: self).contains { $0.name == name }
+            let hint = isSaved ? "The saved one is used with `create --from`, and removed with `delete --saved`" : owner
+            throw BootstrapError(.badOption, "you have no cluster \(name)\(others). \(hint)")
         }
         return cluster
     }

@@ -23,6 +23,9 @@ package struct ClusterRequest {
         if let path = config.map(Files.absolute) {
             if let kind = KindConfiguration(path: path) { self = try kind.request() } else { self.file = path }
         }
+        if let count = self.settings[\.localNodes.$count], flags[\.localNodes.$count] ?? count != count {
+            throw BootstrapError(.badOption, "kind's file has \(count) nodes: leave out --nodes, or change the file")
+        }
         self.settings.merge(flags)
         try self.settings.problems.check()
         let all = try [self.settings, self.fileSettings()].flatMap(\.entries.keys)

@@ -76,7 +76,9 @@ package struct ClusterRun {
             try cluster.martlet(["support-bundle", inside])
             let path = Files.absolute("\(self.bundleDirectory)/martlet-support-\(cluster.name).tar")
             try Files.makeDirectories(Files.parent(path))
-            try Files.write(try Files.read(cluster.files.data + inside, upTo: 1 << 30), to: path)
+            try Files.write(try Files.read(cluster.files.data + inside, upTo: 1 << 30), to: path, mode: 0o600)
+            // A CI job that has called sudo uploads the file as its own user.
+            if let caller = CurrentProcess.environment("SUDO_UID").flatMap({ uid_t($0) }) { lchown(path, caller, .max) }
             self.console.line("The support bundle is \(path)")
         } catch {
             self.console.line("Warning: no support bundle was kept: \(error)")

@@ -22,18 +22,11 @@ package struct ImageLoad {
     ///   - dataDirectory: the data directory of a cluster of `martlet up`.
     package init(cluster name: String?, dataDirectory: String?) throws {
         self.dataDirectory = dataDirectory
-        let chosen = name ?? (dataDirectory == nil ? Self.currentCluster : nil)
+        let chosen = name ?? (dataDirectory == nil ? ClusterHome.clusterOfContext : nil)
         if chosen == nil, dataDirectory == nil, let remark = IsolatedCluster.missingChoice {
             throw BootstrapError(.badOption, remark)
         }
         self.cluster = try chosen.map { try ClusterHome().cluster(named: $0) }
-    }
-
-    /// The named cluster of kubectl's current context, which need not be one of this user's.
-    private static var currentCluster: String? {
-        let context = UserKubeconfig.invoking.flatMap { try? Kubeconfig(path: $0.path) }?.currentContext ?? ""
-        let name = String(context.trimmingPrefix(NamedClusterRecord.contextPrefix))
-        return name == context || NamedCluster.reservedNames.contains(name) ? nil : name
     }
 
     /// Loads an image under the same name.

@@ -43,7 +43,12 @@ struct KindConfiguration {
             case "nodes": self.readNodes(self.items(of: value, at: key))
             case "networking": self.readNetworking(value)
             case "featureGates": self.set("--feature-gates", to: self.pairs(of: value, at: key), from: key)
-            case "runtimeConfig": self.set("--runtime-config", to: self.pairs(of: value, at: key), from: key)
+            case "runtimeConfig":
+                self.set(
+                    NodeSettings.descriptor(\.apiServer.$runtimeConfig).flag,
+                    to: self.pairs(of: value, at: key),
+                    from: key
+                )
             case "containerdConfigPatches", "containerdConfigPatchesJSON6902":
                 self.refuse(
                     key,
@@ -82,19 +87,16 @@ struct KindConfiguration {
             case "role" where value == "worker" || value == "control-plane": break
             case "role": self.refuse(field, "is neither control-plane nor worker")
             case "image": self.refuse(field, "remove it: all nodes run this program, which is \(ProgramVersion.text)")
-            case "labels": self.label(name, with: self.pairs(of: value, at: field))
+            case "labels":
+                for (label, text) in self.fields(of: value, at: field) {
+                    self.result.labels[name, default: [:]][label] = text.string ?? text.text
+                }
             case "extraMounts": self.readEach(of: value, at: field) { $0.readMount($1, at: $2) }
             case "extraPortMappings": self.readEach(of: value, at: field) { $0.readPort($1, at: $2) }
             case "kubeadmConfigPatches": self.readEach(of: value, at: field) { $0.readPatch($1, of: name, at: $2) }
             case "kubeadmConfigPatchesJSON6902": self.refuse(field, Self.kubeadmRemedy)
             default: self.refuse(field, "is unknown")
             }
-        }
-    }
-
-    private mutating func label(_ node: String, with pairs: String) {
-        for (key, value) in pairs.parts(",").map({ $0.cut(at: "=") }) {
-            self.result.labels[node, default: [:]][key] = value ?? ""
         }
     }
 
@@ -147,7 +149,9 @@ struct KindConfiguration {
         guard let labels = labels?.string, .object(patch) == onlyLabels else {
             return self.refuse(place, Self.kubeadmRemedy)
         }
-        self.label(node, with: labels)
+        for (key, value) in labels.parts(",").map({ $0.cut(at: "=") }) {
+            self.result.labels[node, default: [:]][key] = value ?? ""
+        }
     }
 
     // MARK: The network
@@ -158,7 +162,7 @@ struct KindConfiguration {
             switch key {
             case "podSubnet": self.set("--pod-cidr", to: value.string ?? value.text, from: field)
             case "serviceSubnet": self.set("--service-cidr", to: value.string ?? value.text, from: field)
-            case "disableDefaultCNI" where value == true: self.set("--network-backend", to: "external", from: field)
+            case "disableDefaultCNI" where value == true: self.set("--network-backend", to: "none", from: field)
             case "kubeProxyMode" where value == "none": self.set("--skip-phases", to: "addon/kube-proxy", from: field)
             // The service proxy has one mode, which does what these do.
             case "kubeProxyMode" where value == "iptables" || value == "nftables": break
@@ -183,7 +187,7 @@ struct KindConfiguration {
         do {
             try self.result.settings.add(flag: flag, text: text)
         } catch {
-            self.refuse(field, "\(error)")
+            self.refuse(field, "\(error.objection)")
         }
     }
 

@@ -34,7 +34,7 @@ package struct NamedCluster {
     }
 
     /// The settings of its last start.
-    var settings: NodeSettings { self.files.layout.settings.record.settings.decode().settings }
+    var settings: NodeSettings { self.files.layout.lastSettings }
 
     func record() throws -> NamedClusterRecord { try self.files.record() ?? NamedClusterRecord(name: self.name) }
 
@@ -64,6 +64,7 @@ package struct NamedCluster {
 
     /// Starts the cluster, writes its own kubeconfig, and waits for the pods that it has. It prints only warnings.
     func boot(_ arguments: [String], podTimeout: Duration, console: Console) throws {
+        if !self.isRunning { try self.home.checkHasRoom(or: "\(self.name) was not started") }
         try self.replaceTakenPorts()
         let output = try self.martlet(["up", "--detach"] + arguments)
         for line in output.parts("\n") where line.hasPrefix("Warning: ") || line.hasPrefix("Note: ") {
@@ -101,9 +102,10 @@ package struct NamedCluster {
         var advice = "export KUBECONFIG=\(self.kubeconfig)"
         if var file = UserKubeconfig.invoking {
             file.context = self.context
-            // The record comes first, so that the context of a cluster whose creation is killed is removed with it.
-            try file.note(in: self.files.layout)
             do {
+                try self.checkContextIsFree(in: file)
+                // The record comes first, so that the context of a cluster whose creation is killed is removed with it.
+                try file.note(in: self.files.layout)
                 advice = try self.addContext(to: file, addresses)
             } catch {
                 console.line("Warning: the cluster could not be added to \(file.path): \(error)")
@@ -113,6 +115,16 @@ package struct NamedCluster {
         let rows = [("API", addresses.api.url), ("ingress", addresses.ingress), ("registry", addresses.registry)]
         let table = TextColumns(rows: rows.compactMap { title, address in address.map { [title, $0] } })
         for line in table.lines { console.line("  " + line) }
+    }
+
+    /// Throws if a file has this context, but not from this cluster. Root's clusters and those of the user who calls
+    /// sudo have their contexts in one file.
+    func checkContextIsFree(in file: UserKubeconfig) throws {
+        let context = self.context
+        let known = UserKubeconfig.all(in: self.files.layout).map(\.path) + [self.kubeconfig]
+        guard !known.contains(file.path), (try? Kubeconfig(path: file.path))?.contexts[context] != nil else { return }
+        let remedy = "choose another name or, if that cluster is gone, run `kubectl config delete-context \(context)`"
+        throw BootstrapError(.badOption, "\(file.path) has a context \(context) for another cluster: \(remedy)")
     }
 
     private func addContext(to file: UserKubeconfig, _ addresses: Addresses) throws -> String {

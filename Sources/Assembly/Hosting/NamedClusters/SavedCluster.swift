@@ -38,12 +38,14 @@ package struct SavedCluster {
     package func save(_ cluster: NamedCluster, replacing: Bool, podTimeout: Duration, console: Console) throws {
         try cluster.inTurn {
             try self.checkIsFree(orReplacing: replacing)
+            try self.home.checkHasRoom(or: "nothing was saved")
             let wasRunning = cluster.isRunning
             try cluster.stop()
             let outcome = Result { try self.copyStopped(cluster, replacing: replacing) }
             if case .success = outcome { console.line("Saved \(cluster.name) as \(self.name).") }
-            if wasRunning { try cluster.boot([], podTimeout: podTimeout, console: console) }
+            let restart = Result { if wasRunning { try cluster.boot([], podTimeout: podTimeout, console: console) } }
             try outcome.get()
+            try restart.get()
         }
     }
 
@@ -123,11 +125,7 @@ package struct SavedCluster {
                 try finish()
                 try Descriptor(path: target, [.readOnly, .directory]).syncFileSystem()
             } catch let error as SyscallError where error.isForLackOfSpace {
-                let remedy = "free some space there, for example with `martlet cluster prune`"
-                throw BootstrapError(
-                    .file,
-                    "the disk of \(Files.parent(Files.parent(target))) is full, so \(failure): \(remedy)"
-                )
+                throw ClusterHome.fullDisk(at: Files.parent(Files.parent(target)), failure: failure)
             }
         }
     }

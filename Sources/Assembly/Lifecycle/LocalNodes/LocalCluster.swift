@@ -190,11 +190,19 @@ package struct LocalCluster: Sendable {
         try await Self.run(node)
     }
 
+    /// Returns the lock without which no command adds or removes a node, since each rewrites all settings.
+    private static func takeTurn(_ options: ClusterOptions) throws -> Descriptor {
+        let turn = try Descriptor(path: "\(options.dataDirectory)/nodes.lock", [.readOnly, .create], mode: 0o600)
+        guard try turn.lock() else {
+            throw BootstrapError(.notReady, "another node is being added or removed: wait for that")
+        }
+        return turn
+    }
+
     /// Adds a worker to a cluster of local nodes, or to a single node that can become one of them.
     package static func addNode(to installed: ClusterOptions, console: Console) async throws {
-        let turn = try Descriptor(path: "\(installed.dataDirectory)/nodes.lock", [.readOnly, .create], mode: 0o600)
+        let turn = try Self.takeTurn(installed)
         defer { withExtendedLifetime(turn) {} }
-        guard try turn.lock() else { throw BootstrapError(.notReady, "another node is being added: wait for that") }
         guard installed.canBecomeLocalNode else {
             return try await Self(installed: installed).addNode(console: console)
         }
@@ -225,6 +233,8 @@ package struct LocalCluster: Sendable {
         guard !node.isControlPlane else {
             throw BootstrapError(.badOption, "\(node.name) is a control plane, and only workers can be removed")
         }
+        let turn = try Self.takeTurn(self.options)
+        defer { withExtendedLifetime(turn) {} }
         let sponsor = try self.servingControlPlane()
         let removed = self.options.localNodes.removed.union([node.number])
         let (shrunk, configuration) = try Self.changing(self.options) { $0[\.localNodes.$removed] = removed }

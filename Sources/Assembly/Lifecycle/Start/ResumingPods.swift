@@ -55,7 +55,7 @@ package struct ResumingPods: Sendable {
         var ports = Set(services.flatMap(\.spec.ports).filter { $0.protocol == .tcp }.map { Int($0.port) })
         let ingresses = try await client.list(NetworkingV1.Ingress.self).items
         if ingresses.contains(where: { !$0.status.loadBalancer.ingress.isEmpty }) {
-            ports.insert(self.host.settings.record.settings.decode().settings.ingress.httpPort)
+            ports.insert(self.host.lastSettings.ingress.httpPort)
         }
         return ports
     }

@@ -132,6 +132,9 @@ package struct ClusterLayout: Hashable, Sendable {
     /// Returns the copy of the shared keys in a `pki` directory.
     package static func spareKeys(of pki: String) -> CheckedFile { CheckedFile(path: pki + ".spare") }
 
+    /// The settings of the last start.
+    package var lastSettings: NodeSettings { self.settings.record.settings.decode().settings }
+
     /// Returns the `volumes` of a data directory.
     package static func volumes(in directory: String) -> String { "\(directory)/volumes" }
 

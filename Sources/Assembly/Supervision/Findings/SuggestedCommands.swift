@@ -3,8 +3,10 @@ internal import Synchronization
 /// Fits the `martlet` commands that messages suggest to a named cluster. As they are written, they would act on the
 /// machine's own cluster.
 package struct SuggestedCommands: Sendable {
-    /// The subcommands that are about no existing cluster, or that name theirs.
-    private static let unaffected = ["cluster", "envtest", "init", "install", "join", "mctl", "snapshot"]
+    /// The subcommands that work only on the machine's own node.
+    package static let machineOnly = ["init", "install", "join", "leave", "migrate", "recover", "token", "uninstall"]
+    /// Those, and the subcommands that are about no existing cluster or name theirs.
+    private static let unaffected = Self.machineOnly + ["cluster", "envtest", "mctl", "snapshot"]
     private static let chosen = Mutex(SuggestedCommands(cluster: nil))
 
     /// The form for the cluster that this process works on. `Console`, `BootstrapError` and `RemedyStep` apply it.
@@ -35,8 +37,8 @@ package struct SuggestedCommands: Sendable {
         else { return command }
         switch own[1] {
         case "reset": words = ["martlet", "cluster", "delete", cluster]
-        case "up" where own.dropFirst(2).allSatisfy({ $0 == "--detach" }):
-            words = ["martlet", "cluster", "start", cluster]
+        case "up" where own.dropFirst(2).allSatisfy(["--detach", "--publish"].contains):
+            words = ["martlet", "cluster", "start", cluster] + own.dropFirst(2).filter { $0 != "--detach" }
         // The flag must come neither between another and its value, nor into a quoted path.
         default:
             words.insert(

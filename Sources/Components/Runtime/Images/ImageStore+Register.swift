@@ -52,7 +52,10 @@ extension ImageStore {
         record.digests = ["\(reference.name)@\(image.manifest)"]
         record.isPinned = true
         let shared = SharedImageName(digest: image.manifest, isOriginal: true)
-        record.sharedNames = Dictionary(uniqueKeysWithValues: (record.tags + record.digests).map { ($0, shared) })
+        // An image that needed credentials stays private under any name.
+        if image.sharedNames != nil {
+            record.sharedNames = Dictionary(uniqueKeysWithValues: (record.tags + record.digests).map { ($0, shared) })
+        }
         try self.insert(record)
         try self.rememberInCache(record)
         guard let former = former.flatMap({ ImageReference($0) }), former.digest == nil, former != reference else {

@@ -10,6 +10,8 @@ package struct LocalRegistryComponent: NodeComponent {
 
     @Setting(
         "The port of a registry at localhost, to which every user of the machine can push images; 0 for none.",
+        // The port in a backup may be that of another named cluster.
+        traits: .survivesRestore,
         rule: .within(0...65_535)
     )
     package var port = 0
