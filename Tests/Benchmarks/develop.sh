@@ -14,6 +14,13 @@ export MARTLET_CLUSTERS_DIR=$D KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D/cache
 delete_all() { $M cluster list --quiet | xargs -r $M cluster delete --force > /dev/null; }
 trap 'delete_all; rm -rf $D $D.harness' EXIT
 ip link set lo up
+# kube-apiserver does not start without a default route.
+ip -batch - << 'END'
+link add up0 up type veth peer name up1
+link set up1 up
+address add 192.0.2.1/24 dev up0
+route add default via 192.0.2.2
+END
 mkdir $D.harness
 
 row() { printf '%-64s %s\n' "$1" "$2"; }
