@@ -59,8 +59,9 @@ struct Corefile: Equatable, Sendable {
     /// The routes, longest zone first.
     var routes: [Route] = []
     var hosts: [WireName: Host] = [:]
-    /// The names that `rewrite name` replaces.
-    var rewrites: [WireName: WireName] = [:]
+    /// The `rewrite name` rules, of which the first that matches counts.
+    var rewrites: [NameRewrite] = []
+    var templates: [AnswerTemplate] = []
     var metrics: MetricsAddress?
 
     /// The index of the route for a name outside the cluster.

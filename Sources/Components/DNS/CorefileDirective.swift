@@ -1,5 +1,5 @@
 /// A line of a Corefile, with the lines of the block that it opens: a server block, a plugin, or a plugin's option.
-struct CorefileDirective: Equatable {
+struct CorefileDirective: Equatable, Error {
     /// The error for unbalanced braces.
     struct Malformed: Error, Equatable {
         let line: Int
@@ -15,6 +15,11 @@ struct CorefileDirective: Equatable {
 
     var name: String { self.words.first ?? "" }
     var arguments: [String] { Array(self.words.dropFirst()) }
+
+    /// Returns a word without the quotes around it.
+    static func unquoted(_ word: String) -> String {
+        word.count > 1 && word.hasPrefix("\"") && word.hasSuffix("\"") ? String(word.dropFirst().dropLast()) : word
+    }
 
     /// Reads the server blocks of a Corefile.
     static func all(in text: String) throws(Malformed) -> [CorefileDirective] {

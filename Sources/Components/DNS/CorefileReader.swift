@@ -58,7 +58,8 @@ struct CorefileReader {
             case "cache": cache = self.cache(plugin)
             case "kubernetes": self.readKubernetes(plugin)
             case "hosts": self.readHosts(plugin)
-            case "rewrite": self.readRewrite(plugin)
+            case "rewrite": self.readRewrite(plugin, zones: zones)
+            case "template": self.readTemplate(plugin, zones: zones)
             case "prometheus": self.readPrometheus(plugin)
             default: self.passOver(plugin)
             }
@@ -159,14 +160,17 @@ struct CorefileReader {
         }
     }
 
-    /// Reads `rewrite [stop] name [exact] FROM TO`.
-    private mutating func readRewrite(_ plugin: CorefileDirective) {
-        let words = Array(plugin.arguments.trimmingPrefix(["stop"]))
-        let names = words.suffix(2).compactMap { WireName($0) }
-        guard [["name"], ["name", "exact"]].contains(words.dropLast(2)), names.count == 2 else {
-            return self.passOver(plugin)
+    private mutating func readRewrite(_ plugin: CorefileDirective, zones: [WireName]) {
+        guard let rewrite = NameRewrite(plugin, zones: zones) else { return self.passOver(plugin) }
+        self.corefile.rewrites.append(rewrite)
+    }
+
+    private mutating func readTemplate(_ plugin: CorefileDirective, zones: [WireName]) {
+        do {
+            self.corefile.templates.append(try AnswerTemplate(plugin, zones: zones))
+        } catch {
+            self.passOver(error, "is not supported, so the template is left out")
         }
-        self.corefile.rewrites[names[0]] = names[1]
     }
 
     private mutating func readPrometheus(_ plugin: CorefileDirective) {

@@ -6,6 +6,8 @@ struct DNSExchange: Sendable {
     var query = DNSQuery()
     var reply = DNSReply()
     var overTCP = false
+    /// True if the name is the result of a rewrite, which is not rewritten again.
+    var isRewritten = false
     /// The client's address, as `UInt128(mapping:)` has it.
     var client: UInt128 = 0
 }
@@ -59,9 +61,14 @@ struct NameService: Sendable {
         let form = exchange.query.read()
         guard form != .noQuery else { return .ignored }
         exchange.reply.begin(exchange.query, overTCP: exchange.overTCP)
-        guard case .refused(let code) = form else { return self.answer(exchange.query, into: &exchange.reply, at: now) }
-        exchange.reply.finish(code, to: exchange.query)
-        return .answered
+        if case .refused(let code) = form {
+            exchange.reply.finish(code, to: exchange.query)
+            return .answered
+        }
+        for rewrite in self.corefile.rewrites where !exchange.isRewritten {
+            if let name = rewrite.apply(to: exchange.query.name) { return .pending(.follow(name, aliasSeconds: nil)) }
+        }
+        return self.answer(exchange.query, into: &exchange.reply, at: now)
     }
 
     /// Caches an answer, unless its route has changed since it was asked for.
@@ -80,7 +87,10 @@ struct NameService: Sendable {
     }
 
     private mutating func answer(_ query: borrowing DNSQuery, into reply: inout DNSReply, at now: Instant) -> Outcome {
-        if let name = self.corefile.rewrites[query.name] { return .pending(.follow(name, aliasSeconds: nil)) }
+        for template in self.corefile.templates {
+            guard let answer = template.answer(query.name, type: query.type) else { continue }
+            return Self.give(answer, to: query, in: &reply)
+        }
         if let host = self.corefile.hosts[query.name] {
             for address in host.addresses {
                 reply.add(address: address.bytes[...], for: query.type, seconds: host.timeToLiveSeconds)
@@ -106,6 +116,20 @@ struct NameService: Sendable {
             self.answers.addAuthority(for: query, to: .authority, of: &reply)
         }
         reply.finish(finding == .noSuchName ? .nameError : .noError, to: query, isAuthoritative: true)
+        return .answered
+    }
+
+    private static func give(_ answer: AnswerTemplate.Answer, to query: borrowing DNSQuery, in reply: inout DNSReply)
+        -> Outcome
+    {
+        if let (name, seconds) = answer.alias {
+            guard query.asks(.cname) else { return .pending(.follow(name, aliasSeconds: seconds)) }
+            reply.add(.cname, seconds: seconds) { $0 += name.bytes + [0] }
+        }
+        for (address, seconds) in answer.addresses {
+            reply.add(address: address.bytes[...], for: query.type, seconds: seconds)
+        }
+        reply.finish(answer.code, to: query, isAuthoritative: true)
         return .answered
     }
 

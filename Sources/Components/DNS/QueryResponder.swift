@@ -111,7 +111,7 @@ final class QueryResponder: Sendable {
         aliases: Int
     ) async -> PreparedAnswer? {
         guard aliases <= Self.aliasesMax else { return nil }
-        var inner = DNSExchange(overTCP: true)
+        var inner = DNSExchange(overTCP: true, isRewritten: aliasSeconds == nil)
         inner.query.bytes = UpstreamQuestion(name: name, type: query.type).query(id: 0)
         let outcome = self.service.withLock { $0.respond(to: &inner, now: self.clock.steady()) }
         if case .pending(let work) = outcome { await self.run(work, for: &inner, aliases: aliases) }

@@ -20,6 +20,14 @@ struct WireName: Hashable, Sendable {
         return offset == end && self.has(zone, at: offset) ? depth : nil
     }
 
+    /// The name with a dot after each label. A byte that no host name has becomes `?`.
+    var text: String {
+        let labels = (0..<(self.depth(below: WireName()) ?? 0)).map { index in
+            self.label(index).map { (0x21...0x7E).contains($0) && $0 != UInt8(ascii: ".") ? $0 : UInt8(ascii: "?") }
+        }
+        return String(decoding: Array(labels.joined(separator: [UInt8(ascii: ".")])), as: UTF8.self) + "."
+    }
+
     /// True if these labels begin at an offset.
     func has(_ labels: WireName, at offset: Int) -> Bool {
         offset + labels.bytes.count <= self.bytes.count

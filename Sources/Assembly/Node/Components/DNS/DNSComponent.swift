@@ -31,7 +31,7 @@ package struct DNSComponent: NodeComponent {
 
     package func configure(_ proxy: inout ProxyConfiguration, on node: NodeContext) {
         guard node.options.isMultiNode, !node.options.skips(.dns) else { return }
-        proxy.localSlices = [DNSObjects(options: node.options).slice]
+        proxy.localSlices.append(DNSObjects(options: node.options).slice)
     }
 
     package func configure(_ policies: inout PolicyCompiler, on node: NodeContext) {

@@ -28,7 +28,7 @@ struct DNSObjects: Sendable {
             right.spec.ports = service.spec.ports
             return right
         }
-        guard kept.spec.selector.isEmpty else { return }
+        guard kept.spec.selector.isEmpty else { return try await self.withdraw(with: keeper) }
         try await keeper.keep(slice) { found in
             var right = found
             right.metadata.labels.merge(slice.metadata.labels) { $1 }
@@ -36,6 +36,13 @@ struct DNSObjects: Sendable {
             right.ports = slice.ports
             return right
         }
+    }
+
+    /// Removes the slice, or the built-in server would answer some of the queries for the cluster's own.
+    private func withdraw(with keeper: ObjectKeeper) async throws {
+        let key = ObjectKey(self.slice.metadata)
+        guard try keeper.cache(of: DiscoveryV1.EndpointSlice.self, key)?.get(key) != nil else { return }
+        try await keeper.client.delete(DiscoveryV1.EndpointSlice.self, namespace: key.namespace, name: key.name)
     }
 
     /// True if two port lists are equal apart from the API server's defaults.
@@ -64,25 +71,14 @@ struct DNSObjects: Sendable {
 
     /// The EndpointSlice of the Service, which has no selector. This node's DNS server is its only endpoint.
     var slice: DiscoveryV1.EndpointSlice {
-        DiscoveryV1.EndpointSlice {
-            $0.metadata.namespace = "kube-system"
-            $0.metadata.name = "kube-dns"
-            $0.metadata.labels = [DiscoveryV1.EndpointSlice.serviceNameLabel: "kube-dns"]
-            $0.addressType = self.options.serviceRange.family.addressType
-            $0.ports = [("dns", CoreV1.PortProtocol.udp), ("dns-tcp", .tcp)].map { name, transport in
-                DiscoveryV1.EndpointPort {
-                    $0.name = name
-                    $0.protocol = transport
-                    $0.port = Int32(self.options.dns.port)
-                }
+        let ports = [("dns", CoreV1.PortProtocol.udp), ("dns-tcp", .tcp)].map { name, transport in
+            DiscoveryV1.EndpointPort {
+                $0.name = name
+                $0.protocol = transport
+                $0.port = Int32(self.options.dns.port)
             }
-            $0.endpoints = [
-                DiscoveryV1.Endpoint {
-                    $0.addresses = [self.options.nodeAddress]
-                    $0.conditions.ready = true
-                }
-            ]
         }
+        return self.options.ownSlice(of: ObjectKey(namespace: "kube-system", name: "kube-dns"), ports: ports)
     }
 
     private static func port(_ name: String, transport: CoreV1.PortProtocol, number: Int, target: Int)
@@ -94,5 +90,24 @@ struct DNSObjects: Sendable {
         port.port = Int32(number)
         port.targetPort.intVal = Int32(target)
         return port
+    }
+}
+
+extension ClusterOptions {
+    /// Returns an EndpointSlice, named as its Service is, whose only endpoint is this node.
+    func ownSlice(of service: ObjectKey, ports: [DiscoveryV1.EndpointPort]) -> DiscoveryV1.EndpointSlice {
+        DiscoveryV1.EndpointSlice {
+            $0.metadata.namespace = service.namespace
+            $0.metadata.name = service.name
+            $0.metadata.labels = [DiscoveryV1.EndpointSlice.serviceNameLabel: service.name]
+            $0.addressType = self.serviceRange.family.addressType
+            $0.ports = ports
+            $0.endpoints = [
+                DiscoveryV1.Endpoint {
+                    $0.addresses = [self.nodeAddress]
+                    $0.conditions.ready = true
+                }
+            ]
+        }
     }
 }
