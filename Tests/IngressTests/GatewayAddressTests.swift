@@ -29,7 +29,7 @@ struct GatewayAddressTests {
         self.scene.documents.removeAll { $0.key.name == "first" }
         #expect(try self.address(of: "second") == "10.96.0.1")
         let outcome = self.scene.translate()
-        let slice = try #require(outcome.whole.gatewayObjects.first?.slices.first)
+        let slice = try #require(outcome.whole.proxyObjects.first?.slices.first)
         #expect(slice.endpoints.map(\.addresses) == [["192.0.2.1"]] && slice.ports.map(\.port) == [62_778])
         #expect(outcome.table.ports.map(\.number) == [80, 62_778])
     }
@@ -42,14 +42,14 @@ struct GatewayAddressTests {
         let outcome = try self.scene.settle()
         #expect(GatewayStatusTests.remarks(outcome.statuses["old"]) == "")
         #expect(GatewayStatusTests.remarks(outcome.statuses["new"]).hasPrefix("Programmed False AddressNotAssigned"))
-        #expect(outcome.whole.gatewayObjects.map(\.service.spec.type) == [.loadBalancer])
+        #expect(outcome.whole.proxyObjects.map(\.service.spec.type) == [.loadBalancer])
     }
 
     @Test mutating func somebodyElsesServiceIsLeftAlone() throws {
         try self.scene.add(CoreV1.Service.self, "metadata: {name: web-martlet, namespace: default}")
         try self.scene.add(.gateway, "web", "\(Self.own), listeners: [\(Self.http)]")
         let outcome = try self.scene.settle()
-        #expect(outcome.whole.gatewayObjects.isEmpty && outcome.table.ports.isEmpty)
+        #expect(outcome.whole.proxyObjects.isEmpty && outcome.table.ports.isEmpty)
         #expect(outcome.statuses["web"]?.text.contains("is not this Gateway's") == true)
     }
 
@@ -79,7 +79,7 @@ struct GatewayAddressTests {
             try self.scene.add(.udpRoute, name, "parentRefs: [{name: dns}], rules: [{backendRefs: [\(backends)]}]")
         }
         let outcome = try self.scene.settle()
-        let addresses = outcome.whole.gatewayObjects.flatMap(\.slices).flatMap(\.endpoints).flatMap(\.addresses)
+        let addresses = outcome.whole.proxyObjects.flatMap(\.slices).flatMap(\.endpoints).flatMap(\.addresses)
         #expect(Dictionary(grouping: addresses) { $0 }.mapValues(\.count) == ["10.1.0.1": 150, "10.1.0.2": 50])
         #expect(outcome.table.ports.isEmpty)
     }

@@ -49,7 +49,7 @@ extension Scene {
         for _ in 0..<2 {
             let outcome = self.pass()
             try self.store(outcome.statuses)
-            for (number, var service) in zip(1..., outcome.whole.gatewayObjects.map(\.service)) {
+            for (number, var service) in zip(1..., outcome.whole.proxyObjects.map(\.service)) {
                 service.spec.clusterIPs = ["10.96.0.\(number)"]
                 service.spec.ipFamilies = [.ipv4]
                 for index in service.spec.ports.indices {

@@ -126,7 +126,12 @@ struct TableShareTests {
         #expect(outcome.problems == ["main": [], "canary": []])
         var ingresses = TableDemand()
         var routes = TableDemand()
-        IngressTranslation(scene.world).ask(&ingresses)
+        IngressTranslation(
+            scene.world.list(NetworkingV1.Ingress.self),
+            at: .init(http: 80, https: 443),
+            classes: IngressClasses(scene.world),
+            world: scene.world
+        ).ask(&ingresses)
         let documents = GatewayDocuments(scene.worldWithDocuments)
         let services = ServiceDirectory(scene.world)
         GatewayTranslation(
@@ -134,6 +139,7 @@ struct TableShareTests {
             world: scene.world,
             settings: scene.settings,
             services: services,
+            takenPorts: [],
             now: Scene.start
         )
         .ask(&routes)

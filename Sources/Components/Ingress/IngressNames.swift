@@ -2,6 +2,10 @@
 package enum IngressNames {
     /// The `controller` of an IngressClass, and the `controllerName` of a GatewayClass, that are ours.
     package static let controller = "martlet.io/ingress"
+    /// The IngressClass that every cluster has.
+    package static let builtInClass = "martlet"
+    /// The annotation of an IngressClass that says where it is served: `shared`, `auto`, or IP addresses.
+    static let addressAnnotation = "martlet.io/address"
     /// The annotation of the default IngressClass.
     package static let defaultClassMark = "ingressclass.kubernetes.io/is-default-class"
     /// The annotation with which an Ingress, a Gateway, a route or a Service shares its hosts with other namespaces.

@@ -45,9 +45,12 @@ struct IngressAnnotations {
         }
     }
 
-    /// - Parameter isForNginx: true for ingress-nginx's defaults: the redirect to HTTPS, HSTS and three headers.
-    init(_ annotations: [String: String], namespace: String, isForNginx: Bool = false) {
+    /// - Parameter className: the Ingress's class. One that is named after ingress-nginx has its defaults: the redirect
+    ///   to HTTPS, HSTS and three headers. One that is named after Traefik waits for an answer without a limit.
+    init(_ annotations: [String: String], namespace: String, className: String = "") {
+        let isForNginx = className.contains("nginx")
         self.redirectsWithTLS = isForNginx
+        if className.contains("traefik") { self.action.timeoutMilliseconds = RoutingAction.timeoutMillisecondsMax }
         if isForNginx {
             self.action.options.strictTransport = "max-age=\(Self.hstsSeconds); includeSubDomains"
             self.action.options.sendsNginxHeaders = true
@@ -172,7 +175,7 @@ struct IngressAnnotations {
         // HAProxy has one timeout for both directions.
         let read = reader.read("proxy-read-timeout") { try $0.milliseconds() }
         let time = reader.read("proxy-send-timeout") { max(try $0.milliseconds(), read ?? 60_000) } ?? read
-        self.action.timeoutMilliseconds = time
+        self.action.timeoutMilliseconds = time ?? self.action.timeoutMilliseconds
         self.action.options.tunnelMilliseconds = reader.read("timeout-tunnel") { try $0.milliseconds() } ?? time
         self.action.options.connectMilliseconds = reader.read("proxy-connect-timeout") { try $0.milliseconds() }
         self.action.retry = reader.read("proxy-next-upstream-tries") {

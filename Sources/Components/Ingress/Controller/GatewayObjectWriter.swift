@@ -30,7 +30,7 @@ struct GatewayObjectWriter {
         let unread = Set(self.world.undecodable(GatewayAPI.Gateway.self).map(\.metadata.uid))
         return self.world.list(T.self).filter { object in
             let metadata = object.objectMeta
-            return GatewayService.owns(metadata) && metadata.deletionTimestamp == nil
+            return ProxyService.owns(metadata) && metadata.deletionTimestamp == nil
                 && !keys.contains(ObjectKey(metadata)) && !metadata.ownerReferences.contains { unread.contains($0.uid) }
         }
     }
@@ -67,7 +67,7 @@ struct GatewayObjectWriter {
             if isComplete, wanted.ownerReferences.allSatisfy(found.objectMeta.ownerReferences.contains) { return }
         }
         var options = WriteOptions()
-        options.fieldManager = GatewayService.manager
+        options.fieldManager = ProxyService.manager
         options.force = true
         _ = try await self.client.patch(
             T.self,

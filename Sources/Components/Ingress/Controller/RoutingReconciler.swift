@@ -39,9 +39,9 @@ struct RoutingReconciler {
     private let gateways: [GatewayKind: GroupVersionResource]
     /// Nil until the claims of the former leader have been read.
     private var memory: ClusterTranslation.Memory?
-    /// The problems last recorded for each of our Ingresses, by UID.
-    private var reported: [String: (problems: [FieldProblem], time: Instant)] = [:]
-    /// The times at which the Services of Gateways were refused, by the Gateways' UIDs and generations.
+    /// The problems and addresses last recorded for each of our Ingresses, by UID.
+    private var reported: [String: (problems: [FieldProblem], addresses: [String], time: Instant)] = [:]
+    /// The times at which Services were refused, by their owners' UIDs and versions.
     private var refusals: [String: Instant] = [:]
     private var hasFailed = false
     private var statusesWritten = 0
@@ -87,15 +87,15 @@ struct RoutingReconciler {
         }
         loop.watch(Self.claimsScope, in: informers)
         loop.watch(CoreV1.Namespace.self, in: informers) { $1.metadata.labels = $0.metadata.labels }
-        if self.gateways[.gateway] != nil {
-            loop.watch(DiscoveryV1.EndpointSlice.self, in: informers) { slice, kept in
-                if GatewayService.owns(slice.metadata) || slice.ports.contains(where: { $0.protocol == .udp }) {
-                    kept = slice
-                }
+        let hasGateways = self.gateways[.gateway] != nil
+        loop.watch(DiscoveryV1.EndpointSlice.self, in: informers) { slice, kept in
+            if ProxyService.owns(slice.metadata) || hasGateways && slice.ports.contains(where: { $0.protocol == .udp })
+            {
+                kept = slice
             }
         }
         loop.watch(CoreV1.Service.self, in: informers) {
-            if GatewayService.owns($0.metadata) { $1 = $0 }
+            if ProxyService.owns($0.metadata) { $1 = $0 }
             $1.spec.type = $0.spec.type
             $1.spec.ports = $0.spec.ports
             $1.status = $0.status
@@ -158,22 +158,21 @@ struct RoutingReconciler {
         let claims = HostClaim.configMap(for: translation.memory.claims, ports: translation.table.ports.map(\.number))
         await self.attempt { try await $0.record(claims, in: world) }
         try await self.publish(translation.table, in: world)
-        await self.keep(translation.gatewayObjects, in: world)
+        await self.keep(translation.proxyObjects, in: world)
         for update in translation.statuses { await self.attempt { try await $0.write(update) } }
         let ingresses = world.list(NetworkingV1.Ingress.self)
         let uids = Set(ingresses.map(\.metadata.uid))
         self.reported = self.reported.filter { uids.contains($0.key) }
-        let problems = translation.problems
-        let addresses = translation.addresses
         self.statusesWritten = 0
         for ingress in ingresses where self.statusesWritten < Self.statusesPerPassMax {
+            let key = ObjectKey(ingress.metadata)
             await self.attempt {
-                try await $0.report(problems[ObjectKey(ingress.metadata)], of: ingress, addresses: addresses)
+                try await $0.report(translation.problems[key], of: ingress, addresses: translation.addresses(of: key))
             }
         }
     }
 
-    private mutating func keep(_ all: [GatewayService.Objects], in world: World) async {
+    private mutating func keep(_ all: [ProxyService.Objects], in world: World) async {
         let writer = GatewayObjectWriter(world: world, client: self.client)
         let now = self.clock.steady()
         if let name = self.settings.gatewayClass, let resource = self.gateways[.gatewayClass] {
@@ -187,15 +186,15 @@ struct RoutingReconciler {
         }
         self.refusals = self.refusals.filter { now - $0.value < Self.refusalInterval }
         for objects in all {
-            let version = "\(objects.gateway.metadata.uid) \(objects.gateway.metadata.generation)"
+            let version = "\(objects.owner.uid) \(objects.version)"
             await self.attempt { reconciler in
                 do {
                     for slice in objects.slices { try await writer.write(slice) }
                     if reconciler.refusals[version] == nil { try await writer.write(objects.service) }
                 } catch let error as StatusError where [400, 403, 422].contains(error.code) {
                     reconciler.refusals[version] = now
-                    let gateway = objects.gateway.reference
-                    reconciler.events.record(gateway, .warning, reason: "FailedToWriteService", message: "\(error)")
+                    let owner = objects.owner
+                    reconciler.events.record(owner, .warning, reason: "FailedToWriteService", message: "\(error)")
                 }
             }
         }
@@ -283,9 +282,10 @@ struct RoutingReconciler {
         let now = self.clock.steady()
         let last = self.reported[uid]
         var updated = ingress
+        let shown = ingress.status.loadBalancer.ingress.map { $0.ip.nonEmpty ?? $0.hostname }
         guard let problems else {
             // The Ingress has left our class. Its addresses are removed only if they are still ours.
-            if last != nil, ingress.status.loadBalancer.ingress.map(\.ip) == addresses {
+            if shown == last?.addresses {
                 updated.status.loadBalancer.ingress = []
                 try await self.client.updateStatus(updated)
             }
@@ -296,11 +296,14 @@ struct RoutingReconciler {
                 let type: EventType = problem.reason == FieldProblem.classSubstituted ? .normal : .warning
                 self.events.record(ingress, type, reason: problem.reason, message: problem.message)
             }
-            self.reported[uid] = (problems, now)
+            self.reported[uid] = (problems, addresses, now)
         }
-        guard ingress.status.loadBalancer.ingress.map(\.ip) != addresses else { return }
+        self.reported[uid]?.addresses = addresses
+        guard shown != addresses else { return }
         updated.status.loadBalancer.ingress = addresses.map { address in
-            NetworkingV1.IngressLoadBalancerIngress { $0.ip = address }
+            NetworkingV1.IngressLoadBalancerIngress {
+                if IPAddress(address) == nil { $0.hostname = address } else { $0.ip = address }
+            }
         }
         try await self.client.updateStatus(updated)
         self.statusesWritten += 1

@@ -99,7 +99,7 @@ struct GatewayListener {
         } else if let conflict = services.conflict(onPort: port, at: path) {
             self.refusal = conflict
         } else if taken.contains(port)
-            || (settings.reservedPorts + [GatewayService.usualProxyPorts]).contains(where: { $0 ~= port })
+            || (settings.reservedPorts + [ProxyService.usualProxyPorts]).contains(where: { $0 ~= port })
         {
             self.refusal = FieldProblem(
                 "PortUnavailable",

@@ -42,7 +42,7 @@ struct GatewayTranslation {
     /// The objects whose status is to change.
     var statuses: [Update] = []
     /// The Services and EndpointSlices that are to exist.
-    private(set) var objects: [GatewayService.Objects] = []
+    private(set) var objects: [ProxyService.Objects] = []
     let documents: GatewayDocuments
     let now: Instant
     /// The labels of all namespaces.
@@ -59,11 +59,13 @@ struct GatewayTranslation {
     /// For each listener that HAProxy serves: its port in the table, and the hostnames of its Gateway at that port.
     private var placements: [Int: (port: Int, hosts: Set<HostPattern>)] = [:]
 
+    /// - Parameter takenPorts: the ports of the proxies that Ingresses have.
     init(
         _ documents: GatewayDocuments,
         world: World,
         settings: IngressSettings,
         services: ServiceDirectory,
+        takenPorts: Set<Int>,
         now: Instant
     ) {
         self.documents = documents
@@ -97,7 +99,7 @@ struct GatewayTranslation {
             let all = parent.listeners.lowerBound..<self.listeners.count
             self.sites.append(Site(gateway: parent, sets: own, service: service, listeners: all))
         }
-        self.chooseAddresses(settings, services: services)
+        self.chooseAddresses(settings, services: services, takenPorts: takenPorts)
     }
 
     /// Adds the hosts, the Secrets and the room that the listeners, the routes and the policies need.
@@ -208,8 +210,9 @@ struct GatewayTranslation {
     }
 
     /// Gives its own address to each new Gateway that cannot be merged with those at the nodes' addresses.
-    private mutating func chooseAddresses(_ settings: IngressSettings, services: ServiceDirectory) {
-        var taken: Set = [settings.httpPort, settings.httpsPort]
+    private mutating func chooseAddresses(_ settings: IngressSettings, services: ServiceDirectory, takenPorts: Set<Int>)
+    {
+        var taken = takenPorts
         for index in self.sites.indices { self.sites[index].service.claimPorts(besides: &taken) }
         taken.subtract([settings.httpPort, settings.httpsPort])
         var shared = ListenerConflicts()
@@ -261,7 +264,7 @@ struct GatewayTranslation {
         for index in accepted {
             let listener = self.listeners[index]
             if listener.needsService { self.listeners[index].delay = site.service.delay(of: listener) }
-            let port = listener.isShared ? listener.port : site.service.proxyPorts[listener.port]
+            let port = listener.isShared ? listener.port : site.service.proxy.proxyPorts[listener.port]
             if let port, listener.transport != .udp { self.placements[index] = (port, hosts[listener.portName] ?? []) }
         }
     }

@@ -14,7 +14,7 @@ struct UDPBackends {
     private var slices: [ObjectKey: [DiscoveryV1.EndpointSlice]] = [:]
 
     init(_ world: World) {
-        for service in world.list(CoreV1.Service.self) where !GatewayService.owns(service.metadata) {
+        for service in world.list(CoreV1.Service.self) where !ProxyService.owns(service.metadata) {
             for port in service.spec.ports where port.protocol == .udp && service.spec.type != .externalName {
                 self.ports[ObjectKey(service.metadata), default: [:]][Int(port.port)] = port.name
             }

@@ -2,14 +2,22 @@ internal import Core
 
 /// A `backend` of HAProxy's configuration, which carries out one action, without its servers.
 struct BackendSection: Hashable, Sendable {
+    /// The map from the names of backends to those of their `upgradingCopy`, and the frontends' rule that uses it.
+    static let upgradesFile = "upgrading.map"
+    static let upgradeDiversion =
+        "http-request set-var(txn.route) var(txn.route),map_str(\(Self.upgradesFile)) if { req.fhdr(upgrade) -m found }"
+
     private(set) var name: String
     private(set) var lines: [String] = []
     /// The Service whose endpoints are its servers.
     private(set) var service: ServiceBackend?
+    /// True if it chooses among them by consistent hashing.
+    let isHashed: Bool
 
     /// - Parameter mirror: the arguments of the Lua action that copies a request to a Service.
     init(name: String, action: RoutingAction, rules: ActionRules, mirror: (ServiceBackend) -> String) {
         self.name = name
+        self.isHashed = action.options.hashKey != nil
         let filters = action.filters.filter { action.guards == nil || $0 != RoutingAction.guardMark }
         self.lines += rules.opening + filters.flatMap { Self.lines(for: $0, mirror: mirror) } + rules.lines
         switch action.target {
@@ -36,6 +44,15 @@ struct BackendSection: Hashable, Sendable {
         var copy = self
         copy.name += "_counting"
         copy.lines += BodyLimit.counting
+        return copy
+    }
+
+    /// The copy for the requests that ask for another protocol, which HTTP/2 cannot carry; nil if ALPN has no part.
+    var upgradingCopy: BackendSection? {
+        guard self.service?.scheme == .https else { return nil }
+        var copy = self
+        copy.name += "_upgrading"
+        copy.lines.append("default-server alpn http/1.1")
         return copy
     }
 

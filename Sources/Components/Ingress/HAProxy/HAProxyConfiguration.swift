@@ -66,8 +66,10 @@ struct HAProxyConfiguration: Sendable {
         // Servers take most of the time of a large reload.
         let spare = self.backends.count > 1000 ? 0 : 4
         let backends = self.backends.map { backend in
-            let servers = backend.service.map { ServerSlots.lines(for: endpoints($0), spare: spare) } ?? []
-            return Self.section("backend \(backend.name)", backend.lines + servers)
+            let servers = backend.service.map(endpoints).map {
+                backend.isHashed ? ServerSlots.hashedLines(for: $0) : ServerSlots.lines(for: $0, spare: spare)
+            }
+            return Self.section("backend \(backend.name)", backend.lines + (servers ?? []))
         }
         return ([self.global, Self.defaults] + self.frontends + backends).joined(separator: "\n")
     }
@@ -182,7 +184,7 @@ struct HAProxyConfiguration: Sendable {
     {
         var matcher = matcher
         let isHTTP = matcher.directive == "http-request"
-        matcher.add(rules, owned: port.publicNumber == nil ? self.ownedHosts : []) { action in
+        matcher.add(rules, owned: port.hasOwnedHosts ? self.ownedHosts : []) { action in
             guard !isHTTP, action != Self.termination, case .status = action.target else {
                 return self.backend(for: action)
             }
@@ -191,8 +193,11 @@ struct HAProxyConfiguration: Sendable {
             return "closed"
         }
         self.files.merge(matcher.maps) { old, _ in old }
-        let diversion = isHTTP && self.files[BodyLimit.mapFile] != nil ? [BodyLimit.diversion] : []
-        return matcher.lines + diversion + ["use_backend %[var(txn.route)]"]
+        let diversions = [
+            (BodyLimit.mapFile, BodyLimit.diversion), (BackendSection.upgradesFile, BackendSection.upgradeDiversion),
+        ]
+        let needed = diversions.filter { file, _ in isHTTP && self.files[file] != nil }.map { _, rule in rule }
+        return matcher.lines + needed + ["use_backend %[var(txn.route)]"]
     }
 
     private mutating func tlsOptions(
@@ -201,7 +206,7 @@ struct HAProxyConfiguration: Sendable {
         keyPairs: [String: String]
     ) -> String {
         for name in Set(certificates.map(\.keyPair)) { self.files[Self.file(ofKeyPair: name)] = keyPairs[name] }
-        let owners = port.publicNumber == nil ? self.ownedHosts : []
+        let owners = port.hasOwnedHosts ? self.ownedHosts : []
         let list = CertificateList(certificates, hosts: port.rules.map(\.host), owners: owners, keyPairs: keyPairs)
         self.files["\(port.number).list"] = list.text
         self.omissions += list.narrowed.map {
@@ -235,6 +240,10 @@ struct HAProxyConfiguration: Sendable {
             return "\(Self.innerAddress("mirror")) \(self.backend(for: RoutingAction(target: .service(mirrored))))"
         }
         self.backends.append(section)
+        if let copy = section.upgradingCopy {
+            self.backends.append(copy)
+            self.files[BackendSection.upgradesFile, default: ""] += "\(name) \(copy.name)\n"
+        }
         if action.options.bodyBytesMax != nil, section.service != nil {
             let copy = section.countingCopy
             self.backends.append(copy)

@@ -215,7 +215,8 @@ struct HAProxyDriver {
             var commands: [String] = []
             for backend in configuration.backends {
                 guard let service = backend.service, !plan.unknown.contains(service) else { continue }
-                guard let more = slots.commands(for: backend.name, endpoints: plan[service]) else { return nil }
+                let more = slots.commands(for: backend.name, endpoints: plan[service], isHashed: backend.isHashed)
+                guard let more else { return nil }
                 commands += more
             }
             return commands

@@ -24,6 +24,20 @@ struct ServerSlots {
         return used + (used.count..<max(2 * used.count + spare, 2)).map { "server s\($0) 127.0.0.1:1 disabled" }
     }
 
+    /// The `server` lines of a backend that hashes. HAProxy places a server on the ring by its ID, so the ID follows
+    /// from the address. A key then has the same pod on every node and after every reload, and no server can be spare.
+    static func hashedLines(for endpoints: [ServerAddress]) -> [String] {
+        // HAProxy multiplies an ID by 4,096 in 32 bits.
+        let idMax: UInt32 = (1 << 20) - 1
+        var taken: Set<UInt32> = []
+        return endpoints.enumerated().map { index, server in
+            let address = "\(server.address):\(server.port)"
+            var id = FNV1a.hash32(address.utf8) % idMax + 1
+            while !taken.insert(id).inserted { id = id % idMax + 1 }
+            return "server s\(index) \(address) id \(id) weight 10"
+        }
+    }
+
     /// Reads the answer to `show servers state`.
     init(state: String) {
         for line in state.utf8.split(separator: UInt8(ascii: "\n")) {
@@ -39,14 +53,15 @@ struct ServerSlots {
     }
 
     /// Returns the commands that give a backend these endpoints, additions first; nil if it has too few spare servers.
-    func commands(for backend: String, endpoints: [ServerAddress]) -> [String]? {
+    /// - Parameter isHashed: true if it was given `hashedLines`.
+    func commands(for backend: String, endpoints: [ServerAddress], isHashed: Bool) -> [String]? {
         let slots = self.backends[backend] ?? []
         let present = Set(slots.compactMap(\.server))
         let wanted = Set(endpoints)
         let missing = endpoints.filter { !present.contains($0) }
         // The longest unused slot is taken first, because another may still have connections to its former pod.
         let spare = slots.filter { $0.server == nil }.sorted { $0.secondsUnchanged > $1.secondsUnchanged }
-        guard missing.count <= spare.count else { return nil }
+        guard missing.count <= (isHashed ? 0 : spare.count) else { return nil }
         let added = zip(spare, missing).flatMap { slot, server in
             ["addr \(server.address) port \(server.port)", "state ready"].map { "\(slot.name) \($0)" }
         }

@@ -10,9 +10,14 @@ package struct RoutingTable: Hashable, Codable, Sendable {
         var passthrough: [RoutingRule] = []
         /// The certificates. If several are for the same host, the first is served.
         var certificates: [Certificate] = []
-        /// The port to which clients connect, if this one is behind the Service of a Gateway that has its own address.
-        /// That Gateway has the port to itself, so `ownedHosts` do not apply.
+        /// The port to which clients connect, if this one is behind the Service of a Gateway or an IngressClass that has
+        /// its own address.
         var publicNumber: Int?
+        /// True if it is behind the Service of an IngressClass.
+        var isOfClass: Bool?
+
+        /// True if `ownedHosts` apply. They do not where one Gateway has the port to itself.
+        var hasOwnedHosts: Bool { self.publicNumber == nil || self.isOfClass == true }
 
         /// True if all connections are passed on by `passthrough`, without waiting for a server name.
         var isTCP: Bool { !self.isTLS && !self.passthrough.isEmpty }

@@ -15,12 +15,14 @@ struct ClusterTranslation: Sendable {
     let table: RoutingTable
     /// The addresses at which clients reach the proxies.
     let addresses: [String]
+    /// The addresses of the Ingresses whose class does not share those.
+    private var otherAddresses: [ObjectKey: [String]] = [:]
     /// The Ingresses that are ours, each with its problems.
     let problems: [ObjectKey: [FieldProblem]]
     /// The objects of the Gateway API whose status is to change.
     let statuses: [GatewayTranslation.Update]
-    /// The Services of Gateways, with their EndpointSlices.
-    let gatewayObjects: [GatewayService.Objects]
+    /// The Services of Gateways and IngressClasses, with their EndpointSlices.
+    let proxyObjects: [ProxyService.Objects]
     let memory: Memory
     /// True if some Ingress is meant to be served over HTTPS.
     let needsDefaultCertificate: Bool
@@ -28,11 +30,23 @@ struct ClusterTranslation: Sendable {
     /// Translates the cluster. The time is proportional to the objects and the table, and can be seconds.
     init(world: World, documents: GatewayDocuments, settings: IngressSettings, memory: Memory, now: Instant) {
         let services = ServiceDirectory(world, domain: settings.domain)
-        var gateways = GatewayTranslation(documents, world: world, settings: settings, services: services, now: now)
-        var ingresses = IngressTranslation(world)
+        let classes = IngressClasses(world)
+        var ports: Set = [settings.httpPort, settings.httpsPort]
+        let sites = classes.sites(in: world, settings: settings, taken: &ports)
+        var gateways = GatewayTranslation(
+            documents,
+            world: world,
+            settings: settings,
+            services: services,
+            takenPorts: ports,
+            now: now
+        )
+        var ingresses = sites.compactMap { site in
+            site.ports.map { IngressTranslation(site.ingresses, at: $0, classes: classes, world: world) }
+        }
         var demand = TableDemand()
         gateways.ask(&demand)
-        ingresses.ask(&demand)
+        for translation in ingresses { translation.ask(&demand) }
         demand.keyPairs[""] = Set(settings.defaultSecrets)
         var builder = TableBuilder(world: world, settings: settings, services: services, demand: demand, memory: memory)
         let nodes = world.list(CoreV1.Node.self).filter { node in
@@ -41,16 +55,26 @@ struct ClusterTranslation: Sendable {
         self.addresses = Self.poolAddresses(in: world) ?? Self.addresses(of: nodes)
         // Gateways come first: where both may use a host, a route wins over an Ingress with the same path.
         gateways.add(to: &builder, addresses: self.addresses, nodes: nodes)
-        ingresses.add(to: &builder)
+        for index in ingresses.indices { ingresses[index].add(to: &builder) }
         gateways.isolateListeners(in: &builder.table)
         self.table = builder.table
-        self.needsDefaultCertificate = ingresses.certificates.isWanted
+        self.needsDefaultCertificate = ingresses.contains { $0.certificates.isWanted }
         let unserved = Self.problem(withNodesOf: settings, in: world).map { [$0] } ?? []
-        self.problems = ingresses.problems.mapValues { unserved + $0 }
+        var problems = ingresses.reduce(into: [ObjectKey: [FieldProblem]]()) { $0.merge($1.problems) { $1 } }
+        for site in sites.dropFirst() {
+            for key in site.ingresses.map({ ObjectKey($0.metadata) }) {
+                problems[key] = [site.problem].compactMap(\.self) + (problems[key] ?? [])
+                self.otherAddresses[key] = site.addresses
+            }
+        }
+        self.problems = problems.mapValues { unserved + $0 }
         self.statuses = gateways.statuses
-        self.gatewayObjects = gateways.objects
+        self.proxyObjects = gateways.objects + sites.compactMap { $0.objects(nodes: nodes) }
         self.memory = Memory(claims: builder.owners.claims, checks: builder.checks)
     }
+
+    /// Returns the IP addresses or host names for the status of one of our Ingresses.
+    func addresses(of ingress: ObjectKey) -> [String] { self.otherAddresses[ingress] ?? self.addresses }
 
     /// The problem that every Ingress has while the selector chooses no node; nil if it chooses one.
     private static func problem(withNodesOf settings: IngressSettings, in world: World) -> FieldProblem? {

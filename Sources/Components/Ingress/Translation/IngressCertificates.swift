@@ -17,6 +17,11 @@ struct IngressCertificates {
     /// The certificate of the oldest `tls` entry without a host, which serves only the names that it lists.
     private var hostless: (pair: (secret: ObjectKey, pem: String), scopes: [RoutingScope])?
 
+    /// The proxies' port for HTTPS.
+    private let port: Int
+
+    init(port: Int) { self.port = port }
+
     /// Makes that Secret, with a new key.
     static func makeSelfSigned(now: Instant) throws -> CoreV1.Secret {
         let authority = try CertificateAuthority(commonName: "Martlet ingress", now: now)
@@ -99,7 +104,7 @@ struct IngressCertificates {
         self.served[host] = (source.key, pair.secret, pair.pem)
         // The first certificate without a host is the default, which no namespace may supply.
         guard host != .any else { return self.hostless = (pair, source.scopes) }
-        builder.serve(pair, for: host, port: builder.settings.httpsPort, scopes: source.scopes)
+        builder.serve(pair, for: host, port: self.port, scopes: source.scopes)
     }
 
     /// Serves the default certificate. Returns the problem if the one that the settings name cannot be used.
@@ -109,9 +114,9 @@ struct IngressCertificates {
         for key in builder.settings.defaultSecrets {
             do {
                 let pem = try builder.keyPair(key, for: "", at: "--ingress-default-certificate")
-                builder.serve((key, pem), for: .any, port: builder.settings.httpsPort, scopes: [])
+                builder.serve((key, pem), for: .any, port: self.port, scopes: [])
                 if let (pair, scopes) = self.hostless {
-                    builder.serve(pair, for: .any, port: builder.settings.httpsPort, scopes: scopes)
+                    builder.serve(pair, for: .any, port: self.port, scopes: scopes)
                 }
                 break
             } catch {

@@ -1,32 +1,69 @@
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The cluster's IngressClasses, which decide whether an Ingress is ours.
+/// The cluster's IngressClasses, which decide whether an Ingress is ours, and where it is served.
 struct IngressClasses {
     /// The classes that charts often name, each with the controller that usually has it.
     private static let usual = ["nginx": "k8s.io/ingress-nginx", "traefik": "traefik.io/ingress-controller"]
+    /// The age by which a class must precede the others to have been in service without them.
+    private static let headStartSeconds: Int64 = 60
 
-    private let own: [String]
-    private let isDefault: Bool
+    /// Our classes, the oldest first.
+    private let own: [NetworkingV1.IngressClass]
     /// The usual classes that nobody has installed, and that we serve meanwhile.
     private let substituted: [String]
 
     init(_ world: World) {
         let all = world.list(NetworkingV1.IngressClass.self)
-        let own = all.filter { $0.spec.controller == IngressNames.controller }
-        self.own = own.map(\.metadata.name)
-        self.isDefault = own.contains { $0.metadata.annotations[IngressNames.defaultClassMark] == "true" }
+        self.own = all.filter { $0.spec.controller == IngressNames.controller }.sorted {
+            $0.metadata.precedes($1.metadata)
+        }
         // These controllers also take the annotation with their usual name when their class is called otherwise.
         self.substituted = Self.usual.compactMap { name, controller in
             all.contains { $0.metadata.name == name || $0.spec.controller == controller } ? nil : name
         }
     }
 
-    /// True if the Ingress is ours to serve.
-    func serves(_ ingress: NetworkingV1.Ingress) -> Bool {
-        guard let name = Self.name(in: ingress) else { return self.isDefault }
-        return self.own.contains(name) || self.substituted.contains(name)
+    /// Returns the sites with their Ingresses. The first is at the nodes' addresses.
+    /// - Parameter taken: the proxies' ports that are in use, to which the sites add theirs.
+    func sites(in world: World, settings: IngressSettings, taken: inout Set<Int>) -> [IngressSite] {
+        var sites = [IngressSite(sharing: settings)]
+        var places = Dictionary(uniqueKeysWithValues: (self.substituted + self.shared).map { ($0, 0) })
+        for ingressClass in self.own where places[ingressClass.metadata.name] == nil {
+            places[ingressClass.metadata.name] = sites.count
+            sites.append(IngressSite(of: ingressClass, settings: settings, taken: &taken, world: world))
+        }
+        // As in Kubernetes, the newest of several default classes counts.
+        let standard = self.own.last { $0.metadata.annotations[IngressNames.defaultClassMark] == "true" }
+        for ingress in world.list(NetworkingV1.Ingress.self) {
+            guard let name = Self.name(in: ingress) ?? standard?.metadata.name, let place = places[name] else {
+                continue
+            }
+            sites[place].ingresses.append(ingress)
+        }
+        return sites
+    }
+
+    /// The names of our classes that have the nodes' addresses: those that ask for it, the built-in one, and one more.
+    private var shared: [String] {
+        func classes(withAddress text: String?) -> [MetaV1.ObjectMeta] {
+            self.own.map(\.metadata).filter { $0.annotations[IngressNames.addressAnnotation] == text }
+        }
+        let silent = classes(withAddress: nil)
+        let builtIn = silent.filter { $0.name == IngressNames.builtInClass }
+        let first = Self.first(of: silent.filter { $0.name != IngressNames.builtInClass })
+        return (classes(withAddress: "shared") + builtIn + [first].compactMap(\.self)).map(\.name)
+    }
+
+    /// Chooses the class that is served without saying where. A new class must change nothing for one that is in service.
+    /// But of several that come together, the oldest may as well be for administrators, so the name has to tell.
+    private static func first(of classes: [MetaV1.ObjectMeta]) -> MetaV1.ObjectMeta? {
+        let start = classes.first?.creationTimestamp.seconds ?? 0
+        let together = classes.filter { $0.creationTimestamp.seconds - start < Self.headStartSeconds }
+        guard together.count > 1 else { return together.first }
+        return together.first { Self.usual[$0.name] != nil || $0.name.parts("-").contains("public") }
     }
 
     /// Returns the notice for an Ingress that we serve in the place of its class's controller.
@@ -36,12 +73,8 @@ struct IngressClasses {
         return FieldProblem(FieldProblem.classSubstituted, at: "spec.ingressClassName", text)
     }
 
-    /// True if the Ingress was written for ingress-nginx, as the name of its class tells.
-    static func isForNginx(_ ingress: NetworkingV1.Ingress) -> Bool {
-        Self.name(in: ingress)?.contains("nginx") == true
-    }
-
-    private static func name(in ingress: NetworkingV1.Ingress) -> String? {
+    /// The class that an Ingress names.
+    static func name(in ingress: NetworkingV1.Ingress) -> String? {
         ingress.metadata.annotations["kubernetes.io/ingress.class"] ?? ingress.spec.ingressClassName
     }
 }

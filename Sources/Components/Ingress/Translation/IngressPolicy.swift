@@ -27,7 +27,9 @@ struct IngressPolicy {
 
     /// An upper bound on the bytes that it adds to each action.
     var bytes: Int {
-        guard !self.annotations.verdicts.isEmpty else { return self.action.storedOptions == nil ? 0 : 130 }
+        guard !self.annotations.verdicts.isEmpty else {
+            return (self.action.storedOptions == nil ? 0 : 130) + (self.action.timeoutMilliseconds == nil ? 0 : 40)
+        }
         let services = [self.external != nil, self.backendTLS != nil, self.annotations.errorPages != nil].count { $0 }
         let templates = [self.annotations.rewrite?.target, self.annotations.applicationRoot].compactMap(\.self)
         return PublishedTable.size(of: self.action) + 2000 * services

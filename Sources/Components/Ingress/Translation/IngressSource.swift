@@ -41,8 +41,8 @@ final class IngressSource {
     init(_ ingress: NetworkingV1.Ingress, objects: inout AnnotationObjects) {
         self.key = ObjectKey(ingress.metadata)
         self.ingress = ingress
-        let isForNginx = IngressClasses.isForNginx(ingress)
-        self.annotations = .init(ingress.metadata.annotations, namespace: self.key.namespace, isForNginx: isForNginx)
+        let className = IngressClasses.name(in: ingress) ?? ""
+        self.annotations = .init(ingress.metadata.annotations, namespace: self.key.namespace, className: className)
         self.policy = IngressPolicy(self.annotations, of: ingress.metadata, objects: &objects)
         self.rules = ingress.spec.rules.enumerated().map { index, rule in
             let host = HostPattern(ingress: rule.host)

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// Translates the Ingresses of our classes. A field that is wrong is left out, and all else is served.
+/// Translates the Ingresses of one site. A field that is wrong is left out, and all else is served.
 struct IngressTranslation {
     /// A host and path, which only one Ingress can have on a port.
     private struct Claim: Hashable {
@@ -14,7 +14,8 @@ struct IngressTranslation {
 
     /// The Ingresses that are ours, each with its problems.
     private(set) var problems: [ObjectKey: [FieldProblem]] = [:]
-    private(set) var certificates = IngressCertificates()
+    private(set) var certificates: IngressCertificates
+    private let ports: IngressSite.Ports
     private let classes: IngressClasses
     private let attachments: [TableAttachment]
     private let sources: [IngressSource]
@@ -32,10 +33,11 @@ struct IngressTranslation {
     private var passedThrough: [HostPattern: ObjectKey] = [:]
     private var omitted = OmittedGuards()
 
-    init(_ world: World) {
-        self.classes = IngressClasses(world)
+    init(_ ours: [NetworkingV1.Ingress], at ports: IngressSite.Ports, classes: IngressClasses, world: World) {
+        self.classes = classes
+        self.ports = ports
+        self.certificates = IngressCertificates(port: ports.https)
         var objects = AnnotationObjects(world)
-        let ours = world.list(NetworkingV1.Ingress.self).filter(self.classes.serves)
         // The list is sorted by namespace and name, and this sort is stable.
         let byAge = ours.map { ($0.metadata.creationTimestamp.seconds, $0) }.sorted { $0.0 < $1.0 }
         let all = byAge.compactMap { _, ingress -> IngressSource? in
@@ -113,14 +115,16 @@ struct IngressTranslation {
         var entries = self.authenticated(self.rootsAndRanked + defaults, services: builder.services)
         for (key, problem) in self.omitted.close(&entries) { self.report(problem, of: key) }
         let settings = builder.settings
-        defer { for port in [settings.httpPort, settings.httpsPort] { self.yield(port, in: &builder) } }
-        builder.table.edit(port: settings.httpPort, isTLS: false) { port in
-            port.rules += entries.flatMap { $0.rules(isTLS: false, settings: settings) }
-        }
-        guard builder.table.ports.contains(where: { $0.number == settings.httpsPort }) else { return }
-        builder.table.edit(port: settings.httpsPort, isTLS: true) { port in
-            port.rules += entries.flatMap { $0.rules(isTLS: true, settings: settings) }
-            IngressCertificates.verify(verified, on: &port)
+        for (number, isTLS) in [(self.ports.http, false), (self.ports.https, true)] {
+            guard !isTLS || builder.table.ports.contains(where: { $0.number == number }) else { continue }
+            builder.table.edit(port: number, isTLS: isTLS) { port in
+                port.rules += entries.flatMap { $0.rules(isTLS: isTLS, settings: settings) }
+                if isTLS { IngressCertificates.verify(verified, on: &port) }
+                guard !self.ports.areShared else { return }
+                port.publicNumber = isTLS ? settings.httpsPort : settings.httpPort
+                port.isOfClass = true
+            }
+            if self.ports.areShared { self.yield(number, in: &builder) }
         }
     }
 
@@ -354,7 +358,7 @@ struct IngressTranslation {
         guard case .service(var service) = entry.action.target else { return }
         service.scheme = .tcp
         self.passedThrough[entry.host] = entry.owner
-        builder.table.edit(port: builder.settings.httpsPort, isTLS: true) { port in
+        builder.table.edit(port: self.ports.https, isTLS: true) { port in
             let choice = RoutingRule.Choice(action: .init(target: .service(service), origin: entry.action.origin))
             let scopes = [RoutingScope(namespace: entry.owner.namespace)]
             port.passthrough.append(RoutingRule(host: entry.host, choices: [choice], scopes: scopes))

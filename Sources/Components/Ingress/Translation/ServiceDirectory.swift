@@ -50,7 +50,7 @@ struct ServiceDirectory {
             }
             self.services[key] = ports
             if ports.externalName != nil { self.externalNamespaces.insert(key.namespace) }
-            if GatewayService.owns(service.metadata) { self.gateways.insert(key) }
+            if ProxyService.owns(service.metadata) { self.gateways.insert(key) }
         }
     }
 

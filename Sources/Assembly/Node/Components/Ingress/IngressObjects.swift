@@ -4,7 +4,6 @@ internal import KubernetesClient
 
 /// The objects of the ingress controller: its IngressClass, its own roles, and those of the nodes.
 enum IngressObjects {
-    private static let className = "martlet"
     private static let controllerRole = "martlet:ingress-controller"
     private static let candidateRole = "martlet:ingress-candidate"
     /// Marks the bindings of the releases in which not every node serves by default.
@@ -19,10 +18,11 @@ enum IngressObjects {
         } keep: { keeper in
             try await Self.readers(Self.users(of: settings, keeper)).keep(keeper)
         }
-        let ingressClass = DesiredObject.unlessPresent(Self.className) { (others: [NetworkingV1.IngressClass]) in
+        let ingressClass = DesiredObject.unlessPresent(IngressNames.builtInClass) {
+            (others: [NetworkingV1.IngressClass]) in
             let hasDefault = others.contains { $0.metadata.annotations[IngressNames.defaultClassMark] == "true" }
             return NetworkingV1.IngressClass {
-                $0.metadata.name = Self.className
+                $0.metadata.name = IngressNames.builtInClass
                 if !hasDefault { $0.metadata.annotations[IngressNames.defaultClassMark] = "true" }
                 $0.spec.controller = IngressNames.controller
             }
