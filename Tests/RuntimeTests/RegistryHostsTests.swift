@@ -134,4 +134,29 @@ import Transport
             #expect(error?.message.contains(message) == true, "\(error?.message ?? "")")
         }
     }
+
+    @Test func theFileOfK3sNamesMirrorsLoginsAndRewrites() throws {
+        let yaml = """
+            mirrors:
+              docker.io:
+                endpoint: ["http://cache.test:5000", "other.test/v2/hub/"]
+                rewrite: {"^library/(.*)": "hub/$1"}
+              own.test: {endpoint: [cache.test]}
+            configs:
+              cache.test:5000: {auth: {username: u, password: p}}
+              r.test: {auth: {auth: "YTpi"}, tls: {insecure_skip_verify: true}}
+              bad.test: {auth: {username: u, password: 31337}}
+            """
+        try Self.withFiles(["registries.yaml": yaml, "own.test/hosts.toml": ""]) { hosts in
+            let hub = try hosts.find(for: "docker.io")
+            #expect(Self.origins(hub).dropLast() == ["http://cache.test:5000/v2", "https://other.test:443/v2/hub"])
+            #expect(hub.map { $0.credentials?.authorization } == ["Basic dTpw", nil, nil])
+            #expect(hub.map { $0.rewrites.first?.apply(to: "library/nginx") } == ["hub/nginx", "hub/nginx", nil])
+            let other = try #require(try hosts.find(for: "r.test").first)
+            #expect(other.credentials?.authorization == "Basic YTpi" && Self.trust(other) == "anyone")
+            #expect(try hosts.find(for: "own.test").count == 1)
+            let error = "\(try #require(throws: RuntimeError.self) { try hosts.find(for: "bad.test") })"
+            #expect(error.contains("configs.bad.test.auth") && !error.contains("31337"))
+        }
+    }
 }

@@ -82,7 +82,7 @@ extension RuntimeConfiguration {
     var pluginDirectories: [String] { (self.cniBinDirs + Self.packagedPluginDirectories).distinct }
 
     /// Finds the program of Martlet's shim.
-    func findShim() throws -> String {
+    package func findShim() throws -> String {
         if let given = self.shimPath { return given }
         let name = Self.shimName
         if let bundled = BundledFiles.path(.programs) { return "\(bundled)/\(name)" }

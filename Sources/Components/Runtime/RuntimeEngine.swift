@@ -27,7 +27,8 @@ final class RuntimeEngine: Sendable {
         self.context = context
         self.records = records
         self.images = try ImageStore(directory: context.paths.images, clock: context.clock, logger: logger)
-        self.handlers = RuntimeHandlers(try OCIRuntimeChoice(configuration), others: configuration.handlers)
+        let others = RuntimeHandlers.installed.merging(configuration.handlers) { _, configured in configured }
+        self.handlers = RuntimeHandlers(try OCIRuntimeChoice(configuration), others: others)
         let shims = ShimTable(
             program: try configuration.foreignShimPath ?? configuration.findShim(),
             isForeign: configuration.usesForeignShim,

@@ -6,6 +6,19 @@ internal import Synchronization
 /// its two programs by their file names, and the configured ones. State: `Mutex`.
 final class RuntimeHandlers: Sendable {
     private static let usualName = "martlet"
+    /// The handlers that need no setting, with their programs.
+    private static let wellKnown = [
+        "nvidia": "nvidia-container-runtime", "nvidia-cdi": "nvidia-container-runtime.cdi", "runsc": "runsc",
+    ]
+    /// The directory into which NVIDIA's GPU operator installs its programs.
+    private static let toolkit = "/usr/local/nvidia/toolkit"
+
+    /// The well-known handlers whose programs the machine has, with their paths.
+    static var installed: [String: String] {
+        Self.wellKnown.compactMapValues { name in
+            Program(name)?.path ?? ["\(Self.toolkit)/\(name)"].first(where: Files.exists)
+        }
+    }
 
     let choice: OCIRuntimeChoice
     private let others: [String: String]

@@ -16,8 +16,13 @@ final class RegistryClient: Sendable {
         clock: any WallClock,
         logger: Logger
     ) {
-        self.connections = hosts.map {
-            RegistryConnection($0, reference, credentials: credentials, logger: logger)
+        self.connections = hosts.map { host in
+            var name = reference
+            name.repository = host.rewrites.compactMap { $0.apply(to: reference.repository) }.first ?? name.repository
+            // A pod's login is meant for the registry, which comes last, and is of no use at a mirror that has its own.
+            let isMirror = host.root != hosts.last?.root
+            let login = isMirror ? host.credentials ?? credentials : credentials ?? host.credentials
+            return RegistryConnection(host, name, credentials: login, logger: logger)
         }
         self.reference = reference
         self.clock = clock

@@ -13,6 +13,24 @@ struct RegistryHost: Sendable {
         case push
     }
 
+    /// A change of repositories' names, for a mirror that keeps them elsewhere.
+    struct Rewrite: Sendable {
+        var pattern: String
+        /// The new text, in which `$1` or `${1}` stands for the pattern's first group.
+        var replacement: String
+
+        /// Returns the changed name; nil if the pattern does not match.
+        func apply(to repository: String) -> String? {
+            guard let regex = try? Regex(self.pattern), repository.contains(regex) else { return nil }
+            return repository.replacing(regex) { match in
+                (0..<match.output.count).reversed().reduce(self.replacement) { text, number in
+                    let group = match.output[number].substring ?? ""
+                    return text.replacing("${\(number)}", with: group).replacing("$\(number)", with: group)
+                }
+            }
+        }
+    }
+
     /// The base URL of its API: `https://mirror.example/v2`.
     var root: HTTPURL
     var capabilities = Set(Capability.allCases)
@@ -20,6 +38,10 @@ struct RegistryHost: Sendable {
     var tls = TLSClientConfiguration()
     /// Extra headers for every request to this host.
     var headers: [(name: String, value: String)] = []
+    /// The node's login for this host, from `registries.yaml`.
+    var credentials: RegistryCredentials?
+    /// The changes of names, of which the first that matches is made.
+    var rewrites: [Rewrite] = []
     /// The path of the host's `hosts.toml`, whether it exists or not; nil if there is no configuration directory.
     var settings: String?
 

@@ -4,7 +4,8 @@ internal import Linux
 ///
 /// The directory is laid out as containerd's `certs.d`: in `<host>`, `<host>_<port>_`, or `_default` for all others,
 /// `hosts.toml` names a registry's mirrors. Without that file, certificates there (`*.crt`, `*.cert` with `*.key`) are
-/// for the registry itself. The directory is reread for each pull, so that changes need no restart.
+/// for the registry itself. A registry without a directory of its own may be in k3s' `registries.yaml` beside them.
+/// All is reread for each pull, so that changes need no restart.
 package struct RegistryHosts: Sendable {
     private let directory: String?
 
@@ -19,7 +20,10 @@ package struct RegistryHosts: Sendable {
             throw RuntimeError(.invalidArgument, "\(registry) is not a valid registry host")
         }
         own.settings = self.directory.map { "\($0)/\(registry)/hosts.toml" }
-        guard let directory = self.directory.flatMap({ Self.place(of: registry, in: $0) }) else { return [own] }
+        guard let root = self.directory else { return [own] }
+        let place = Self.place(of: registry, in: root)
+        if place == nil, let hosts = try Self.listedHosts(for: registry, own: own, in: root) { return hosts }
+        guard let directory = place ?? ["\(root)/_default"].first(where: Files.exists) else { return [own] }
         let path = "\(directory)/hosts.toml"
         own.settings = path
         if Files.exists(path) { return try RegistryHostsFile(path, directory: directory).hosts(own) }
@@ -27,8 +31,20 @@ package struct RegistryHosts: Sendable {
         return [own]
     }
 
+    private static func listedHosts(for registry: String, own: RegistryHost, in directory: String) throws
+        -> [RegistryHost]?
+    {
+        let path = "\(directory)/\(RegistriesFile.name)"
+        guard Files.exists(path) else { return nil }
+        do {
+            return try RegistriesFile(path).hosts(for: registry, own: own)
+        } catch {
+            throw RuntimeError(.invalidArgument, "\(path): \(error)")
+        }
+    }
+
     private static func place(of registry: String, in directory: String) -> String? {
-        var names = [registry, "_default"]
+        var names = [registry]
         if let colon = registry.lastIndex(of: ":") {
             names.insert("\(registry[..<colon])_\(registry[registry.index(after: colon)...])_", at: 0)
         }
