@@ -281,13 +281,19 @@ struct ContainerConfigTests {
         #expect(text.hasSuffix("\n# Entries added by HostAliases.\n1.2.3.4\tfoo\tbar\n"))
     }
 
-    @Test func credentialsAreFoundByRegistry() {
-        let json =
-            #"{"auths":{"https://index.docker.io/v1/":{"auth":"YTpi"},"r.io:5000":{"username":"u","password":"p"}}}"#
-        let data = [".dockerconfigjson": Array(json.utf8)]
-        #expect(PullSecret.find(in: data, for: "nginx").map(\.auth) == ["YTpi"])
-        #expect(PullSecret.find(in: data, for: "r.io:5000/x:1").map(\.username) == ["u"])
-        #expect(PullSecret.find(in: data, for: "quay.io/x").isEmpty)
-        #expect(PullSecret.find(in: [".dockerconfigjson": [1, 2]], for: "nginx").isEmpty)
+    @Test(arguments: [
+        (request: 256, limit: 512, swap: 128), (256, 0, 128), (256, 256, 0), (0, 0, 0), (Int64.max >> 20, 0, 0),
+    ])
+    func aBurstableContainerSwapsInProportionToItsRequest(request: Int64, limit: Int64, swap: Int64) {
+        var node = NodeFacts(name: "n", ips: [], memoryBytes: 1 << 30)
+        node.podSwapBytes = 512 << 20
+        node.limitsSwap = true
+        var pod = makePod("c")
+        for (part, amount) in [(\CoreV1.ResourceRequirements.requests, request), (\.limits, limit)] where amount > 0 {
+            pod.spec.containers[0].resources[keyPath: part]["memory"] = Resource.Quantity(Quantity(amount << 20))
+        }
+        let resources = ContainerResources.make(pod.spec.containers[0], in: pod, node: node)
+        #expect(resources.memorySwapLimitInBytes == (limit == 0 ? 0 : (limit + swap) << 20))
+        #expect(resources.unified["memory.swap.max"] == (limit == 0 ? "\(swap << 20)" : nil))
     }
 }

@@ -13,7 +13,7 @@ import Wire
         try await RuntimeFixture.run { runtime in
             try await CountingRegistry(BusyboxImage(in: runtime.scratch), needsLogin: true).serving { image in
                 let cluster = KubeletFixture.Cluster()
-                let login = #"{"\#(PullSecret.host(of: image))":{"username":"ada","password":"secret"}}"#
+                let login = #"{"\#(RegistryLogins.host(of: image))":{"username":"ada","password":"secret"}}"#
                 let secret = CoreV1.Secret { $0.data = [".dockercfg": Array(login.utf8)] }
                 cluster.state.withLock { $0.secrets = ["owner": secret, "copy": secret] }
                 // Each pod names the Secret of its own name, and has a kubelet of its own.

@@ -70,6 +70,8 @@ package final class Kubelet: Sendable {
         node.throttlePaths = MachineFacts.throttlePaths()
         let isUnified = CgroupLayout(try LinuxSystemCalls().mountTable()).isUnified
         node.killsContainersWhole = !configuration.killsSingleProcessForMemory && isUnified
+        node.podSwapBytes = configuration.swapBehavior == .limited ? machine.swapBytes : 0
+        node.limitsSwap = machine.swapBytes > 0 && MachineFacts.hasSwapController
         let session = try KubeletSession(
             configuration: configuration,
             client: self.client,

@@ -30,6 +30,17 @@ package struct ShimProgram {
         }
     }
 
+    /// Does nothing until nobody reads the standard output any more. Under the name `kubelet`, the program only shows
+    /// its command line to tools that look for that process.
+    package static func standInForKubelet() -> Int32 {
+        var poller = Poller()
+        let output = Descriptor(takingOwnership: 1)
+        _ = poller.add(output, for: [])
+        while (try? poller.wait()) == 0 {}
+        withExtendedLifetime(output) {}
+        return 0
+    }
+
     /// If the runtime has any protection from the OOM killer, takes the score of containerd's shims. That is below
     /// every pod's score, whereas the runtime, which can be restarted, may have a higher one.
     private static func protectFromOOMKiller() {

@@ -4,4 +4,5 @@ import Shim
     import Glibc
 #endif
 
+if CommandLine.arguments.first?.hasSuffix("/kubelet") == true { exit(ShimProgram.standInForKubelet()) }
 exit(ShimProgram(arguments: Array(CommandLine.arguments.dropFirst())).run())

@@ -22,6 +22,13 @@ extension KubeletSection {
                 "needs \(policy) \(ImageVerification.unlisted.rawValue)"
             )
         }
+        let providers = (file: self.$imageCredentialProviderConfig, programs: self.$imageCredentialProviderBinDir)
+        if providers.file.isSet, !providers.programs.isSet {
+            problems.add(providers.file, "needs \(providers.programs)")
+        }
+        if providers.programs.isSet, !providers.file.isSet {
+            problems.add(providers.programs, "needs \(providers.file)")
+        }
         for signal in self.evictionSoft?.values.keys.sorted() ?? []
         where self.evictionSoftGracePeriod[signal] ?? .zero == .zero {
             problems.add(
@@ -145,10 +152,22 @@ extension KubeletSection {
         configuration.allowedUnsafeSysctls = self.allowedUnsafeSysctls
         configuration.imageVerification = self.imagePullCredentialsVerificationPolicy
         configuration.unverifiedImages = self.preloadedImagesVerificationAllowlist
+        configuration.credentialProviders = try self.credentialProviders()
         configuration.userIDsPerPod = self.userNamespaces.idsPerPod
         let byPriority = self.shutdownGracePeriodByPodPriority.sorted { $0.priority < $1.priority }
         let (total, critical) = self.shutdownPeriod
         configuration.shutdownPeriods = byPriority + ShutdownPeriod.periods(total: total, critical: critical)
+    }
+
+    private func credentialProviders() throws -> [CredentialProvider] {
+        guard let text = try self.$imageCredentialProviderConfig.read(),
+            let directory = self.imageCredentialProviderBinDir
+        else { return [] }
+        do {
+            return try CredentialProvider.all(in: Array(text.utf8), programs: directory)
+        } catch {
+            throw self.$imageCredentialProviderConfig.refusal("cannot be used: \("\(error)")")
+        }
     }
 
     private func applyResources(to configuration: inout Kubelet.Configuration) throws {
@@ -161,6 +180,7 @@ extension KubeletSection {
         configuration.groupsPods = self.cgroupsPerQOS
         configuration.enforcesCPULimits = self.cpuCFSQuota
         configuration.killsSingleProcessForMemory = self.singleProcessOOMKill
+        configuration.swapBehavior = self.memorySwap.swapBehavior
         configuration.nodeEnforcement = self.enforcement
         configuration.kubeReserved = self.kubeReserved
         configuration.systemReserved = self.systemReserved

@@ -112,6 +112,9 @@ package struct KubeletSection: SettingsSection {
         }
     )
     var preloadedImagesVerificationAllowlist: [String] = []
+    @Setting("A CredentialProviderConfig: the programs that supply the node's logins to registries.", traits: .file)
+    var imageCredentialProviderConfig: String?
+    @Setting("The directory of those programs.", traits: .file) var imageCredentialProviderBinDir: String?
     var userNamespaces = UserNamespaces()
 
     // MARK: Cgroups and resources
@@ -127,6 +130,7 @@ package struct KubeletSection: SettingsSection {
     @Setting("Parent of kubepods, the cgroup of all pods.", traits: .standaloneOnly) var cgroupRoot = ""
     @Setting("Give pods cgroups grouped by QoS class.") var cgroupsPerQOS = true
     @Setting("Enforce CPU limits with CFS quota.") var cpuCFSQuota = true
+    var memorySwap = MemorySwap()
     @Setting("On cgroup v2, kill one process for memory instead of its whole container.")
     var singleProcessOOMKill = false
     @Setting(
@@ -303,6 +307,15 @@ extension KubeletSection {
             rule: .within(Duration.seconds(1)...Duration.seconds(300))
         )
         var maxContainerRestartPeriod = Duration.seconds(300)
+    }
+
+    struct MemorySwap: SettingsSection {
+        @Setting(
+            "With LimitedSwap, containers of Burstable pods may swap in proportion to their memory requests.",
+            flag: "swap-behavior",
+            traits: .zeroIsDefault
+        )
+        var swapBehavior = SwapBehavior.none
     }
 
     struct UserNamespaces: SettingsSection {

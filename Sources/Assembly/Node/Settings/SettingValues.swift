@@ -13,6 +13,7 @@ package import Settings
 extension LogFormat: SettingValue {}
 extension ImageSharing: SettingValue {}
 extension ImageVerification: SettingValue {}
+extension SwapBehavior: SettingValue {}
 extension CgroupDriver: SettingValue {}
 extension TopologyPolicy: SettingValue {}
 extension TopologyPolicy.Scope: SettingValue {}

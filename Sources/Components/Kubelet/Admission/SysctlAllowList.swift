@@ -21,7 +21,7 @@ struct SysctlAllowList: Sendable {
         }
     }
 
-    private static let safe = [
+    fileprivate static let safe = [
         "kernel.shm_rmid_forced", "net.ipv4.ip_local_port_range", "net.ipv4.tcp_syncookies",
         "net.ipv4.ping_group_range", "net.ipv4.ip_unprivileged_port_start", "net.ipv4.ip_local_reserved_ports",
         "net.ipv4.tcp_keepalive_time", "net.ipv4.tcp_fin_timeout", "net.ipv4.tcp_keepalive_intvl",
@@ -73,6 +73,11 @@ struct SysctlAllowList: Sendable {
 }
 
 extension Kubelet.Configuration {
+    /// True if a pod may set a sysctl without `allowedUnsafeSysctls`.
+    package static func isSafe(sysctl name: String) -> Bool {
+        SysctlAllowList.safe.contains(NamespacePin.Parameter.dotted(name))
+    }
+
     /// Returns the reason why these cannot be `allowedUnsafeSysctls`; nil if they can.
     package static func objection(toUnsafeSysctls patterns: [String]) -> String? {
         do {

@@ -8,6 +8,9 @@ extension Kubelet {
         /// Answers a request from the node that has the given name.
         package typealias NodeHandler = @Sendable (HTTPServerRequest, String, HTTPResponseWriter) async throws -> Void
 
+        /// Answers a request with the given rest of its path.
+        package typealias PathHandler = @Sendable (HTTPServerRequest, String, HTTPResponseWriter) async throws -> Void
+
         /// The node's name.
         package var nodeName: String
         /// Says whether this node is the cluster's only control plane, whose heartbeats no other machine waits for.
@@ -38,6 +41,8 @@ extension Kubelet {
         package var nodeLabels: [String: String] = [:]
         /// Taints to register the node with.
         package var nodeTaints: [CoreV1.Taint] = []
+        /// The addresses at which machines of other networks reach the node, such as that of a 1:1 NAT.
+        package var externalIPs: [String] = []
         /// The cloud provider's ID for the machine; empty for none.
         package var providerID = ""
         /// True with `--cloud-provider external`: a cloud controller manager initializes the node and keeps its
@@ -67,6 +72,8 @@ extension Kubelet {
         package var access = AccessOptions()
         /// The handler of other nodes' requests below `/images`; nil if the node shares no images.
         package var imageServer: NodeHandler?
+        /// The handlers of administrators' requests, by the segment that follows `/maintenance`.
+        package var maintenance: [String: PathHandler] = [:]
         /// The access log of the node's ingress proxy, for `/ingressLogs`.
         package var ingressLogPath: String?
         /// Returns the metrics of the node's ingress proxy, for `/metrics/ingress`, and the process that counts them.
@@ -145,6 +152,10 @@ extension Kubelet {
         package var imageVerification = ImageVerification.pulled
         /// The repositories that `ImageVerification.unlisted` exempts; one that ends in `/*` stands for all below it.
         package var unverifiedImages: [String] = []
+        /// The programs that supply the node's credentials for registries.
+        package var credentialProviders: [CredentialProvider] = []
+        /// The use that containers may make of the node's swap space.
+        package var swapBehavior = SwapBehavior.none
         /// The number of user and group IDs in a pod's user namespace: a positive multiple of 65,536.
         package var userIDsPerPod: Int64 = 65_536
         /// True if the kubelet was only allowed to start on cgroup v2.

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 
 /// A container's resource limits, as passed to the runtime. Pure.
@@ -22,8 +23,23 @@ enum ContainerResources {
             enforcesCPULimits: enforcesCPULimits
         )
         if node.killsContainersWhole { resources.unified["memory.oom.group"] = "1" }
+        let swap = Self.swapBytes(of: container, in: pod, node: node)
+        if resources.memoryLimitInBytes > 0 {
+            resources.memorySwapLimitInBytes = resources.memoryLimitInBytes.plus(swap)
+        } else if node.limitsSwap {
+            resources.unified["memory.swap.max"] = "\(swap)"
+        }
         resources.oomScoreAdj = pod.oomScoreAdjust(of: container, memoryCapacityBytes: node.memoryBytes)
         return resources
+    }
+
+    /// Returns the swap space that a container may use (KEP-2400).
+    private static func swapBytes(of container: CoreV1.Container, in pod: CoreV1.Pod, node: NodeFacts) -> Int64 {
+        guard node.podSwapBytes > 0, let request = container.resources.requests["memory"]?.amount.value,
+            request > 0, request <= node.memoryBytes, request != container.resources.limits["memory"]?.amount.value,
+            CoreV1.PodQOSClass.of(pod.spec) == .burstable, !EvictionRanking.isCritical(pod)
+        else { return 0 }
+        return Int64(Double(request) / Double(node.memoryBytes) * Double(node.podSwapBytes))
     }
 
     /// Converts amounts to the values of a cgroup.

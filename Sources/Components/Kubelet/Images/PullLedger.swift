@@ -79,7 +79,7 @@ struct PullLedger: Codable, Equatable, Sendable {
     static func repository(of name: String) -> String {
         var parts = name.prefix { $0 != "@" }.split(separator: "/").map { String($0) }
         if let last = parts.popLast() { parts.append(String(last.prefix { $0 != ":" })) }
-        let host = PullSecret.host(of: name)
+        let host = RegistryLogins.host(of: name)
         if parts.count > 1, parts[0] == host { parts.removeFirst() }
         let isHub = host == "docker.io" || host == "index.docker.io"
         if isHub, parts.count == 1 { parts.insert("library", at: 0) }

@@ -37,6 +37,12 @@ struct MachineFacts: Hashable, Sendable {
         return facts
     }
 
+    /// True if cgroup v2 accounts for swap. The root group never has the file, so its children are asked too.
+    static var hasSwapController: Bool {
+        let root = "/sys/fs/cgroup"
+        return ([""] + ((try? Files.names(in: root)) ?? [])).contains { Files.exists("\(root)/\($0)/memory.swap.max") }
+    }
+
     /// The size of the swap space, from the text of /proc/meminfo.
     static func swapBytes(_ text: String) -> Int64 {
         let words = text.split(separator: "\n").first { $0.hasPrefix("SwapTotal:") }?.split(separator: " ") ?? []

@@ -16,6 +16,10 @@ struct NodeFacts: Hashable, Sendable {
     var features = FeatureGates()
     /// True if the OOM killer ends all processes of a container together, which only cgroup v2 can.
     var killsContainersWhole = false
+    /// The swap space that is shared among the containers; 0 if they get none.
+    var podSwapBytes: Int64 = 0
+    /// True if the node has swap space, and cgroups that can limit its use apart from that of memory.
+    var limitsSwap = false
     /// The longest delay before a container is restarted.
     var crashBackOffMax = Duration.seconds(300)
     /// The processors' counters of thermal throttling, which are masked because they tell of other pods' work.

@@ -94,6 +94,7 @@ struct NodeStatusBuilder {
         if !self.configuration.hasCloudProvider || (previous.addresses.isEmpty && self.providedIPs != nil) {
             status.addresses =
                 self.configuration.nodeIPs.map { Self.address(.internalIP, $0) }
+                + self.configuration.externalIPs.map { Self.address(.externalIP, $0) }
                 + [Self.address(.hostname, self.configuration.nodeName)]
         }
         status.daemonEndpoints.kubeletEndpoint.port = Int32(clamping: self.port)

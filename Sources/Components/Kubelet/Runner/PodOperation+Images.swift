@@ -42,7 +42,7 @@ extension PodOperation {
             return .failure(OperationError("container \(name) is not in the pod"))
         }
         let start = self.context.clock.steady()
-        let candidates = await self.credentials(for: container.image)
+        let candidates = await self.credentials(for: container.image) + self.nodeCredentials(for: container.image)
         let sandboxConfig: CRI.PodSandboxConfig
         do {
             sandboxConfig = try await self.sandboxConfig()
@@ -105,6 +105,16 @@ extension PodOperation {
         return PulledImage(reference: reference, sizeBytes: image.size)
     }
 
+    /// The node's credentials for an image. Every pod has them, so that a pull with them proves nothing.
+    private func nodeCredentials(for image: String) async -> [Credential] {
+        let (found, failed) = await self.tools.credentials.find(for: image)
+        for source in failed {
+            let text = "Unable to get credentials from \(source); the kubelet's log has the cause."
+            self.tools.cluster.record(.warning("FailedToRetrieveNodeCredentials", text), about: self.pod)
+        }
+        return found.map { Credential(auth: $0) }
+    }
+
     /// The credentials for the image's registry from the pod's `imagePullSecrets`.
     private func credentials(for image: String) async -> [Credential] {
         var found: [Credential] = []
@@ -118,7 +128,7 @@ extension PodOperation {
                 self.tools.cluster.record(event, about: self.pod)
                 continue
             }
-            for auth in GuardedWork(pod: self.pod).run({ PullSecret.find(in: secret.data, for: image) }) {
+            for auth in GuardedWork(pod: self.pod).run({ RegistryLogins(secret: secret.data).find(for: image) }) {
                 // A copy of the Secret has the same content, and a Secret whose password was changed the same identity.
                 let content = [auth.serverAddress, auth.username, auth.password, auth.auth, auth.identityToken]
                 let identity = "\(namespace)/\(reference.name)/\(secret.metadata.uid)"

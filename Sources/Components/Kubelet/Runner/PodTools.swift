@@ -14,6 +14,7 @@ final class PodTools: Sendable {
     let cgroups: PodCgroups?
     /// Nil without the feature gate KubeletEnsureSecretPulledImages.
     let pulls: PullRecords?
+    let credentials: NodeCredentials
     let users: UserNamespaces
     /// Serializes the work on each volume that no CSI driver manages.
     let volumeLock = KeyedLock()
@@ -37,6 +38,7 @@ final class PodTools: Sendable {
         self.csi = csi
         self.cgroups = cgroups
         self.pulls = pulls
+        self.credentials = NodeCredentials(context.configuration, clock: context.clock, logger: context.logger)
         self.users = users
     }
 }

@@ -21,6 +21,7 @@ struct ConfigurationEndpoint {
             "clusterDNS": .array(configuration.clusterDNS.map { .string($0) }),
             "resolvConf": .string(configuration.resolvConfPath),
             "seccompDefault": .bool(configuration.filtersAllCalls),
+            "memorySwap": ["swapBehavior": .string(configuration.swapBehavior.rawValue)],
             "maxPods": .integer(Int64(configuration.maxPods)),
             "podLogsDir": .string(configuration.podLogsDirectory),
             "containerLogMaxSize": .string(Quantity(configuration.logMaxBytes, format: .binarySI).description),

@@ -1,4 +1,6 @@
 internal import Kubelet
+internal import Linux
+internal import Logging
 internal import Runtime
 package import Settings
 
@@ -29,6 +31,16 @@ extension NodeContext {
         configuration.shutdownSocket = self.layout.shutdownSocket
         configuration.stuckPodsObserver = { try StuckPodRecord(self.layout).write($0) }
         for component in self.options.components { component.configure(&configuration, on: self) }
-        try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
+        let logger = self.logger.of("kubelet")
+        async let _ = logger.attempt { try await self.showKubeletProcess() }
+        try await self.kubelet(&configuration, logger).run()
+    }
+
+    /// Keeps an idle process called `kubelet`. Longhorn and others look for one, and read its `--root-dir`.
+    private func showKubeletProcess() async throws {
+        let directory = self.options.kubeletDirectory
+        try Files.makeDirectories(directory)
+        try Files.replaceLink("\(directory)/kubelet", with: try self.options.runtimeConfiguration.findShim())
+        try await Program(path: "\(directory)/kubelet").follow(["--root-dir=\(directory)"]) { _ in }
     }
 }

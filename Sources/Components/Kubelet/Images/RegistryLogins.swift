@@ -1,0 +1,88 @@
+internal import Core
+internal import Documents
+internal import Glibc
+
+/// Credentials for registries, each under a pattern of the images that it is for. Pure.
+///
+/// The patterns follow Kubernetes' rules (Concepts, Images, "Interpretation of config.json").
+struct RegistryLogins: Sendable {
+    /// A host whose labels may be globs, with a port and the beginning of a path: `*.example.com:5000/team`.
+    struct Pattern: Sendable {
+        /// The pattern without its scheme and its API version.
+        let text: String
+        private let labels: [String]
+        private let port: String?
+        private let path: String
+
+        init(_ written: String) {
+            let (authority, rest) = (written.cut(at: "://").tail ?? written).cut(at: "/")
+            let path = rest ?? ""
+            let hasVersion = path.hasPrefix("v1/") || path.hasPrefix("v2/")
+            self.init(authority: authority, path: hasVersion ? String(path.dropFirst(3)) : path)
+        }
+
+        private init(authority: String, path: String) {
+            let (host, port) = authority.cut(at: ":")
+            self.text = authority + (path.isEmpty ? "" : "/" + path)
+            self.labels = host.parts(".")
+            self.port = port
+            self.path = path
+        }
+
+        /// - Parameter repository: an image's name in full, without tag and digest.
+        func matches(_ repository: String) -> Bool {
+            let (authority, path) = repository.cut(at: "/")
+            let image = Pattern(authority: authority, path: path ?? "")
+            return self.port == image.port && image.path.hasPrefix(self.path)
+                && self.labels.elementsEqual(image.labels) { $0 == $1 || fnmatch($0, $1, 0) == 0 }
+        }
+    }
+
+    /// The hosts under which `docker login` saves the credentials for Docker Hub.
+    private static let hubHosts = ["index.docker.io", "registry-1.docker.io"]
+
+    private let entries: [(pattern: Pattern, login: JSONValue)]
+
+    /// Reads a map from patterns to logins, such as `auths` in Docker's `config.json`.
+    init(_ auths: JSONValue?) {
+        let entries = (auths?.object?.members ?? []).map { (pattern: Pattern($0.key), login: $0.value) }
+        // In this order, a longer path comes before its beginning, and a name before a glob.
+        self.entries = entries.sorted { $0.pattern.text > $1.pattern.text }
+    }
+
+    /// Reads a pull Secret in either of Docker's formats. One that is malformed has no logins.
+    init(secret data: [String: [UInt8]]) {
+        if let bytes = data[".dockerconfigjson"] {
+            self.init((try? JSONParser.parse(bytes))?["auths"])
+        } else {
+            self.init(data[".dockercfg"].flatMap { try? JSONParser.parse($0) })
+        }
+    }
+
+    /// Returns the credentials to try for an image, the most specific first.
+    func find(for image: String) -> [CRI.AuthConfig] {
+        let repository = PullLedger.repository(of: image)
+        var found = self.entries.filter { $0.pattern.matches(repository) }
+        if found.isEmpty, repository.hasPrefix("docker.io/") {
+            found = self.entries.filter { Self.hubHosts.contains($0.pattern.text) }
+        }
+        return found.map { _, login in
+            CRI.AuthConfig {
+                $0.username = login["username"]?.string ?? ""
+                $0.password = login["password"]?.string ?? ""
+                $0.auth = login["auth"]?.string ?? ""
+                $0.identityToken = login["identitytoken"]?.string ?? ""
+                $0.serverAddress = Self.host(of: image)
+            }
+        }
+    }
+
+    /// Returns an image's registry: `docker.io` for `nginx`, and `host:5000` for `host:5000/x`.
+    static func host(of image: String) -> String {
+        let parts = image.split(separator: "/", maxSplits: 1)
+        guard parts.count == 2, let first = parts.first,
+            first.contains(".") || first.contains(":") || first == "localhost"
+        else { return "docker.io" }
+        return String(first)
+    }
+}
