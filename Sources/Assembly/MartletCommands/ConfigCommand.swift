@@ -21,7 +21,7 @@ struct ConfigCommand: AsyncParsableCommand {
               martlet config validate new.yaml        Check a file before you install it.
               martlet config unset kubelet.maxPods    Forget a flag of an earlier start.
             """,
-        subcommands: [Show.self, Validate.self, Explain.self, Unset.self, Schema.self]
+        subcommands: [Show.self, Validate.self, Explain.self, Unset.self, Translate.self, Schema.self]
     )
 
     struct Show: AsyncParsableCommand {
@@ -68,6 +68,23 @@ struct ConfigCommand: AsyncParsableCommand {
 
         func validate() throws {
             if self.markdown, self.key != nil { throw ValidationError("--markdown prints all keys") }
+        }
+    }
+
+    struct Translate: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "translate",
+            abstract: "Print the configuration file that corresponds to k3s' config.yaml."
+        )
+
+        @Argument(help: "k3s' config.yaml, and then the files of its config.yaml.d.") var files: [String]
+
+        func run() async throws {
+            let translation = try K3sConfiguration(paths: self.files)
+            Console().line(translation.text)
+            for key in translation.untranslated {
+                Console(standardError: true).line("Warning: \(key) has no counterpart")
+            }
         }
     }
 

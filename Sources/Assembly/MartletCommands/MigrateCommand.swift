@@ -15,11 +15,19 @@ struct MigrateCommand: AsyncParsableCommand {
 
             The snapshot and the keys are only read, and a machine that has a Martlet cluster is refused. The data \
             of volumes are not in a snapshot.
+
+            To learn beforehand what would not work here, on any machine and without root:
+
+              martlet migrate --check          Look at the cluster of kubectl's current context.
+              martlet migrate --check FOLDER   Look at a folder of manifests.
             """
     )
 
-    @Argument(help: "The file of `etcdctl snapshot save` or `k3s etcd-snapshot save`, which may be zipped.")
-    var snapshot: String
+    @Argument(
+        help:
+            "The file of `etcdctl snapshot save` or `k3s etcd-snapshot save`, which may be zipped. With --check, a folder."
+    )
+    var snapshot: String?
 
     @Option(
         help: ArgumentHelp(
@@ -27,7 +35,7 @@ struct MigrateCommand: AsyncParsableCommand {
             valueName: "directory"
         )
     )
-    var pki: String
+    var pki: String?
 
     @Option(
         help: ArgumentHelp(
@@ -38,19 +46,43 @@ struct MigrateCommand: AsyncParsableCommand {
     var encryptionProviderConfig: String?
 
     @Flag(help: "Say what was found and what will differ, and change nothing.") var dryRun = false
+    @Flag(help: "List the objects that would not work here, and change nothing. The status is 1 if there are any.")
+    var check = false
     @OptionGroup var node: NodeFlags
     @OptionGroup var confirmation: ConfirmationFlag
     @OptionGroup var logging: LoggingFlags
 
+    func validate() throws {
+        if self.check, self.pki != nil || self.dryRun || self.encryptionProviderConfig != nil {
+            throw ValidationError("--check reads no snapshot and no keys: for those, use --dry-run")
+        }
+        if !self.check, self.snapshot == nil || self.pki == nil {
+            throw ValidationError("name a snapshot and --pki, or use --check")
+        }
+    }
+
     func run() async throws {
+        guard let snapshot, let pki else { return try await self.runCheck() }
         try HostRequirements.check()
         let source = Migration.Source(
-            snapshot: self.snapshot,
-            pki: self.pki,
+            snapshot: snapshot,
+            pki: pki,
             encryptionProviderConfig: self.encryptionProviderConfig,
             dryRun: self.dryRun
         )
         let migration = Migration(source, confirmation: self.confirmation.value, logger: self.logging.logger())
         try await BootstrapError.advising { try await migration.run(self.node.configuration()) }
+    }
+
+    private func runCheck() async throws {
+        let check =
+            if let folder = self.snapshot {
+                try MigrationCheck(manifestsAt: folder)
+            } else {
+                try await MigrationCheck.ofCurrentCluster(logger: self.logging.logger())
+            }
+        let (text, needsChanges) = check.report
+        Console().line(text)
+        if needsChanges { throw ExitCode.failure }
     }
 }

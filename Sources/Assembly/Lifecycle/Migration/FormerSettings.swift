@@ -57,6 +57,9 @@ struct FormerSettings {
         if cluster.hasIngressClass { self.settings[\.ingress.$enabled] = false }
     }
 
+    /// Translates the flags of a k3s server alone.
+    init(k3s arguments: [FormerCluster.Argument]) throws { try self.readK3s(arguments) }
+
     /// Keeps the names that the user has added to the certificate. Those of nodes must not be among them, because no
     /// worker may have a name of the API server.
     private mutating func addServerNames(_ names: [String]) throws {
