@@ -16,7 +16,7 @@ struct ImageCacheTests {
     /// Gives a store an image without layers, whose content is one byte.
     private static func add(_ byte: UInt8, as name: String, to store: ImageStore) throws -> ImageDigest {
         let id = try store.content.store([byte])
-        let image = ImageRecord(
+        var image = ImageRecord(
             id: id,
             manifest: id,
             tags: [],
@@ -27,6 +27,7 @@ struct ImageCacheTests {
             user: "",
             isPinned: false
         )
+        image.sharedNames = [:]
         try store.tag(image, as: name)
         return id
     }

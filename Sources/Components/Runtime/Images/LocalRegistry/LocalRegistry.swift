@@ -95,8 +95,8 @@ package struct LocalRegistry: HTTPHandler {
         }
     }
 
-    /// Throws unless a blob is part of one of this registry's images, and not only of another in the store. That does not
-    /// protect it from those who know its digest, since they can push an image that names it.
+    /// Throws unless a blob is part of one of this registry's images, and not only of another in the store. That does
+    /// not protect it from those who know its digest, since they can push an image that names it.
     private func checkWasPushed(_ digest: ImageDigest) throws {
         let prefix = Self.name(port: self.port) + "/"
         let own = try self.store.list().filter { $0.digests.contains { $0.hasPrefix(prefix) } }
