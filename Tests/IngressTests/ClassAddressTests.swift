@@ -45,6 +45,8 @@ struct ClassAddressTests {
         try self.add("shop")
         try self.add("public", minute: 5)
         #expect(self.hosts(at: 80) == ["shop.test"])
+        try self.add("shop", address: "shared")
+        #expect(self.hosts(at: 80) == ["shop.test"])
     }
 
     @Test mutating func aClassWithItsOwnAddressHasItsOwnPorts() throws {

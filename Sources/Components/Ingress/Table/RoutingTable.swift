@@ -10,8 +10,8 @@ package struct RoutingTable: Hashable, Codable, Sendable {
         var passthrough: [RoutingRule] = []
         /// The certificates. If several are for the same host, the first is served.
         var certificates: [Certificate] = []
-        /// The port to which clients connect, if this one is behind the Service of a Gateway or an IngressClass that has
-        /// its own address.
+        /// The port to which clients connect, if this one is behind the Service of a Gateway or an IngressClass that
+        /// has its own address.
         var publicNumber: Int?
         /// True if it is behind the Service of an IngressClass.
         var isOfClass: Bool?

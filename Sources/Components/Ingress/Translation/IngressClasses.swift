@@ -48,16 +48,18 @@ struct IngressClasses {
 
     /// The names of our classes that have the nodes' addresses: those that ask for it, the built-in one, and one more.
     private var shared: [String] {
-        func classes(withAddress text: String?) -> [MetaV1.ObjectMeta] {
-            self.own.map(\.metadata).filter { $0.annotations[IngressNames.addressAnnotation] == text }
+        let all = self.own.map(\.metadata)
+        // Classes with an address count too, or annotating the first would make the second public.
+        let first = Self.first(of: all.filter { $0.name != IngressNames.builtInClass })
+        let shared = all.filter { metadata in
+            let address = metadata.annotations[IngressNames.addressAnnotation]
+            return address == "shared"
+                || address == nil && [IngressNames.builtInClass, first?.name].contains(metadata.name)
         }
-        let silent = classes(withAddress: nil)
-        let builtIn = silent.filter { $0.name == IngressNames.builtInClass }
-        let first = Self.first(of: silent.filter { $0.name != IngressNames.builtInClass })
-        return (classes(withAddress: "shared") + builtIn + [first].compactMap(\.self)).map(\.name)
+        return shared.map(\.name)
     }
 
-    /// Chooses the class that is served without saying where. A new class must change nothing for one that is in service.
+    /// Chooses the class that is served without saying where. A new class must change nothing for one in service.
     /// But of several that come together, the oldest may as well be for administrators, so the name has to tell.
     private static func first(of classes: [MetaV1.ObjectMeta]) -> MetaV1.ObjectMeta? {
         let start = classes.first?.creationTimestamp.seconds ?? 0
