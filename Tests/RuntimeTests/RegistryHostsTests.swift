@@ -159,4 +159,12 @@ import Transport
             #expect(error.contains("configs.bad.test.auth") && !error.contains("31337"))
         }
     }
+
+    @Test(arguments: ["configs: {'*': {auth: {username: u, password: sesame}}}", "- password: sesame"])
+    func aLoginReachesNeitherAStrangerNorAnError(yaml: String) throws {
+        try Self.withFiles(["registries.yaml": yaml]) { hosts in
+            let error = try #require(throws: (any Error).self) { try hosts.find(for: "stranger.test") }
+            #expect(!"\(error)".contains("sesame"))
+        }
+    }
 }

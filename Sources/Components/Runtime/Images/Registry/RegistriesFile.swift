@@ -13,11 +13,19 @@ struct RegistriesFile {
     init(_ path: String) throws {
         self.path = path
         self.root = try ConfigurationField(yaml: Files.read(path, upTo: 1 << 20))
+        // The usual error would show the document with its passwords.
+        guard self.root.value?.object != nil || self.root.value ?? .null == .null else {
+            throw ConfigurationError(description: "it must be a map with the keys mirrors and configs")
+        }
     }
 
     /// Returns the mirrors of a registry, and then the registry itself; nil if the file says nothing about it.
     func hosts(for registry: String, own: RegistryHost) throws -> [RegistryHost]? {
         try self.root.allow(["mirrors", "configs"])
+        let anyLogin = self.root["configs"][Self.wildcard]["auth"]
+        guard anyLogin.value?.object == nil else {
+            throw anyLogin.error("would send the login to every registry that a pod names: list the registries")
+        }
         let mirror = self.entry("mirrors", for: [registry])
         guard mirror != nil || self.entry("configs", for: [registry, own.root.authority]) != nil else { return nil }
         try mirror?.allow(["endpoint", "rewrite"])

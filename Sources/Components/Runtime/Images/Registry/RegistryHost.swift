@@ -24,7 +24,7 @@ struct RegistryHost: Sendable {
             guard let regex = try? Regex(self.pattern), repository.contains(regex) else { return nil }
             return repository.replacing(regex) { match in
                 (0..<match.output.count).reversed().reduce(self.replacement) { text, number in
-                    let group = match.output[number].substring ?? ""
+                    let group = String(match.output[number].substring ?? "")
                     return text.replacing("${\(number)}", with: group).replacing("$\(number)", with: group)
                 }
             }
