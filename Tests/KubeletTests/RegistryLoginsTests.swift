@@ -47,8 +47,9 @@ struct RegistryLoginsTests {
         try Files.replaceLink("\(directory)/login", with: "/bin/sh")
         try Files.write(Array(#"{"auths": {"*.r.test": {"username": "file"}}}"#.utf8), to: "\(directory)/config.json")
         let yaml = """
-            {kind: CredentialProviderConfig, providers: [{name: login, matchImages: ["*.r.test"], defaultCacheDuration: 1h,
-              apiVersion: credentialprovider.kubelet.k8s.io/v1, args: [\(directory)/script], env: [{name: WHO, value: plugin}]}]}
+            {kind: CredentialProviderConfig, providers: [{name: login, matchImages: ["*.r.test"],
+              defaultCacheDuration: 1h, apiVersion: credentialprovider.kubelet.k8s.io/v1,
+              args: [\(directory)/script], env: [{name: WHO, value: plugin}]}]}
             """
         var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
         configuration.rootDirectory = directory

@@ -16,7 +16,7 @@ final class NodeCredentials: Sendable {
 
     private typealias Outcome = Result<RegistryLogins, OperationError>
 
-    /// The time for which a failure is kept, so that the pulls which have waited for a hung program do not run it again.
+    /// The time for which a failure is kept, so that the pulls which waited for a hung program do not run it again.
     private static let failureDuration = Duration.seconds(5)
 
     private let directory: String
@@ -37,7 +37,7 @@ final class NodeCredentials: Sendable {
     /// Returns the credentials to try for an image, and the sources that have failed. Their errors are only logged,
     /// since they are not meant for tenants.
     func find(for image: String) async -> (found: [CRI.AuthConfig], failed: [String]) {
-        let repository = PullLedger.repository(of: image)
+        let repository = RegistryLogins.repository(of: image)
         var outcomes = [(source: "the node's config.json", outcome: await Self.run(self.readFile))]
         for provider in self.providers where provider.isResponsible(for: repository) {
             outcomes.append(("the credential provider \(provider.name)", await self.ask(provider, for: repository)))

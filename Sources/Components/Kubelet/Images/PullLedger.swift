@@ -11,7 +11,7 @@ struct PullLedger: Codable, Equatable, Sendable {
         private let earlier: [String]
 
         init(name: String, among images: [CRI.Image]) {
-            let repository = PullLedger.repository(of: name)
+            let repository = RegistryLogins.repository(of: name)
             self.repository = repository
             self.earlier = images.filter { $0.isIn(repository) }.map(\.id)
         }
@@ -40,7 +40,7 @@ struct PullLedger: Codable, Equatable, Sendable {
             return []
         }
         let isListed = allowlist.contains { pattern in
-            let wanted = Self.repository(of: pattern)
+            let wanted = RegistryLogins.repository(of: pattern)
             guard wanted.hasSuffix("/*") else { return image.isIn(wanted) }
             // `docker.io/*` means all of that registry, and not its official images.
             let start = String((pattern == "docker.io/*" ? pattern : wanted).dropLast())
@@ -74,21 +74,10 @@ struct PullLedger: Codable, Equatable, Sendable {
         }
         self.interrupted = []
     }
-
-    /// Returns a name in full, without tag and digest: `docker.io/library/nginx` for `nginx:1`.
-    static func repository(of name: String) -> String {
-        var parts = name.prefix { $0 != "@" }.split(separator: "/").map { String($0) }
-        if let last = parts.popLast() { parts.append(String(last.prefix { $0 != ":" })) }
-        let host = RegistryLogins.host(of: name)
-        if parts.count > 1, parts[0] == host { parts.removeFirst() }
-        let isHub = host == "docker.io" || host == "index.docker.io"
-        if isHub, parts.count == 1 { parts.insert("library", at: 0) }
-        return ([isHub ? "docker.io" : host] + parts).joined(separator: "/")
-    }
 }
 
 extension CRI.Image {
-    fileprivate var repositories: [String] { (self.repoTags + self.repoDigests).map(PullLedger.repository) }
+    fileprivate var repositories: [String] { (self.repoTags + self.repoDigests).map(RegistryLogins.repository) }
 
     fileprivate func isIn(_ repository: String) -> Bool { self.repositories.contains(repository) }
 }

@@ -61,7 +61,7 @@ struct RegistryLogins: Sendable {
 
     /// Returns the credentials to try for an image, the most specific first.
     func find(for image: String) -> [CRI.AuthConfig] {
-        let repository = PullLedger.repository(of: image)
+        let repository = Self.repository(of: image)
         var found = self.entries.filter { $0.pattern.matches(repository) }
         if found.isEmpty, repository.hasPrefix("docker.io/") {
             found = self.entries.filter { Self.hubHosts.contains($0.pattern.text) }
@@ -84,5 +84,16 @@ struct RegistryLogins: Sendable {
             first.contains(".") || first.contains(":") || first == "localhost"
         else { return "docker.io" }
         return String(first)
+    }
+
+    /// Returns a name in full, without tag and digest: `docker.io/library/nginx` for `nginx:1`.
+    static func repository(of name: String) -> String {
+        var parts = name.prefix { $0 != "@" }.split(separator: "/").map { String($0) }
+        if let last = parts.popLast() { parts.append(String(last.prefix { $0 != ":" })) }
+        let host = Self.host(of: name)
+        if parts.count > 1, parts[0] == host { parts.removeFirst() }
+        let isHub = host == "docker.io" || host == "index.docker.io"
+        if isHub, parts.count == 1 { parts.insert("library", at: 0) }
+        return ([isHub ? "docker.io" : host] + parts).joined(separator: "/")
     }
 }

@@ -86,11 +86,11 @@ package struct CredentialProvider: Sendable {
         )
         guard outcome.status == 0 else {
             let complaint = String(decoding: outcome.errors.prefix(500), as: UTF8.self).trimmed
-            throw OperationError("it ended with status \(outcome.status): \(complaint)")
+            throw ConfigurationError(description: "it ended with status \(outcome.status): \(complaint)")
         }
         let answer = ConfigurationField(try? JSONParser.parse(outcome.output))
         guard answer["kind"].text == "CredentialProviderResponse", answer["apiVersion"].text == self.apiVersion else {
-            throw OperationError("its answer is no CredentialProviderResponse of \(self.apiVersion)")
+            throw ConfigurationError(description: "its answer is no CredentialProviderResponse of \(self.apiVersion)")
         }
         guard let key = answer["cacheKeyType"].text.flatMap(Response.CacheKey.init) else {
             throw answer["cacheKeyType"].unsupported(Response.CacheKey.allCases.map(\.rawValue))
