@@ -25,7 +25,7 @@ struct MigrateCommand: AsyncParsableCommand {
 
     @Argument(
         help:
-            "The file of `etcdctl snapshot save` or `k3s etcd-snapshot save`, which may be zipped. With --check, a folder."
+            "The file of `etcdctl snapshot save` or `k3s etcd-snapshot save`, zipped or not. With --check, a folder."
     )
     var snapshot: String?
 

@@ -20,6 +20,8 @@ struct FormerSettings {
     private(set) var address: String?
     /// The path of the EncryptionConfiguration on the former machine.
     private(set) var encryptionPath: String?
+    /// True if the user has written all flags, so that none is the distribution's boilerplate.
+    private var isExhaustive = false
 
     /// - Parameters:
     ///   - serverNames: the names and addresses in the API server's certificate.
@@ -57,8 +59,13 @@ struct FormerSettings {
         if cluster.hasIngressClass { self.settings[\.ingress.$enabled] = false }
     }
 
-    /// Translates the flags of a k3s server alone.
-    init(k3s arguments: [FormerCluster.Argument]) throws { try self.readK3s(arguments) }
+    /// Translates the flags of a k3s server alone. Every flag that yields no setting is among the dropped ones.
+    init(k3s arguments: [FormerCluster.Argument]) throws {
+        self.isExhaustive = true
+        try self.readK3s(arguments)
+        if self.address != nil { self.drop("advertise-address", of: "kube-apiserver") }
+        if self.encryptionPath != nil { self.drop("encryption-provider-config", of: "kube-apiserver") }
+    }
 
     /// Keeps the names that the user has added to the certificate. Those of nodes must not be among them, because no
     /// worker may have a name of the API server.
@@ -114,7 +121,7 @@ struct FormerSettings {
             case (let name, let value):
                 if let flag = Self.k3sFlags[name] {
                     try self.settings.add(flag: flag, text: value)
-                } else if !Self.k3sOwn.contains(where: name.hasPrefix) {
+                } else if self.isExhaustive || !Self.k3sOwn.contains(where: name.hasPrefix) {
                     self.drop(name, of: "k3s")
                 }
             }
@@ -145,7 +152,10 @@ struct FormerSettings {
                 try self.set(\.$featureGates, to: gate)
             }
         default:
-            guard !Self.isBoilerplate(argument) else { return }
+            guard !Self.isBoilerplate(argument) else {
+                if self.isExhaustive { self.drop(name, of: program) }
+                return
+            }
             do {
                 try self.settings.add(flag: "--\(program)-arg=\(name)", text: value)
             } catch {

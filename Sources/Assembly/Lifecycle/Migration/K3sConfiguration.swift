@@ -16,6 +16,8 @@ package struct K3sConfiguration {
         "etcd-snapshot-retention": "--backup-retention", "etcd-snapshot-dir": "--backup-dir",
     ]
 
+    private static let addressLists = ["node-ip", "node-external-ip", "cluster-dns"]
+
     /// The settings for k3s' switches, and for the items of `disable`.
     private static let switches: [String: (flag: String, text: String)] = [
         "disable-helm-controller": ("--helm-charts", "false"), "disable coredns": ("--skip-phases", "addon/coredns"),
@@ -63,10 +65,15 @@ package struct K3sConfiguration {
 
     init(_ files: [JSONObject]) throws {
         var rest: [FormerCluster.Argument] = []
-        for argument in Self.arguments(in: files) {
+        let arguments = Self.arguments(in: files)
+        for argument in arguments {
             let names = [argument.name, "\(argument.name) \(argument.value)"]
             if let flag = Self.flags[argument.name] {
-                try self.settings.add(flag: flag, text: argument.value)
+                // Such a flag replaces its earlier values, so it gets all at once.
+                let values =
+                    Self.addressLists.contains(argument.name)
+                    ? arguments.filter { $0.name == argument.name } : [argument]
+                try self.settings.add(flag: flag, text: values.map(\.value).joined(separator: ","))
             } else if argument.value == "false" {
                 self.remarks.append("\(argument.name): it is switched off")
             } else if let (flag, text) = names.compactMap({ Self.switches[$0] }).first {
@@ -86,6 +93,7 @@ package struct K3sConfiguration {
             if !rest.contains(where: { $0.name == "cluster-cidr" }) { shared[\.networking.$podCIDRs] = nil }
             if !rest.contains(where: { $0.name == "service-cidr" }) { shared[\.networking.$serviceCIDRs] = nil }
         }
+        if let own = self.settings[\.$skipPhases] { shared[\.$skipPhases] = own.union(shared[\.$skipPhases] ?? []) }
         for (setting, entry) in shared.entries { self.settings.add(entry.value, to: setting, origin: entry.origin) }
         self.settings.otherProblems.add(shared.otherProblems)
         self.untranslated += cluster.dropped

@@ -89,7 +89,7 @@ package struct MigrationCheck {
         return all.map(\.0).filter { seen.insert($0).inserted }.map { ($0, titles[$0] ?? []) }
     }
 
-    /// The report for people, and whether anything needs a change.
+    /// The report for people, and whether anything needs a change or could not be read.
     package var report: (text: String, needsChanges: Bool) {
         let findings = self.findings
         var lines = findings.flatMap { obstacle, titles in
@@ -101,7 +101,7 @@ package struct MigrationCheck {
         if self.objects.contains(where: { ["HelmChart", "HelmRelease"].contains($0.kind) && $0.file != nil }) {
             lines.append("Charts were not rendered. To check their objects too, check the running cluster.")
         }
-        return (lines.joined(separator: "\n"), count > 0)
+        return (lines.joined(separator: "\n"), count > 0 || !self.unread.isEmpty)
     }
 
     private func obstacles(of object: Object) -> [Obstacle] {
