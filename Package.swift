@@ -123,7 +123,7 @@ let documented: Set<String> = [
     "Balancer", "LocalVolumes", "Ingress",
     "APIServer", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "ControllerRuntime", "Scheduler", "Store", "Transport",
-    "Proxy", "Dashboard",
+    "Proxy", "Dashboard", "NodeTunnel",
 ]
 
 let package = Package(
@@ -248,6 +248,7 @@ let package = Package(
             "DelegatedAccess",
             ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient", logging]
         ),
+        library(.platform, "NodeTunnel", ["Core", "Linux", "Logs", "Transport", nio, nioPosix, logging]),
         // Layer 5: components
         library(
             .components,
@@ -255,6 +256,7 @@ let package = Package(
             [
                 "Core", "Documents", "CEL", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Linux", "Identity",
                 "Transport", "RPC", "Store", nio, crypto, cryptoExtras, "Logs", logging, deque, "Blocking",
+                "NodeTunnel",
             ]
         ),
         library(
@@ -279,6 +281,7 @@ let package = Package(
             [
                 "Core", "Documents", "RPCMessages", "KubernetesAPI", "APIRules", "Linux", "Identity", "Transport",
                 "RPC", "KubernetesClient", nio, nioPosix, "Logs", "Systemd", logging, "DelegatedAccess", "Blocking",
+                "NodeTunnel",
             ]
         ),
         library(
@@ -304,7 +307,7 @@ let package = Package(
             "DNS",
             [
                 "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Transport", "KubernetesClient", nio, nioPosix,
-                "Logs", logging,
+                "Logs", "CEL", logging,
             ]
         ),
         library(
@@ -331,7 +334,7 @@ let package = Package(
         library(
             .components,
             "LocalVolumes",
-            ["Core", "RPCMessages", "Linux", "Transport", "RPC", nioPosix, logging]
+            ["Core", "RPCMessages", "Linux", "Blocking", "Archives", "Transport", "RPC", nio, nioPosix, logging]
         ),
         library(
             .components,
@@ -366,7 +369,7 @@ let package = Package(
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Logs", "Systemd",
                 "Identity", "Transport", "RPC", "Store", "KubernetesClient", "ControllerRuntime", "APIServer",
                 "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Balancer", "Ingress", "LocalVolumes",
-                "Dashboard", logging,
+                "Dashboard", "NodeTunnel", logging,
             ]
         ),
         library(
@@ -408,7 +411,7 @@ let package = Package(
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Blocking", "Logs", "Systemd", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Runtime", "Proxy", "LocalVolumes", nio, logging,
+                "Kubelet", "Runtime", "Proxy", "LocalVolumes", "Ingress", "NodeTunnel", nio, logging,
             ]
         ),
         library(

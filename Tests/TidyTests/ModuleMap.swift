@@ -22,7 +22,7 @@ enum ModuleMap {
             "Linux", "Blocking", "Signals", "Logs", "Systemd", "Jail", "Credentials", "Identity", "Transport", "RPC",
             "Archives", "Storage",
         ],
-        ["Store", "KubernetesClient", "ControllerRuntime", "ControllerTesting", "DelegatedAccess"],
+        ["Store", "KubernetesClient", "ControllerRuntime", "ControllerTesting", "DelegatedAccess", "NodeTunnel"],
         [
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
             "Ingress", "CloudProvider", "Balancer", "Dashboard",

@@ -46,9 +46,14 @@ package struct FullDiskWatch: Sendable {
 
     private func withdraw(from store: EtcdStore) async throws {
         // Control planes that are dead or full themselves have no lease, and must not be made the leader.
-        let serving = try await ServerLeases(store: store, address: self.options.nodeAddress).withdraw()
+        let serving = try await ServerLeases(store: store, address: self.options.advertisedAddress).withdraw()
+        // External addresses do not tell which members those are.
+        let isUnknown = self.options.advertisedAddress != self.options.nodeAddress
         await self.member.resign { heir in
-            serving.contains { address in heir.peerURLs.contains { $0.hasPrefix("https://\(address.asURLHost):") } }
+            isUnknown
+                || serving.contains { address in
+                    heir.peerURLs.contains { $0.hasPrefix("https://\(address.asURLHost):") }
+                }
         }
     }
 }

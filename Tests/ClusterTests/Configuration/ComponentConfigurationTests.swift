@@ -76,7 +76,9 @@ struct ComponentConfigurationTests {
             "registersNode", "restoresDeletedNode", "areNodeIPsDetected", "hasOtherNodes", "sharesPodManifestPath",
             // Connections to other components.
             "isOnlyControlPlane", "imageServer", "ingressLogPath", "ingressMetrics", "stuckPodsObserver",
-            "shutdownSocket",
+            "shutdownSocket", "maintenance",
+            // Their settings take only addresses and programs, which the variations do not make up.
+            "externalIPs", "credentialProviders",
         ]
         // `refusesCgroupV1` can only be set on a machine with cgroup v2.
         let kubelets = all.compactMap { try? $0.kubeletConfiguration() }

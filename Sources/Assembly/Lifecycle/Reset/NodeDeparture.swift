@@ -53,7 +53,7 @@ package struct NodeDeparture {
         let servers = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
             try await $0.get(DiscoveryV1.EndpointSlice.self, namespace: "default", name: "kubernetes")
         }
-        return servers.endpoints.flatMap(\.addresses).filter { $0 != options.nodeAddress }
+        return servers.endpoints.flatMap(\.addresses).filter { $0 != options.advertisedAddress }
     }
 
     private static func leave(

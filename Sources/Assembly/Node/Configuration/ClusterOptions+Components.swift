@@ -19,7 +19,7 @@ extension ClusterOptions {
         configuration.takesBootstrapTokens = true
         configuration.audit = .cluster(path: ClusterLayout(self).auditLog)
         configuration.serviceCIDRs = self.serviceRanges.map(\.description)
-        configuration.advertiseAddress = self.nodeAddress
+        configuration.advertiseAddress = self.advertisedAddress
         // NodeRestriction limits a node's writes to its own objects. DenyServiceExternalIPs keeps those who may write
         // a Service from intercepting traffic to any address (CVE-2020-8554).
         configuration.enabledAdmissionPlugins = ["NodeRestriction", "DenyServiceExternalIPs"]
@@ -69,6 +69,7 @@ extension ClusterOptions {
         }
         var configuration = try section.configuration()
         configuration.certificateDirectory = nil
+        configuration.externalIPs = self.node.externalIPs.map(\.description)
         configuration.hasOtherNodes = self.isMultiNode
         return configuration
     }

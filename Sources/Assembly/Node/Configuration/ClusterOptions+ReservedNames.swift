@@ -20,7 +20,7 @@ extension ClusterOptions {
         )
     }
 
-    private var ownNames: [String] { [self.nodeName] + self.nodeAddresses.map(\.description) }
+    private var ownNames: [String] { [self.nodeName] + (self.nodeAddresses + self.node.externalIPs).map(\.description) }
 
     /// Throws if the cluster would deny this worker its serving certificate, so that `join` can say so beforehand.
     /// - Parameter settings: the settings that the cluster's control planes have in common.

@@ -67,7 +67,7 @@ extension ClusterOptions {
             (primary ?? NodeAddress.detect(family, outside: self.nodePodRanges))?.description ?? self.podGateway
         self.endpoint = self.controlPlane.endpoint
         if self.role == .controlPlane, self.endpoint == nil {
-            let host = self.controlPlane.virtualIP?.description ?? self.nodeAddress
+            let host = self.controlPlane.virtualIP?.description ?? self.advertisedAddress
             self.endpoint = ControlPlaneEndpoint(host: host, port: self.apiServer.port)
         }
         if self.isWorker, primary == nil {

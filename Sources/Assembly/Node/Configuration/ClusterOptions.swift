@@ -153,6 +153,12 @@ package struct ClusterOptions: Sendable {
     /// The control group of the cluster's own processes.
     package var systemCgroupName: String { self.cgroupName + "-system" }
 
+    /// The node's external address of its primary IP family.
+    var externalAddress: IPAddress? { self.node.externalIPs.first { $0.family == self.podRange.family } }
+
+    /// The address at which workers and pods find this machine's API server.
+    package var advertisedAddress: String { self.externalAddress?.description ?? self.nodeAddress }
+
     /// The address of this machine's own API server.
     package var ownEndpoint: ControlPlaneEndpoint {
         ControlPlaneEndpoint(host: self.nodeAddress, port: self.apiServer.port)

@@ -37,7 +37,7 @@ package struct ClusterCertificate: Hashable, Sendable {
         var profile = CertificateProfile(commonName: name, organizations: self.groups, usages: .init(self.usages))
         guard profile.usages.contains(.server) else { return profile }
         profile.dnsNames = [options.nodeName, "localhost"]
-        profile.ipAddresses = ["127.0.0.1"] + options.nodeAddresses.map(\.description)
+        profile.ipAddresses = ["127.0.0.1"] + (options.nodeAddresses + options.node.externalIPs).map(\.description)
         if self == .apiServer {
             let hosts = options.sharedServerNames + (options.hostNames?.lines ?? [])
             for host in hosts where !(profile.dnsNames + profile.ipAddresses).contains(host) {

@@ -22,6 +22,8 @@ package struct NodeRegistration: Sendable {
     let client: KubernetesClient
     let logger: Logger
     let clock: any WallClock = CoalescingClock.system
+    /// The address behind which the node's tunnel has found it hidden.
+    let translation = AddressTranslation()
     /// False in the node's process of a control plane, which may not set all labels and taints. The API server's
     /// process sets them instead.
     package var appliesMarks = true
@@ -157,7 +159,10 @@ package struct NodeRegistration: Sendable {
             let key = try WireGuardKey(path: ClusterLayout(self.options).wireGuardKey)
             annotations[PodRouter.publicKeyAnnotation] = key.publicKey
         }
-        annotations = annotations.filter { node.metadata.annotations[$0.key] != $0.value }
+        annotations[PodRouter.externalAddressAnnotation] = self.options.externalAddress?.description ?? ""
+        let hasTunnel = self.options.isWorker && self.options.tunnel.enabled
+        annotations[PodRouter.translatedAddressAnnotation] = hasTunnel ? self.translation.annotation : ""
+        annotations = annotations.filter { node.metadata.annotations[$0.key] ?? "" != $0.value }
         guard !annotations.isEmpty else { return }
         try await self.client.mark(node: node.metadata.name, annotations: annotations)
     }

@@ -17,6 +17,12 @@ package struct NodeSection: NodeBoundSection {
         rule: .nodeAddresses
     )
     package var ips: [IPAddress]?
+    @Setting(
+        "Addresses that are forwarded to this node alone, one per IP family, such as a cloud machine's public one.",
+        flag: .direct("node-external-ip"),
+        rule: SettingRule { $0.isEmpty ? nil : SettingRule.nodeAddresses.objection($0) }
+    )
+    package var externalIPs: [IPAddress] = []
     @Setting("Labels of the Node.", traits: .repeatable, rule: .labels) var labels: [String: String] = [:]
     @Setting("Taints of the Node. The flag takes them as key=value:effect,key:effect.", traits: .repeatable)
     var taints: [CoreV1.Taint] = []

@@ -60,6 +60,7 @@ package struct NodeSettings: SettingsRoot {
     package var volumes = VolumesComponent()
     package var ingress = IngressComponent()
     package var loadBalancers = BalancerComponent()
+    var tunnel = TunnelComponent()
     package var firewall = FirewallComponent()
     package var store = StoreSection()
     package var backups = BackupsSection()

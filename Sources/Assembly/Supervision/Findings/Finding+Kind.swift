@@ -17,7 +17,7 @@ extension Finding {
         case backupOverdue, backupFailed, backupIncomplete, backupCommandFailed
 
         // The cluster
-        case nodeNotReady, nodePressure, podStuck, volumeMissing, manifest, imageImport, ingress
+        case nodeNotReady, nodeUnreachable, nodePressure, podStuck, volumeMissing, manifest, imageImport, ingress
 
         // `martlet check`
         case podNetwork, trialFailed

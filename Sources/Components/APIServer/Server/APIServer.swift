@@ -1,6 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 package import Logging
+internal import NodeTunnel
 package import Store
 package import Transport
 
@@ -140,6 +141,7 @@ package final class APIServer: Sendable {
             }
             try await group.next()
             self.service.watchCaches.endClients()
+            self.service.stored.servers.tunnels.close()
             group.cancelAll()
             try await group.waitForAll()
         }

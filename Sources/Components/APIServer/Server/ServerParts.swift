@@ -85,7 +85,12 @@ final class ServerParts: Sendable {
         self.service = service
         self.definitions = CustomResourceDefinitions(service)
         self.aggregator = Aggregator(service: service, remote: servers, configuration: configuration, metrics: registry)
-        self.kubelets = KubeletConnections(tls: configuration.kubeletClient, logger: logger)
+        self.kubelets = KubeletConnections(
+            tls: configuration.kubeletClient,
+            tunnels: servers.tunnels,
+            clock: clock,
+            logger: logger
+        )
         self.usage = UsageCollector(stored: stored, kubelets: self.kubelets, clock: clock, logger: logger)
         self.charts =
             configuration.recordsUsageCharts

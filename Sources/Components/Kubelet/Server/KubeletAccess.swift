@@ -3,6 +3,7 @@ internal import DelegatedAccess
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import NodeTunnel
 internal import Transport
 
 /// Authentication and authorization for the kubelet's server. Both are delegated to the API server.
@@ -49,6 +50,13 @@ struct KubeletAccess: Sendable {
         }
         guard let user = await self.user(of: request) else { return .unauthorized }
         return await self.decide(user, attributes)
+    }
+
+    /// True if the API server says that an administrator has sent the request to this node.
+    func isMaintenance(_ request: HTTPServerRequest) -> Bool {
+        let user = self.reviewer.user(certifiedAs: request.peer)
+        return user.map { Self.trustedNames.contains($0.username) } == true
+            && request.head.headers.all(NodeMaintenance.header) == [self.nodeName]
     }
 
     /// Returns the name of the node whose client certificate the request has; nil for any other client.

@@ -4,6 +4,7 @@ internal import Identity
 internal import KubernetesAPI
 internal import Logging
 internal import NIOCore
+internal import NodeTunnel
 internal import Transport
 
 /// Answers the requests to the kubelet's server.
@@ -86,6 +87,10 @@ struct KubeletHandler: HTTPHandler {
             let endpoint = VolumeDriverEndpoint(drivers: self.provider.csi?.drivers)
             let answer = try await endpoint.answer(target.segments[1], request)
             try await Self.reply(response, status: 200, bytes: answer.encoded, type: "application/json")
+        case NodeMaintenance.segment? where self.access.isMaintenance(request):
+            let name = target.segments.dropFirst().first ?? ""
+            guard let handler = self.context.configuration.maintenance[name] else { fallthrough }
+            try await handler(request, target.segments.dropFirst(2).joined(separator: "/"), response)
         default: try await Self.reply(response, status: 404, text: "404 page not found\n")
         }
     }

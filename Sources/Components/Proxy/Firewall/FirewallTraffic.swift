@@ -28,6 +28,8 @@ package struct FirewallTraffic: Hashable, Sendable {
     /// The TCP ports of the node that are open to the other nodes.
     package var nodePorts: Set<Int> = []
     private var nodes: Set<IPAddress> = []
+    /// True if WireGuard's packets may come from addresses that no node has.
+    private var crossesNAT = false
 
     /// Describes the traffic of the pods on a bridge, in a cluster with one pod range for each IP family.
     package init(bridge: String, podRanges: [CIDR]) {
@@ -36,7 +38,10 @@ package struct FirewallTraffic: Hashable, Sendable {
     }
 
     /// Takes the addresses of the cluster's nodes.
-    package mutating func admit(_ nodes: [CoreV1.Node]) { self.nodes = Set(nodes.flatMap(\.internalIPs)) }
+    package mutating func admit(_ nodes: [CoreV1.Node]) {
+        self.nodes = Set(nodes.flatMap(\.internalIPs))
+        self.crossesNAT = self.backend == .wireguard && nodes.contains { !$0.siteAnnotations.joined().isEmpty }
+    }
 
     /// Returns the table that marks the traffic.
     func table(named name: String) -> NftTable {
@@ -110,6 +115,7 @@ package struct FirewallTraffic: Hashable, Sendable {
             let ping = "\(header) daddr \(range.masked) \(range.family == .ipv4 ? "icmp" : "icmpv6") type echo-request"
             conditions += ["\(nodes) \(ping)", "\(header) saddr \(range.masked) \(ping)"]
         }
+        if self.crossesNAT { conditions.append("udp dport \(RoutePlan.wireGuardPort)") }
         return Self.own(conditions + self.proxied)
     }
 
@@ -122,6 +128,7 @@ package struct FirewallTraffic: Hashable, Sendable {
         }
         var inward = ["\(from) \(Self.known)", "\(to) \(Self.known)", "\(from) \(to)"]
         if let tunnel = self.tunnel { inward.append("iifname \"\(tunnel)\" \(to)") }
+        if let tunnel = self.tunnel, self.crossesNAT { inward.append("iifname \"\(tunnel)\" oifname \"\(tunnel)\"") }
         for range in self.podRanges where self.backend == .auto || self.backend == .routes {
             let header = range.family.nftHeader
             inward += ["\(header) saddr \(range.masked) \(to)", "\(header) saddr @nodes-\(header) \(to)"]

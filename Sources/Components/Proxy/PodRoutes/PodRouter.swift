@@ -90,6 +90,11 @@ package struct PodRouter: Sendable {
 
     /// The annotation in which a Node publishes its WireGuard public key.
     package static let publicKeyAnnotation = "martlet.io/wireguard-public-key"
+    /// The annotation of a Node that was given an external address. One from a cloud provider does not count, since the
+    /// nodes of a cloud reach each other without it.
+    package static let externalAddressAnnotation = "martlet.io/external-address"
+    /// The annotation of a Node behind NAT, with the address from which its connections reach the API server.
+    package static let translatedAddressAnnotation = "martlet.io/nat-address"
     private static let checkInterval = Duration.seconds(5)
     /// The UDP port that firewall guides for Kubernetes name; Linux had it before IANA assigned 4789.
     private static let vxlanPort = 8472
@@ -116,7 +121,8 @@ package struct PodRouter: Sendable {
         let wakeup = WakeupSignal()
         nodes.onChange { old, new in
             let hasMoved = old?.spec.podCIDRs != new?.spec.podCIDRs || old?.internalIPs != new?.internalIPs
-            if hasMoved || old?.wireGuardKey != new?.wireGuardKey { wakeup.signal() }
+            let isOtherPeer = old?.wireGuardKey != new?.wireGuardKey || old?.siteAnnotations != new?.siteAnnotations
+            if hasMoved || isOtherPeer { wakeup.signal() }
             self.prober?.noteChange()
         }
         try await withThrowingTaskGroup(of: Void.self) { group in

@@ -14,7 +14,9 @@ struct RoutePlan: Hashable, Sendable {
 
     /// Another node as WireGuard knows it.
     struct Peer: Hashable, Sendable {
-        var address: IPAddress
+        /// Nil for one that is behind NAT.
+        var address: IPAddress?
+        /// Its own ranges, and those of the nodes for which it forwards.
         var podRanges: [CIDR]
     }
 
@@ -43,6 +45,7 @@ struct RoutePlan: Hashable, Sendable {
         let backend = configuration.backend
         // The oldest nodes come first, so that a new node cannot claim another node's range or key.
         var claimed: Set<CIDR> = []
+        var others: [(node: CoreV1.Node, site: NodeSite, ranges: [CIDR])] = []
         for node in nodes.sorted(by: { $0.seniority < $1.seniority }) {
             let ranges = configuration.podRanges(of: node)
             let addresses = configuration.addresses(of: node)
@@ -66,10 +69,34 @@ struct RoutePlan: Hashable, Sendable {
                     self.forwarding[Self.endpointMAC(of: first)] = address
                 }
             }
-            if backend == .wireguard, let key = node.wireGuardKey, self.peers[key] == nil {
-                self.peers[key] = Peer(address: address, podRanges: ranges)
+            if backend == .wireguard { others.append((node, NodeSite(of: node, at: address), ranges)) }
+        }
+        let own = nodes.first { $0.spec.podCIDRs.contains(configuration.nodePodRanges[0].description) }
+        let site = NodeSite(of: own ?? CoreV1.Node(), at: configuration.nodeAddress)
+        self.addPeers(others, to: site, link: link)
+    }
+
+    /// - Parameter others: the other nodes, the oldest first.
+    private mutating func addPeers(
+        _ others: [(node: CoreV1.Node, site: NodeSite, ranges: [CIDR])],
+        to own: NodeSite,
+        link: [CIDR]
+    ) {
+        // A relay sees the packets unencrypted, so it must be a node that is trusted with them.
+        let relays = others.filter { $0.site.isPublic && NodeTrust(of: $0.node) == .full }.map(\.node)
+        let relay = (relays.first(where: \.status.isReady) ?? relays.first)?.wireGuardKey
+        var relayed: [CIDR] = []
+        for (node, site, ranges) in others {
+            guard let key = node.wireGuardKey, self.peers[key] == nil else { continue }
+            switch own.path(to: site, isOnLink: link.contains { $0.contains(site.address) }) {
+            case .direct(let address): self.peers[key] = Peer(address: address, podRanges: ranges)
+            case .learned: self.peers[key] = Peer(address: nil, podRanges: ranges)
+            // A router that masquerades may still forward to the node's own address.
+            case .relayed where relay == nil: self.peers[key] = Peer(address: site.address, podRanges: ranges)
+            case .relayed: relayed += ranges
             }
         }
+        if let relay { self.peers[relay]?.podRanges += relayed }
     }
 
     /// Returns the tunnel's next hop for a pod CIDR. For IPv6 it is a link-local address that appears in no packet,
@@ -113,9 +140,9 @@ struct RoutePlan: Hashable, Sendable {
     /// The configuration of the WireGuard device, for wg(8).
     func wireGuardConfiguration(privateKey: String) -> String {
         let peers = self.peers.sorted { $0.key < $1.key }.map { key, peer in
-            let endpoint = "\(peer.address.description.asURLHost):\(Self.wireGuardPort)"
+            let endpoint = peer.address.map { "Endpoint=\($0.description.asURLHost):\(Self.wireGuardPort)\n" } ?? ""
             let ranges = peer.podRanges.map(\.description).joined(separator: ",")
-            return "[Peer]\nPublicKey=\(key)\n\(Self.keepalive)\nEndpoint=\(endpoint)\nAllowedIPs=\(ranges)\n"
+            return "[Peer]\nPublicKey=\(key)\n\(Self.keepalive)\n\(endpoint)AllowedIPs=\(ranges)\n"
         }
         return "[Interface]\nPrivateKey=\(privateKey)\nListenPort=\(Self.wireGuardPort)\n" + peers.joined()
     }

@@ -15,6 +15,6 @@ struct HTTP1Upgrade {
 
     /// True if a handler may upgrade to this protocol. Other upgrade offers, like curl's `h2c`, are ignored.
     var isSupported: Bool {
-        self.name == "websocket" || self.name.hasPrefix("spdy/")
+        ["websocket", "martlet-tunnel"].contains(self.name) || self.name.hasPrefix("spdy/")
     }
 }

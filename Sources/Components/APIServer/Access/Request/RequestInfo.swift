@@ -1,5 +1,6 @@
 internal import APIRules
 internal import KubernetesAPI
+internal import NodeTunnel
 
 /// A request's attributes, parsed from its method, path and query, for authorization, metrics and routing.
 struct RequestInfo: Hashable, Sendable {
@@ -49,6 +50,7 @@ struct RequestInfo: Hashable, Sendable {
     /// True for requests that may stay open for as long as the client wants.
     var isLongRunning: Bool {
         self.verb == "watch" || ["log", "exec", "attach", "portforward", "proxy"].contains(self.subresource)
+            || self.path == TunnelProtocol.path
     }
 
     /// True if the query's selectors are part of the authorization decision.

@@ -96,7 +96,7 @@ final class UsageCollector: Sendable {
     }
 
     private func ask(_ node: CoreV1.Node) async throws -> KubeletReading {
-        let client = try self.kubelets.client(of: node)
+        let client = try await self.kubelets.client(of: node)
         let time = self.clock.now()
         let answer = try await client.execute(HTTPRequestHead(method: "GET", path: Self.path), timeout: Self.timeout)
         let body = try await answer.body.collect(upTo: Self.answerBytesMax)

@@ -1,4 +1,5 @@
 internal import KubernetesAPI
+internal import NodeTunnel
 internal import Transport
 
 /// Takes a request through the server's stages: authentication, flow control, authorization and the endpoint.
@@ -164,6 +165,12 @@ final class APIRouter: Sendable {
                 return try await self.customMetrics.respond(request) ?? Self.missing(info)
             }
             return try await self.resources.respond(request)
+        }
+        if request.info.path == TunnelProtocol.path, let node = request.user.nodeName {
+            let stored = self.resources.service.stored
+            return ServerResponse(
+                body: .forwarded { try await stored.servers.tunnels.serve($0, $1, of: node, clock: stored.clock) }
+            )
         }
         if let response = try await self.health.respond(request) { return response }
         if let response = try await self.openAPI.respond(request) { return response }

@@ -1,9 +1,12 @@
+internal import Core
 internal import KubernetesAPI
 internal import Logging
+internal import NodeTunnel
 internal import Synchronization
 internal import Transport
 
-/// Connections to the kubelets of all nodes, kept for the next request.
+/// Connections to the kubelets of all nodes, kept for the next request. A node that this server cannot reach is reached
+/// through its tunnel.
 final class KubeletConnections: Sendable {
     private static let defaultPort: Int32 = 10_250
     /// The maximum number of concurrent streams to one kubelet, each on its own connection.
@@ -13,49 +16,79 @@ final class KubeletConnections: Sendable {
         .internalIP, .hostname, .externalIP, .internalDNS, .externalDNS,
     ]
 
+    /// The time that a kubelet gets to answer directly, and the times for which the result counts.
+    private static let probeTimeout = Duration.seconds(1)
+    private static let probeLifetimes = (direct: Duration.seconds(30), hidden: Duration.seconds(300))
+
     private let tls: TLSClientConfiguration?
+    private let tunnels: TunnelServer
+    private let clock: any WallClock
     private let logger: Logger
-    private let clients = Mutex<[Key: HTTPClient]>([:])
+    private let clients = Mutex<[Key: (endpoint: HTTPEndpoint, client: HTTPClient)]>([:])
+    private let probes = Mutex<[String: (isHidden: Bool, time: Instant)]>([:])
 
     private struct Key: Hashable {
-        var endpoint: HTTPEndpoint
+        var node: String
+        /// The name or address that its certificate must bear.
         var name: String
         var upgrades: Bool
     }
 
     /// - Parameter tls: the server's client certificate, and the CA that must have issued the kubelets' certificates.
-    init(tls: TLSClientConfiguration?, logger: Logger) {
+    init(tls: TLSClientConfiguration?, tunnels: TunnelServer, clock: any WallClock, logger: Logger) {
         self.tls = tls
+        self.tunnels = tunnels
+        self.clock = clock
         self.logger = logger
     }
 
     /// A client for the kubelet of a node.
-    /// - Parameter upgrades: whether connections are to become streams, which takes HTTP/1.1.
-    func client(of node: CoreV1.Node, upgrades: Bool = false) throws -> HTTPClient {
-        let host = try Self.address(of: node)
-        return try self.client(at: .tcp(host: host, port: Self.port(of: node)), name: host, upgrades: upgrades)
-    }
-
-    /// A client for the kubelet that listens at an endpoint.
-    /// - Parameter name: the name or address that its certificate must bear.
-    func client(at endpoint: HTTPEndpoint, name: String, upgrades: Bool) throws -> HTTPClient {
-        let key = Key(endpoint: endpoint, name: name, upgrades: upgrades)
+    /// - Parameters:
+    ///   - resolved: the IP address to connect to, if the node's own is a name that the caller has looked up.
+    ///   - upgrades: whether connections are to become streams, which takes HTTP/1.1.
+    func client(of node: CoreV1.Node, at resolved: String? = nil, upgrades: Bool = false) async throws -> HTTPClient {
+        let key = Key(node: node.metadata.name, name: try Self.address(of: node), upgrades: upgrades)
+        let port = Self.port(of: node)
+        var endpoint = HTTPEndpoint.tcp(host: resolved ?? key.name, port: port)
+        if let address = IPAddress(key.name), await self.isHidden(key, at: endpoint) {
+            endpoint = try await self.tunnels.entrance(to: address, port: port, on: key.node) ?? endpoint
+        }
         return try self.clients.withLock { clients in
-            if let client = clients[key] { return client }
-            var options = HTTPClientOptions()
-            options.version = upgrades ? .http1 : .negotiated
-            if upgrades { options.connectionsMax = Self.streamsMax }
-            var tls = self.tls
-            tls?.serverName = name
-            let client = try HTTPClient(
-                endpoint: endpoint,
-                tls: tls,
-                options: options,
-                logger: self.logger
-            )
-            clients[key] = client
+            if let known = clients[key], known.endpoint == endpoint { return known.client }
+            let client = try self.makeClient(key, at: endpoint)
+            clients[key] = (endpoint, client)
             return client
         }
+    }
+
+    private func makeClient(_ key: Key, at endpoint: HTTPEndpoint) throws -> HTTPClient {
+        var options = HTTPClientOptions()
+        options.version = key.upgrades ? .http1 : .negotiated
+        if key.upgrades { options.connectionsMax = Self.streamsMax }
+        var tls = self.tls
+        tls?.serverName = key.name
+        return try HTTPClient(endpoint: endpoint, tls: tls, options: options, logger: self.logger)
+    }
+
+    /// True if a node has a tunnel, and is behind NAT or takes no connection from this server.
+    private func isHidden(_ key: Key, at endpoint: HTTPEndpoint) async -> Bool {
+        guard let isBehindNAT = self.tunnels.isBehindNAT(key.node) else { return false }
+        guard !isBehindNAT else { return true }
+        let now = self.clock.steady()
+        if let (isHidden, time) = self.probes.withLock({ $0[key.node] }) {
+            // A stream needs a new connection, which a firewall may refuse although it lets the old ones be.
+            let direct = key.upgrades ? Self.probeTimeout : Self.probeLifetimes.direct
+            if now - time < (isHidden ? Self.probeLifetimes.hidden : direct) { return isHidden }
+        }
+        guard let client = try? self.makeClient(key, at: endpoint) else { return false }
+        let head = HTTPRequestHead(method: "GET", path: "/healthz")
+        let answer = await client.shuttingDown { try? await client.execute(head, timeout: Self.probeTimeout) }
+        guard !Task.isCancelled else { return false }
+        self.probes.withLock { probes in
+            probes = probes.filter { now - $0.value.time < Self.probeLifetimes.hidden }
+            probes[key.node] = (answer == nil, now)
+        }
+        return answer == nil
     }
 
     /// The port at which the kubelet of a node listens.
@@ -78,7 +111,7 @@ final class KubeletConnections: Sendable {
     func shutdown() async {
         let clients = self.clients.withLock { clients in
             defer { clients = [:] }
-            return Array(clients.values)
+            return clients.values.map(\.client)
         }
         for client in clients { await client.shutdown() }
     }

@@ -24,7 +24,7 @@ struct PodLogEndpoint: Sendable {
         guard let node = try await self.stored.find(CoreV1.Node.self, name: pod.spec.nodeName) else {
             throw StatusError.notFound(GroupResource(group: "", resource: "nodes"), pod.spec.nodeName)
         }
-        let client = try self.kubelets.client(of: node)
+        let client = try await self.kubelets.client(of: node)
         var path = "/containerLogs/\(pod.metadata.namespace)/\(pod.metadata.name)/\(container)"
         let flags = Self.flags.filter(call.query.flag).map { $0 + "=true" }
         let values = Self.values.compactMap { name in

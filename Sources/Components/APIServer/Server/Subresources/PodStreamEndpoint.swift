@@ -33,7 +33,7 @@ struct PodStreamEndpoint: Sendable {
         guard let node = try await self.stored.find(CoreV1.Node.self, name: pod.spec.nodeName) else {
             throw StatusError.notFound(GroupResource(group: "", resource: "nodes"), pod.spec.nodeName)
         }
-        let client = try self.kubelets.client(of: node, upgrades: true)
+        let client = try await self.kubelets.client(of: node, upgrades: true)
         return ServerResponse(
             status: 101,
             body: .forwarded { request, response in

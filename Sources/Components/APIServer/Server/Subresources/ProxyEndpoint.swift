@@ -1,6 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 internal import Logging
+internal import NodeTunnel
 internal import Transport
 
 /// Passes requests on to pods, to the endpoints of services, and to nodes.
@@ -10,6 +11,7 @@ struct ProxyEndpoint: Sendable {
 
     let stored: StoredObjects
     let admission: AdmissionChain
+    let authorizer: any Authorizer
     let kubelets: KubeletConnections
     let logger: Logger
 
@@ -18,8 +20,8 @@ struct ProxyEndpoint: Sendable {
         /// An address that was checked, never a name.
         var endpoint: HTTPEndpoint
         var isSecure: Bool
-        /// The name in the kubelet's certificate if the target is a kubelet, which knows this server; otherwise nil.
-        var kubeletName: String?
+        /// The node with its checked address if the target is its kubelet, which knows this server; otherwise nil.
+        var kubelet: (node: CoreV1.Node, address: String)?
     }
 
     func respond(_ call: ResourceCall) async throws -> ServerResponse {
@@ -84,6 +86,7 @@ struct ProxyEndpoint: Sendable {
         guard let node = try await self.stored.find(CoreV1.Node.self, name: target.name) else {
             throw StatusError.notFound(call.groupResource, target.name)
         }
+        try await self.checkMaintenance(call.request, of: node)
         let host = try KubeletConnections.address(of: node)
         let address = try await ProxyableAddress.resolve(host)
         let kubeletPort = KubeletConnections.port(of: node)
@@ -94,8 +97,20 @@ struct ProxyEndpoint: Sendable {
         return Location(
             endpoint: .tcp(host: address, port: port),
             isSecure: isKubelet || target.scheme == "https",
-            kubeletName: isKubelet ? host : nil
+            kubelet: isKubelet ? (node, address) : nil
         )
+    }
+
+    /// Throws if a request has the header of `NodeMaintenance`, unless an administrator sends it for this node.
+    private func checkMaintenance(_ request: ServerRequest, of node: CoreV1.Node) async throws {
+        let names = request.headers.all(NodeMaintenance.header)
+        guard !names.isEmpty else { return }
+        var question = AuthorizationRequest(user: request.user, verb: "*")
+        question.group = "*"
+        question.resource = "*"
+        guard names == [node.metadata.name], try await self.authorizer.decide(question).isAllowed else {
+            throw question.forbidden("only an administrator may maintain a node")
+        }
     }
 
     private func forward(
@@ -109,8 +124,9 @@ struct ProxyEndpoint: Sendable {
             return 301
         }
         let isUpgrade = UpgradeProxy.upgrade(request.head.headers) != nil
-        let kubelet = try location.kubeletName.map {
-            try self.kubelets.client(at: location.endpoint, name: $0, upgrades: isUpgrade)
+        var kubelet: HTTPClient?
+        if let (node, address) = location.kubelet {
+            kubelet = try await self.kubelets.client(of: node, at: address, upgrades: isUpgrade)
         }
         let client = try kubelet ?? self.client(location)
         let own = kubelet == nil ? client : nil

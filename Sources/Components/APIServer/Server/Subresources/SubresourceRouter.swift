@@ -29,6 +29,7 @@ final class SubresourceRouter: Sendable {
         self.proxies = ProxyEndpoint(
             stored: stored,
             admission: admission,
+            authorizer: parts.access.authorizer,
             kubelets: parts.kubelets,
             logger: parts.logger
         )

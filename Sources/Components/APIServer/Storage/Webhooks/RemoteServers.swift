@@ -1,6 +1,7 @@
 internal import Core
 internal import Logging
 internal import NIOCore
+internal import NodeTunnel
 internal import Synchronization
 internal import Transport
 
@@ -62,6 +63,8 @@ final class RemoteServers: Sendable {
     }
 
     let logger: Logger
+    /// The way to the servers on nodes that take no incoming connections.
+    let tunnels = TunnelServer()
     private let clients = Mutex<[Key: HTTPClient]>([:])
     private let requests: Metric<Int>
 
