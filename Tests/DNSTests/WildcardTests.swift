@@ -56,6 +56,17 @@ struct WildcardTests {
         #expect(try probe.ask("git.home.test", .aaaa) == "NODATA")
     }
 
+    @Test func aTemplateStaysInItsServerBlock() throws {
+        func block(_ zone: String, _ address: String) -> String {
+            "\(zone) {\ntemplate IN A . {\nanswer \"{{ .Name }} 60 IN A \(address)\"\n}\n}\n"
+        }
+        var probe = ServiceProbe()
+        probe.service.configure(try CorefileReader(block("test", "10.0.0.1") + block("lab.test", "10.0.0.2")).corefile)
+        #expect(
+            try ["a.test", "a.lab.test", "a.example"].map { try probe.ask($0) } == ["10.0.0.1", "10.0.0.2", "pending"]
+        )
+    }
+
     @Test func aTemplateThatIsNotUnderstoodIsLeftOutWhole() throws {
         let reader = try CorefileReader(". {\ntemplate IN A {\nanswer \"{{ .Name }} 60 IN A {{ .Remote }}\"\n}\n}")
         #expect(reader.corefile.templates.isEmpty && reader.problems.count == 1)

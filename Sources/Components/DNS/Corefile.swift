@@ -62,7 +62,15 @@ struct Corefile: Equatable, Sendable {
     /// The `rewrite name` rules, of which the first that matches counts.
     var rewrites: [NameRewrite] = []
     var templates: [AnswerTemplate] = []
+    /// The zones of all server blocks.
+    var zones: [WireName] = []
     var metrics: MetricsAddress?
+
+    /// True if a name belongs to a server block: to one of its zones, and to no longer zone of another block.
+    func isName(_ name: WireName, in block: [WireName]) -> Bool {
+        guard let depth = block.compactMap(name.depth).min() else { return false }
+        return !self.zones.contains { name.depth(below: $0) ?? depth < depth }
+    }
 
     /// The index of the route for a name outside the cluster.
     func routeIndex(for name: WireName) -> Int? {

@@ -16,18 +16,17 @@ struct CorefileReader {
     private(set) var problems: [String] = []
 
     init(_ text: String) throws(CorefileDirective.Malformed) {
-        var hasRoot = false
         for server in try CorefileDirective.all(in: text) {
             let zones = self.zones(of: server)
             guard self.corefile.routes.count + zones.count * server.block.count <= Self.routesMax else {
                 self.passOver(server, "is beyond the limit of zones")
                 continue
             }
-            hasRoot = hasRoot || zones.contains(WireName())
+            self.corefile.zones += zones
             if !zones.isEmpty { self.read(server.block, zones: zones) }
         }
         // A Corefile that has only stub domains adds them to the default settings.
-        if !hasRoot { self.corefile.routes += Corefile.standard.routes }
+        if !self.corefile.zones.contains(WireName()) { self.corefile.routes += Corefile.standard.routes }
         self.corefile.routes.sort { $0.zone.bytes.count > $1.zone.bytes.count }
     }
 

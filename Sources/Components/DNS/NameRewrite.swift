@@ -11,7 +11,7 @@ struct NameRewrite: Equatable, Sendable {
     }
 
     /// The zones of its server block.
-    private let zones: [WireName]
+    let block: [WireName]
     private let change: Change
 
     /// Reads `rewrite [stop] name [KIND] FROM TO [answer …]`, whose words may be in a block; nil for anything else.
@@ -22,7 +22,7 @@ struct NameRewrite: Equatable, Sendable {
         guard words.count == 4, words[0] == "name", let change = Self.change(words[1], words[2], to: words[3]) else {
             return nil
         }
-        self.zones = zones
+        self.block = zones
         self.change = change
     }
 
@@ -40,7 +40,6 @@ struct NameRewrite: Equatable, Sendable {
 
     /// Returns the name to look up in the place of another; nil if the rule is not for it.
     func apply(to name: WireName) -> WireName? {
-        guard self.zones.contains(where: { name.depth(below: $0) != nil }) else { return nil }
         switch self.change {
         case .exact(let old, let new):
             return name == old ? new : nil

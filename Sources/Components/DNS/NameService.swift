@@ -66,7 +66,9 @@ struct NameService: Sendable {
             return .answered
         }
         for rewrite in self.corefile.rewrites where !exchange.isRewritten {
-            if let name = rewrite.apply(to: exchange.query.name) { return .pending(.follow(name, aliasSeconds: nil)) }
+            guard let name = rewrite.apply(to: exchange.query.name) else { continue }
+            guard self.corefile.isName(exchange.query.name, in: rewrite.block) else { continue }
+            return .pending(.follow(name, aliasSeconds: nil))
         }
         return self.answer(exchange.query, into: &exchange.reply, at: now)
     }
@@ -89,6 +91,7 @@ struct NameService: Sendable {
     private mutating func answer(_ query: borrowing DNSQuery, into reply: inout DNSReply, at now: Instant) -> Outcome {
         for template in self.corefile.templates {
             guard let answer = template.answer(query.name, type: query.type) else { continue }
+            guard self.corefile.isName(query.name, in: template.block) else { continue }
             return Self.give(answer, to: query, in: &reply)
         }
         if let host = self.corefile.hosts[query.name] {
