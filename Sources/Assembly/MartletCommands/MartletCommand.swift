@@ -45,6 +45,7 @@ package struct MartletCommand: AsyncParsableCommand {
                 subcommands: [
                     UpgradeCommand.self, BackupCommand.self, RestoreCommand.self, RecoverCommand.self,
                     MigrateCommand.self, CertsCommand.self, SecretsCommand.self, SnapshotCommand.self,
+                    VolumeCommand.self,
                 ]
             ),
             CommandGroup(
@@ -143,7 +144,7 @@ package struct MartletCommand: AsyncParsableCommand {
             .use: [
                 ConfigCommand.self, KubeconfigCommand.self, ImageCommand.self, StatusCommand.self, CheckCommand.self,
                 NodeLogsCommand.self, SupportBundleCommand.self, UpgradeCommand.self, BackupCommand.self,
-                CertsCommand.self, SecretsCommand.self, NodeCommand.self,
+                CertsCommand.self, SecretsCommand.self, NodeCommand.self, VolumeCommand.self,
             ],
         ]
         return commands.first { $0.value.contains { $0.configuration.commandName == words.first } }?.key

@@ -28,7 +28,7 @@ package final class LocalVolumeDriver: Sendable {
     let configuration: Configuration
     let operations = VolumeOperations()
     private let clock: any WallClock
-    private let logger: Logger
+    let logger: Logger
     private let isStopping = Atomic(false)
 
     /// Makes the driver; nothing runs yet.
@@ -47,7 +47,11 @@ package final class LocalVolumeDriver: Sendable {
         self.serveNode(on: router)
         let socket = self.configuration.socket
         try Files.makeDirectories(Files.parent(socket), mode: 0o750)
-        let server = try HTTPServer(addresses: [.unix(path: socket)], logger: self.logger, handler: router)
+        let server = try HTTPServer(
+            addresses: [.unix(path: socket)],
+            logger: self.logger,
+            handler: VolumeTransfer(self, others: router)
+        )
         try await withTaskCancellationHandler {
             try await server.run()
         } onCancel: {

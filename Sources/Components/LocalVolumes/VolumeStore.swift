@@ -99,14 +99,18 @@ struct VolumeStore: Sendable {
 
     /// Removes an item with its data, which needs no free space. One that is gone is no error.
     func delete(_ item: VolumeStoreItem) throws {
-        let mounts = item.kind == .volume ? try self.system.mountTable().entries : []
-        if let mount = mounts.first(where: { $0.root.hasSuffix("/\(item.id)/data") }) {
-            throw GRPCStatus(.failedPrecondition, "\(item.title) is still mounted at \(mount.target)")
-        }
+        if item.kind == .volume { try self.checkIsUnused(item) }
         if let record = try? item.record() { try self.limit(record.project, toBytes: 0) }
         // The record is removed first, so that partly deleted data never counts as a volume.
         try Files.remove(item.recordPath)
         try Files.removeTree(item.directory)
+    }
+
+    /// Throws if a pod has a volume mounted.
+    func checkIsUnused(_ item: VolumeStoreItem) throws {
+        let mounts = try self.system.mountTable().entries
+        guard let mount = mounts.first(where: { ($0.root + "/").contains("/\(item.id)/data/") }) else { return }
+        throw GRPCStatus(.failedPrecondition, "\(item.title) is still mounted at \(mount.target)")
     }
 
     private func limit(_ project: UInt32, toBytes size: Int64) throws {
@@ -120,6 +124,10 @@ struct VolumeStore: Sendable {
     /// empty just because its disk is not mounted.
     func publish(_ item: VolumeStoreItem, at target: String, flags: MountFlags) throws {
         _ = try item.requiredRecord()
+        guard !Files.exists(item.sealPath) else {
+            let remedy = "if that was interrupted, run `martlet volume move` again, to the other node or to this one"
+            throw GRPCStatus(.failedPrecondition, "\(item.title) is being moved to another node: \(remedy)")
+        }
         guard try !self.isMounted(target) else { return }
         try Files.makeDirectories(target, mode: 0o750)
         // A mount's own flags replace those that it would inherit from the disk, so those are repeated.

@@ -27,6 +27,8 @@ struct VolumeStoreItem: Hashable, Sendable {
     /// The directory that pods get.
     var data: String { "\(self.directory)/data" }
     var recordPath: String { "\(self.directory)/record" }
+    /// The file that keeps pods from a volume while it is moved to another node.
+    var sealPath: String { "\(self.directory)/sealed" }
     /// Its kind and ID, for messages and records.
     var title: String { "\(self.kind) \(self.id)" }
 

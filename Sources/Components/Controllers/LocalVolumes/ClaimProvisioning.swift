@@ -177,11 +177,6 @@ struct ClaimProvisioning: Sendable {
 
     /// Builds the PV. Nothing in it comes from the node's answer, which could name another tenant's volume or node.
     private func volume(on node: String) -> CoreV1.PersistentVolume {
-        let requirement = CoreV1.NodeSelectorRequirement {
-            $0.key = LocalCSIDriver.nodeKey
-            $0.operator = .in
-            $0.values = [node]
-        }
         let policy = self.storageClass.reclaimPolicy ?? .delete
         return CoreV1.PersistentVolume {
             $0.metadata.name = self.claim.provisionedName
@@ -198,11 +193,7 @@ struct ClaimProvisioning: Sendable {
                 $0.driver = LocalCSIDriver.name
                 $0.volumeHandle = self.claim.provisionedName
             }
-            $0.spec.nodeAffinity = CoreV1.VolumeNodeAffinity {
-                $0.required = CoreV1.NodeSelector {
-                    $0.nodeSelectorTerms = [CoreV1.NodeSelectorTerm { $0.matchExpressions = [requirement] }]
-                }
-            }
+            $0.spec.nodeAffinity = LocalHandle.affinity(to: node)
         }
     }
 

@@ -1,5 +1,5 @@
 internal import ControllerRuntime
-internal import KubernetesAPI
+package import KubernetesAPI
 internal import KubernetesClient
 
 /// The state of a node, as far as its driver can be called.
@@ -39,10 +39,10 @@ enum DriverNode: Hashable, Sendable {
 }
 
 /// The location of a volume or a snapshot of the local driver.
-struct LocalHandle: Hashable, Sendable {
-    var node: String
+package struct LocalHandle: Hashable, Sendable {
+    package var node: String
     /// The driver's ID for it.
-    var id: String
+    package var id: String
 
     /// A snapshot's handle, which has to name the node: a VolumeSnapshotContent has no topology.
     var snapshotHandle: String { "\(self.node)/\(self.id)" }
@@ -50,7 +50,7 @@ struct LocalHandle: Hashable, Sendable {
 
 extension LocalHandle {
     /// Nil for a volume of another driver, or one whose node affinity names no node.
-    init?(_ volume: CoreV1.PersistentVolume?) {
+    package init?(_ volume: CoreV1.PersistentVolume?) {
         guard let source = volume?.spec.persistentVolumeSource.csi, source.driver == LocalCSIDriver.name else {
             return nil
         }
@@ -58,6 +58,17 @@ extension LocalHandle {
         let requirement = terms.flatMap(\.matchExpressions).first { $0.key == LocalCSIDriver.nodeKey }
         guard let node = requirement?.values.first else { return nil }
         self.init(node: node, id: source.volumeHandle)
+    }
+
+    /// Returns the node affinity of a volume on a node.
+    package static func affinity(to node: String) -> CoreV1.VolumeNodeAffinity {
+        let requirement = CoreV1.NodeSelectorRequirement {
+            $0.key = LocalCSIDriver.nodeKey
+            $0.operator = .in
+            $0.values = [node]
+        }
+        let term = CoreV1.NodeSelectorTerm { $0.matchExpressions = [requirement] }
+        return CoreV1.VolumeNodeAffinity { $0.required = CoreV1.NodeSelector { $0.nodeSelectorTerms = [term] } }
     }
 
     init?(snapshotHandle: String) {

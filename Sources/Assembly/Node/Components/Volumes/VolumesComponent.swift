@@ -1,8 +1,10 @@
 package import ControllerRuntime
 internal import Controllers
+package import Kubelet
 package import KubernetesClient
 internal import LocalVolumes
 internal import Settings
+internal import Transport
 
 /// Dynamic provisioning: a CSI driver in each node's process backs PVCs with directories on that node.
 package struct VolumesComponent: NodeComponent {
@@ -35,6 +37,26 @@ package struct VolumesComponent: NodeComponent {
         return [("local-volumes", { try await Self.runDriver(on: node) })]
     }
 
+    package func configure(_ kubelet: inout Kubelet.Configuration, on node: NodeContext) {
+        guard self.local else { return }
+        kubelet.maintenance["volumes"] = { request, path, response in
+            let driver = try HTTPClient(endpoint: .unix(path: Self.socket(node.options)), logger: node.logger)
+            _ = try await driver.shuttingDown {
+                try await UpgradeProxy.forward(
+                    request,
+                    response,
+                    to: driver,
+                    method: request.head.method,
+                    path: "/volumes/\(path)"
+                )
+            }
+        }
+    }
+
+    private static func socket(_ options: ClusterOptions) -> String {
+        "\(options.kubeletDirectory)/plugins_registry/local.sock"
+    }
+
     package func findings(_ options: ClusterOptions, asking client: KubernetesClient) async throws -> [Finding] {
         try await MissingVolumes.findings(options, client: client)
     }
@@ -43,7 +65,7 @@ package struct VolumesComponent: NodeComponent {
         let configuration = LocalVolumeDriver.Configuration(
             nodeName: node.options.nodeName,
             directory: node.layout.volumes,
-            socket: "\(node.options.kubeletDirectory)/plugins_registry/local.sock"
+            socket: Self.socket(node.options)
         )
         try await LocalVolumeDriver(configuration, clock: node.clock, logger: node.logger.of("local-volumes")).run()
     }

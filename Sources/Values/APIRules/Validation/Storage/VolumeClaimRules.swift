@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Wire
 
@@ -80,7 +81,9 @@ enum VolumeClaimRules {
             let detail = "spec.persistentvolumesource is immutable after creation\n\(changes)"
             errors.append(.forbidden("spec.persistentvolumesource", detail))
         }
-        if let affinity = old.spec.nodeAffinity, affinity != volume.spec.nodeAffinity {
+        // `martlet volume move` takes a volume of Martlet's own driver to another node in one write.
+        let isMovable = old.spec.persistentVolumeSource.csi?.driver == LocalCSIDriver.name
+        if let affinity = old.spec.nodeAffinity, affinity != volume.spec.nodeAffinity, !isMovable {
             let shown = volume.spec.nodeAffinity.map { Value.message($0.underlying) }
             errors.append(.invalid("nodeAffinity", BadValue(shown), Check.immutable))
         }

@@ -1,0 +1,51 @@
+internal import Core
+internal import Documents
+internal import KubernetesClient
+internal import Logging
+internal import NIOCore
+internal import NodeTunnel
+internal import Transport
+
+/// Calls the nodes' endpoints for administrators through the API server, with bodies of any size.
+struct MaintenanceClient {
+    let http: HTTPClient
+
+    /// - Parameter configuration: that of an administrator with a client certificate.
+    init(_ configuration: ClientConfiguration, logger: Logger) throws {
+        self.http = try HTTPClient(endpoint: configuration.endpoint, tls: configuration.tls, logger: logger)
+    }
+
+    /// Sends a request without a body, and returns the body of the answer.
+    @discardableResult
+    func send(_ method: String, _ path: String, on node: String) async throws -> HTTPBody {
+        try await Self.checked(self.http.execute(Self.head(method, path, on: node)), from: node)
+    }
+
+    /// Sends a body as it arrives from elsewhere.
+    /// - Parameter didSend: gets the number of bytes so far.
+    func put(_ body: HTTPBody, at path: String, on node: String, didSend: (Int) -> Void) async throws {
+        let exchange = try await self.http.open(Self.head("PUT", path, on: node))
+        var count = 0
+        for try await bytes in body {
+            // A node that refuses the rest says why in its answer.
+            guard (try? await exchange.body.write(bytes)) != nil else { break }
+            count += bytes.readableBytes
+            didSend(count)
+        }
+        try? await exchange.body.finish()
+        _ = try await Self.checked(exchange.response(), from: node)
+    }
+
+    private static func head(_ method: String, _ path: String, on node: String) -> HTTPRequestHead {
+        let path = "/api/v1/nodes/\(node)/proxy/\(NodeMaintenance.segment)/\(path)"
+        return HTTPRequestHead(method: method, path: path, headers: [NodeMaintenance.header: node])
+    }
+
+    private static func checked(_ response: HTTPClientResponse, from node: String) async throws -> HTTPBody {
+        guard response.status != 200 else { return response.body }
+        let text = String(buffer: try await response.body.collect(upTo: 1 << 16)).trimmed
+        let message = (try? JSONParser.parse(text))?["message"]?.string ?? text
+        let hint = response.status == 404 ? " (it may run an earlier version, or have no local volumes)" : ""
+        throw BootstrapError(.notReady, "the node \(node) answers: \(message)\(hint)")
+    }
+}
