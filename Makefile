@@ -15,7 +15,7 @@ PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry
     openssl python3-venv shellcheck lua-check dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs \
     binutils patchelf zstd xz-utils
 # Programs that the machine may not have in the versions that tests need (Tests/Testing/TestTools.swift).
-TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/etcd .build/tools/python/requirements.txt
+TOOLS := .build/tools/bin/kubectl .build/tools/bin/helm .build/tools/debian/usr/bin/etcd .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 # sudo would drop the variables of Tests/run.py, and the way to the compilers.
 TEST_AS_ROOT = $(SUDO) env PATH='$(TOOLCHAIN)/bin:$(PATH)' $(foreach name,JOBS LOGS PATIENCE,$(if $($(name)),$(name)='$($(name))'))
@@ -80,9 +80,9 @@ deps: ## Install the Debian packages that are missing.
 peers: deps ## Install the programs that tests and benchmarks compare with.
 	$(call install,$(PEERS))
 
-test-deps: peers $(TOOLS) ## The same, and put kubectl, etcd and the Python clients into .build/tools.
+test-deps: peers $(TOOLS) ## The same, and put kubectl, Helm, etcd and the Python clients into .build/tools.
 
-.build/tools/bin/kubectl: Tests/Harness/obtain-kubectl.sh | peers
+.build/tools/bin/kubectl .build/tools/bin/helm: .build/tools/bin/%: Tests/Harness/obtain-%.sh | peers
 	$< $@
 
 # Tests expect the words of Debian 12's versions, whichever the machine has.

@@ -123,7 +123,7 @@ let documented: Set<String> = [
     "Balancer", "LocalVolumes", "Ingress",
     "APIServer", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "ControllerRuntime", "Scheduler", "Store", "Transport",
-    "Proxy", "Dashboard", "NodeTunnel",
+    "Proxy", "Dashboard", "NodeTunnel", "HelmCharts",
 ]
 
 let package = Package(
@@ -293,6 +293,11 @@ let package = Package(
                 "Blocking",
             ]
         ),
+        library(
+            .components,
+            "HelmCharts",
+            ["Core", "Documents", "KubernetesAPI", "Identity", "KubernetesClient", "ControllerRuntime"]
+        ),
         library(.components, "Shim", ["Core", "RPCMessages", "Linux"]),
         library(
             .components,
@@ -369,7 +374,7 @@ let package = Package(
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Logs", "Systemd",
                 "Identity", "Transport", "RPC", "Store", "KubernetesClient", "ControllerRuntime", "APIServer",
                 "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Balancer", "Ingress", "LocalVolumes",
-                "Dashboard", "NodeTunnel", logging,
+                "Dashboard", "NodeTunnel", "HelmCharts", logging,
             ]
         ),
         library(

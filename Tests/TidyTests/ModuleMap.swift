@@ -25,7 +25,7 @@ enum ModuleMap {
         ["Store", "KubernetesClient", "ControllerRuntime", "ControllerTesting", "DelegatedAccess", "NodeTunnel"],
         [
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
-            "Ingress", "CloudProvider", "Balancer", "Dashboard",
+            "Ingress", "CloudProvider", "Balancer", "Dashboard", "HelmCharts",
         ],
         [
             "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses",

@@ -68,7 +68,7 @@ struct Investigation {
         let workloads = [
             "deployments", "statefulsets", "daemonsets", "cronjobs", "jobs", "replicasets", "replicationcontrollers",
         ]
-        for type in workloads + ["pods", "persistentvolumeclaims", "services", "ingresses"] {
+        for type in workloads + ["pods", "persistentvolumeclaims", "services", "ingresses", "helmcharts"] {
             objects += await self.evidence.list(type, in: namespace) ?? []
         }
         let known = Set(objects.map(\.uid))

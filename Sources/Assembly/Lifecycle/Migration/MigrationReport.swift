@@ -83,7 +83,11 @@ struct MigrationReport {
             (options.volumes.local, "The StorageClass standard is added, as the default if there is none."),
             (self.encryptionPath == nil, "Secrets will be encrypted at rest."),
             (self.distribution == .k3s, "The server CA also signs new client certificates. Former ones stay valid."),
-            (self.distribution == .k3s, "HelmCharts and Addons are no longer reconciled. What they installed stays."),
+            (
+                self.distribution == .k3s,
+                "Addons and k3s' own charts are no longer reconciled. What they installed stays."
+            ),
+            (self.distribution == .k3s, "Helm runs again for your HelmCharts, and upgrades those without a version."),
             (
                 self.cluster.kubeadm != .null,
                 "Martlet rewrites kubeadm's ConfigMaps, and keeps the former texts in keys that end with .original."

@@ -61,6 +61,7 @@ package struct NodeSettings: SettingsRoot {
     package var ingress = IngressComponent()
     package var loadBalancers = BalancerComponent()
     var tunnel = TunnelComponent()
+    var helm = HelmComponent()
     package var firewall = FirewallComponent()
     package var store = StoreSection()
     package var backups = BackupsSection()

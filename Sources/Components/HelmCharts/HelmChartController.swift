@@ -1,0 +1,223 @@
+package import ControllerRuntime
+package import Core
+internal import Documents
+package import KubernetesAPI
+package import KubernetesClient
+
+/// Runs Helm in a Job for each HelmChart, and reports the outcome in the chart's status.
+package struct HelmChartController: Controller {
+    /// The cluster's settings for charts.
+    package struct Settings: Sendable {
+        /// The image of the Jobs, which has `helm`, `sh` and `awk`.
+        let image: String
+        /// The namespaces whose charts are carried out; `*` stands for all.
+        let namespaces: [String]
+        /// The port at which every node has the API on its loopback.
+        let apiPort: Int
+
+        package init(image: String, namespaces: [String], apiPort: Int) {
+            self.image = image
+            self.namespaces = namespaces
+            self.apiPort = apiPort
+        }
+    }
+
+    /// The state of a chart's Job.
+    private enum Outcome {
+        case waiting(reason: String, message: String)
+        case failed(reason: String, message: String)
+        case done
+    }
+
+    package static let name = "helmchart-controller"
+    static let jobRole = "cluster-admin"
+    /// It marks the charts for which this controller has run Helm. No other release is uninstalled.
+    private static let finalizer = "martlet.io/uninstall-chart"
+    /// The charts of a migrated cluster have k3s' finalizer, which nobody else would remove.
+    private static let finalizers = [Self.finalizer, "wrangler.cattle.io/on-helm-chart-remove"]
+
+    private let settings: Settings
+
+    package init(_ settings: Settings) { self.settings = settings }
+
+    /// The rules of its role.
+    package static var rules: [RBACV1.PolicyRule] {
+        let rbac = "rbac.authorization.k8s.io"
+        let rules: [(group: String, resources: [String], verbs: [String], names: [String])] = [
+            (
+                HelmDefinitions.group, ["helmcharts", "helmcharts/status", "helmcharts/finalizers"],
+                ["patch", "update"], []
+            ),
+            ("batch", ["jobs"], ["create", "delete"], []),
+            ("", ["secrets", "serviceaccounts"], ["create", "patch", "delete"], []),
+            (rbac, ["clusterrolebindings"], ["create", "patch", "delete"], []),
+            (rbac, ["clusterroles"], ["bind"], [Self.jobRole]),
+            ("", ["events"], ["create", "patch", "update"], []),
+        ]
+        return rules.map { rule in
+            RBACV1.PolicyRule {
+                $0.apiGroups = [rule.group]
+                $0.resources = rule.resources
+                $0.verbs = rule.verbs
+                $0.resourceNames = rule.names
+            }
+        }
+    }
+
+    package var watches: [Watch<ObjectKey>] {
+        let secrets = Watch<ObjectKey>(CoreV1.Secret.self) { secret, world in
+            world.list(HelmChart.self, namespace: secret.metadata.namespace).map { ObjectKey($0.metadata) }
+        }
+        return [
+            .objects(HelmChart.self), .objects(HelmChartConfig.self), secrets.outlines(),
+            Watch(BatchV1.Job.self) { job, _ in HelmJob.chart(of: job.metadata).map { [$0] } ?? [] },
+            Watch(CoreV1.Pod.self, indexes: [.owner]) { pod, _ in HelmJob.chart(of: pod.metadata).map { [$0] } ?? [] },
+            .reading(CoreV1.Namespace.self),
+        ]
+    }
+
+    package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        guard let chart = world.get(HelmChart.self, key) else { return Reconciliation() }
+        let run = HelmJob(chart: chart, config: world.get(HelmChartConfig.self, key)?.spec, settings: self.settings)
+        let isAllowed = self.settings.namespaces.contains { $0 == "*" || $0 == key.namespace }
+        guard !chart.metadata.isDeleting else { return self.uninstall(run, isAllowed: isAllowed, in: world) }
+        guard isAllowed else {
+            let text =
+                "a chart has an administrator's rights, so only those of some namespaces are installed: move it to "
+                + "kube-system and set its targetNamespace, or add \(key.namespace) to --helm-chart-namespaces"
+            return Self.refuse(run, reason: "NamespaceNotAllowed", message: text, in: world)
+        }
+        do {
+            let command = try HelmCommand(installing: chart, config: run.config)
+            let followed = command.secrets.filter { $0.optional != true }.map(\.localObjectReference.name)
+            var versions: [String] = []
+            for name in followed {
+                guard let secret = world.get(CoreV1.Secret.self, ObjectKey(namespace: key.namespace, name: name)) else {
+                    throw ConfigurationError(description: "the Secret \(name) does not exist")
+                }
+                versions.append(secret.metadata.resourceVersion)
+            }
+            guard chart.metadata.finalizers.contains(Self.finalizer) else {
+                return Reconciliation([Self.setFinalizers(chart.metadata.finalizers + [Self.finalizer], of: chart)])
+            }
+            let job = run.job(for: command, versions: versions)
+            return self.keep(job, after: [.apply(run.files(of: command))], of: run, in: world)
+        } catch {
+            return Self.refuse(run, reason: "InvalidSpec", message: "\(error)", in: world)
+        }
+    }
+
+    /// Reports that a chart cannot be installed, and ends a Job that still runs for it, with its rights.
+    private static func refuse(_ run: HelmJob, reason: String, message: String, in world: borrowing World)
+        -> Reconciliation
+    {
+        let report = Self.report(.failed(reason: reason, message: message), of: run.chart)
+        guard !report.isEmpty else { return Reconciliation() }
+        var writes = [Write.delete(run.binding)]
+        if let job = world.get(BatchV1.Job.self, run.installKey), Self.end(of: job) == nil {
+            writes.append(.delete(job, propagation: .foreground))
+        }
+        return Reconciliation(writes + report)
+    }
+
+    /// Starts a Job in the place of one that differs, or reports how far it is.
+    private func keep(_ job: BatchV1.Job, after preparations: [Write], of run: HelmJob, in world: borrowing World)
+        -> Reconciliation
+    {
+        let name = job.metadata.name
+        let starting = Outcome.waiting(reason: "Running", message: "the Job \(name) runs Helm")
+        let digest = job.metadata.annotations[HelmJob.digestAnnotation]
+        guard let found = world.get(BatchV1.Job.self, ObjectKey(job.metadata)) else {
+            var result = Reconciliation(preparations + [.apply(run.account), .apply(run.binding), .create(job)])
+            result.conclusion = { failure in
+                let outcome = failure.map { Outcome.failed(reason: "JobNotCreated", message: "\($0)") } ?? starting
+                return Self.report(outcome, of: run.chart, job: name).first
+            }
+            return result
+        }
+        guard found.metadata.annotations[HelmJob.digestAnnotation] == digest, !found.metadata.isDeleting else {
+            // Two runs of Helm must not overlap, so the Job stays until its pod is gone.
+            let deletion = found.metadata.isDeleting ? [] : [Write.delete(found, propagation: .foreground)]
+            return Reconciliation(Self.report(starting, of: run.chart, job: name) + deletion)
+        }
+        let outcome = Self.outcome(of: found, in: world) ?? starting
+        let report = Self.report(outcome, of: run.chart, job: name)
+        let hasEnded = Self.end(of: found) != nil
+        // The rights go before the report, so that a failure to take them is retried.
+        return Reconciliation(hasEnded && !report.isEmpty ? [.delete(run.binding)] + report : report)
+    }
+
+    private func uninstall(_ run: HelmJob, isAllowed: Bool, in world: borrowing World) -> Reconciliation {
+        let chart = run.chart
+        guard chart.metadata.finalizers.contains(where: Self.finalizers.contains) else { return Reconciliation() }
+        if let installing = world.get(BatchV1.Job.self, run.installKey) {
+            return Reconciliation(installing.metadata.isDeleting ? [] : [.delete(installing, propagation: .foreground)])
+        }
+        let found = world.get(BatchV1.Job.self, run.deleteKey)
+        // No Job can start in a namespace that is being deleted.
+        let namespace = world.get(CoreV1.Namespace.self, ObjectKey(name: chart.metadata.namespace))
+        let isOurs = isAllowed && chart.metadata.finalizers.contains(Self.finalizer)
+        if isOurs, namespace?.metadata.isDeleting == false, found.flatMap(Self.end)?.type != .complete {
+            return self.keep(
+                run.job(for: HelmCommand(uninstalling: chart), versions: []),
+                after: [],
+                of: run,
+                in: world
+            )
+        }
+        let job = found.map { [Write.delete($0, propagation: .background)] } ?? []
+        let rest = chart.metadata.finalizers.filter { !Self.finalizers.contains($0) }
+        return Reconciliation([.delete(run.binding), .delete(run.account), Self.setFinalizers(rest, of: chart)] + job)
+    }
+
+    private static func end(of job: BatchV1.Job) -> BatchV1.JobCondition? {
+        job.status.conditions.first { [.complete, .failed].contains($0.type) && $0.status == .true }
+    }
+
+    /// Returns nil while Helm runs for the first time.
+    private static func outcome(of job: BatchV1.Job, in world: borrowing World) -> Outcome? {
+        let end = Self.end(of: job)
+        guard end?.type != .complete else { return .done }
+        let containers = world.list(CoreV1.Pod.self, by: .owner, job.metadata.uid).flatMap(\.status.containerStatuses)
+        let exits = containers.flatMap { [$0.state.terminated, $0.lastState.terminated] }.compactMap(\.self)
+        let complaint = exits.first { $0.exitCode != 0 }.map { exit in
+            let lines = exit.message.parts("\n")
+            return lines.dropFirst(lines.lastIndex { $0.hasPrefix("Error: ") } ?? 0).joined(separator: " ")
+        }
+        if let end { return .failed(reason: "JobFailed", message: complaint ?? end.message) }
+        if let complaint { return .failed(reason: "HelmFailed", message: complaint) }
+        let obstacle = containers.compactMap(\.state.waiting).first { !$0.message.isEmpty }
+        return obstacle.map { .waiting(reason: $0.reason, message: $0.message) }
+    }
+
+    /// Returns the update of a chart's status; none if it says so already.
+    private static func report(_ outcome: Outcome, of chart: HelmChart, job: String? = nil) -> [Write] {
+        var failed = HelmChart.Condition(type: "Failed", status: "False")
+        let ready: HelmChart.Condition
+        switch outcome {
+        case .done: ready = .init(type: "Ready", status: "True", reason: "Installed")
+        case .waiting(let reason, let text):
+            ready = .init(type: "Ready", status: "False", reason: reason, message: text)
+        case .failed(let reason, let text):
+            failed = .init(type: "Failed", status: "True", reason: reason)
+            ready = .init(type: "Ready", status: "False", reason: reason, message: text)
+        }
+        let created = HelmChart.Condition(type: "JobCreated", status: job == nil ? "False" : "True")
+        var changed = chart
+        changed.status = HelmChart.Status(jobName: job, conditions: [created, failed, ready])
+        guard changed.status != chart.status else { return [] }
+        var write = Write.updateStatus(changed).tolerating(.notFound)
+        if case .failed(let reason, let text) = outcome {
+            write.onSuccess = EventNote(object: chart, type: .warning, reason: reason, message: text)
+        }
+        return [write]
+    }
+
+    private static func setFinalizers(_ finalizers: [String], of chart: HelmChart) -> Write {
+        let metadata: JSONValue = [
+            "resourceVersion": .string(chart.metadata.resourceVersion),
+            "finalizers": .array(finalizers.map { .string($0) }),
+        ]
+        return .patch(chart, merging: ["metadata": metadata]).tolerating(.notFound)
+    }
+}

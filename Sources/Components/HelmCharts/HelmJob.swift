@@ -1,0 +1,217 @@
+internal import ControllerRuntime
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+
+/// The objects that run Helm once for a chart. Their names are those of k3s.
+struct HelmJob {
+    static let digestAnnotation = "helmcharts.helm.cattle.io/configHash"
+    private static let chartLabel = "helmcharts.helm.cattle.io/chart"
+    private static let authorities = "/authorities"
+    /// A run that was cut off leaves its release pending, and Helm would refuse all further ones. Rolling "back" to
+    /// that same revision completes it. An optional Secret that is missing leaves no file of values.
+    private static let script = """
+        pending=$(helm history --max 1 -- "$RELEASE" 2> /dev/null | awk '/pending-/ { print $1 }')
+        [ -z "$pending" ] || helm rollback -- "$RELEASE" "$pending"
+        for word; do
+            shift
+            case $word in --values=*) [ -e "${word#*=}" ] || continue ;; esac
+            [ "$word" != -- ] || [ -z "$PASSWORD" ] || set -- "$@" "--username=$USERNAME" "--password=$PASSWORD"
+            set -- "$@" "$word"
+        done
+        exec helm "$@"
+        """
+
+    let chart: HelmChart
+    let config: HelmChart.Spec?
+    let settings: HelmChartController.Settings
+
+    private var spec: HelmChart.Spec { self.chart.spec ?? HelmChart.Spec() }
+    private var namespace: String { self.chart.metadata.namespace }
+    private var isInstalling: Bool { !self.chart.metadata.isDeleting }
+
+    var installKey: ObjectKey { self.key("helm-install-") }
+    var deleteKey: ObjectKey { self.key("helm-delete-") }
+
+    /// A Job's name becomes a label's value, so a long one ends in a digest.
+    private func key(_ prefix: String) -> ObjectKey {
+        let name = prefix + self.chart.metadata.name
+        let short = name.utf8.count <= 63 ? name : name.prefix(54) + "-" + HashName.sha256(name).prefix(8)
+        return ObjectKey(namespace: self.namespace, name: String(short))
+    }
+
+    private func metadata(_ key: ObjectKey, isOwned: Bool) -> MetaV1.ObjectMeta {
+        var metadata = isOwned ? MetaV1.ObjectMeta(name: key.name, ownedBy: self.chart) : MetaV1.ObjectMeta()
+        metadata.namespace = key.namespace
+        metadata.name = key.name
+        metadata.labels[Self.chartLabel] = self.chart.metadata.name
+        return metadata
+    }
+
+    /// Returns the key of the chart for which a Job was made.
+    static func chart(of metadata: MetaV1.ObjectMeta) -> ObjectKey? {
+        metadata.labels[Self.chartLabel].map { ObjectKey(namespace: metadata.namespace, name: $0) }
+    }
+
+    /// The chart owns neither its account nor the Job that uninstalls it, or a foreground deletion would take them.
+    var account: CoreV1.ServiceAccount {
+        CoreV1.ServiceAccount { $0.metadata = self.metadata(self.key("helm-"), isOwned: false) }
+    }
+
+    var binding: RBACV1.ClusterRoleBinding {
+        let account = self.account.metadata
+        let key = ObjectKey(name: "martlet:helm:\(account.namespace):\(self.chart.metadata.name)")
+        return RBACV1.ClusterRoleBinding {
+            $0.metadata = self.metadata(key, isOwned: false)
+            $0.roleRef.apiGroup = "rbac.authorization.k8s.io"
+            $0.roleRef.kind = "ClusterRole"
+            $0.roleRef.name = HelmChartController.jobRole
+            $0.subjects = [
+                RBACV1.Subject {
+                    $0.kind = "ServiceAccount"
+                    $0.namespace = account.namespace
+                    $0.name = account.name
+                }
+            ]
+        }
+    }
+
+    /// Returns the Secret with the command's own files.
+    func files(of command: HelmCommand) -> CoreV1.Secret {
+        CoreV1.Secret {
+            $0.metadata = self.metadata(self.key("chart-files-"), isOwned: true)
+            $0.data = command.files
+        }
+    }
+
+    /// Returns the Job.
+    /// - Parameter versions: the resource versions of the Secrets whose changes are to run it again.
+    func job(for command: HelmCommand, versions: [String]) -> BatchV1.Job {
+        let abortsAtOnce = (self.config?.failurePolicy ?? self.spec.failurePolicy) == "abort" && self.isInstalling
+        var job = BatchV1.Job()
+        job.metadata = self.metadata(self.isInstalling ? self.installKey : self.deleteKey, isOwned: self.isInstalling)
+        job.spec.backoffLimit = self.spec.backOffLimit ?? (abortsAtOnce ? 0 : 1000)
+        job.spec.podReplacementPolicy = .failed
+        job.spec.template.metadata.labels = job.metadata.labels
+        job.spec.template.spec = self.pod(for: command)
+        job.spec.template.spec.restartPolicy = abortsAtOnce ? .never : .onFailure
+        // Martlet's own choices are left out, so that upgrading it does not upgrade every chart.
+        let own = [self.spec.jobImage, "\(abortsAtOnce)", self.spec.targetNamespace, self.spec.authSecret?.name]
+        let files = command.files.sorted { $0.key < $1.key }.map { Base64.encode($0.value) }
+        let inputs = ["\(self.chart.metadata.generation)"] + own.map { $0 ?? "" } + command.arguments + files + versions
+        job.metadata.annotations[Self.digestAnnotation] = "SHA256=" + HashName.sha256(inputs.joined(separator: "\n"))
+        return job
+    }
+
+    private func pod(for command: HelmCommand) -> CoreV1.PodSpec {
+        var pod = CoreV1.PodSpec()
+        var container = CoreV1.Container(name: "helm", image: self.spec.jobImage?.nonEmpty ?? self.settings.image)
+        // Kubernetes expands $(NAME) in commands.
+        container.command = (["sh", "-c", Self.script, "helm"] + command.arguments).map {
+            $0.replacing("$", with: "$$")
+        }
+        container.env = self.environment
+        container.terminationMessagePolicy = .fallbackToLogsOnError
+        container.securityContext = self.spec.securityContext ?? Self.confinement
+        for (path, volume) in self.volumes(for: command) {
+            pod.volumes.append(volume)
+            container.volumeMounts.append(
+                CoreV1.VolumeMount {
+                    $0.name = volume.name
+                    $0.mountPath = path
+                }
+            )
+        }
+        pod.containers = [container]
+        pod.securityContext = self.spec.podSecurityContext
+        pod.serviceAccountName = self.account.metadata.name
+        pod.affinity = Self.trustedNodes
+        pod.hostNetwork = self.spec.bootstrap == true
+        pod.tolerations = [
+            CoreV1.Toleration {
+                $0.key = pod.hostNetwork ? "" : NodeTrust.controlPlaneLabel
+                $0.operator = .exists
+            }
+        ]
+        return pod
+    }
+
+    private var environment: [CoreV1.EnvVar] {
+        var values = [
+            "RELEASE": self.chart.metadata.name, "HOME": "/tmp", "HELM_DRIVER": self.spec.driver ?? "secret",
+            "HELM_NAMESPACE": self.spec.targetNamespace?.nonEmpty ?? self.namespace,
+            "SSL_CERT_DIR": "\(HelmCommand.directory):\(Self.authorities):/etc/ssl/certs",
+        ]
+        if self.spec.bootstrap == true {
+            // Every node has the API there, also before it has a pod network.
+            values["KUBERNETES_SERVICE_HOST"] = "127.0.0.1"
+            values["KUBERNETES_SERVICE_PORT"] = "\(self.settings.apiPort)"
+        }
+        let plain = values.sorted { $0.key < $1.key }.map { name, value in
+            CoreV1.EnvVar {
+                $0.name = name
+                $0.value = value
+            }
+        }
+        guard self.isInstalling, let secret = self.spec.authSecret?.name else { return plain }
+        let login = ["username", "password"].map { key in
+            let selector = CoreV1.SecretKeySelector {
+                $0.localObjectReference.name = secret
+                $0.key = key
+            }
+            return CoreV1.EnvVar {
+                $0.name = key.uppercased()
+                $0.valueFrom = CoreV1.EnvVarSource { $0.secretKeyRef = selector }
+            }
+        }
+        return plain + login
+    }
+
+    private func volumes(for command: HelmCommand) -> [(path: String, volume: CoreV1.Volume)] {
+        func volume(_ name: String, _ fill: (inout CoreV1.VolumeSource) -> Void) -> CoreV1.Volume {
+            var volume = CoreV1.Volume { $0.name = name }
+            fill(&volume.volumeSource)
+            return volume
+        }
+        var volumes = [(path: "/tmp", volume: volume("home") { $0.emptyDir = CoreV1.EmptyDirVolumeSource() })]
+        guard self.isInstalling else { return volumes }
+        let own = CoreV1.SecretProjection { $0.localObjectReference.name = self.files(of: command).metadata.name }
+        let sources = ([own] + command.secrets).map { secret in CoreV1.VolumeProjection { $0.secret = secret } }
+        let files = volume("files") { $0.projected = CoreV1.ProjectedVolumeSource { $0.sources = sources } }
+        volumes.append((HelmCommand.directory, files))
+        if let name = self.spec.repoCAConfigMap?.name {
+            let source = CoreV1.ConfigMapVolumeSource { $0.localObjectReference.name = name }
+            volumes.append((Self.authorities, volume("authorities") { $0.configMap = source }))
+        }
+        return volumes
+    }
+
+    /// Enough for the Pod Security level `restricted`.
+    private static var confinement: CoreV1.SecurityContext {
+        CoreV1.SecurityContext {
+            $0.runAsUser = 1000
+            $0.runAsNonRoot = true
+            $0.allowPrivilegeEscalation = false
+            $0.readOnlyRootFilesystem = true
+            $0.capabilities = CoreV1.Capabilities { $0.drop = ["ALL"] }
+            $0.seccompProfile = CoreV1.SeccompProfile { $0.type = .runtimeDefault }
+        }
+    }
+
+    /// The Job has an administrator's token, which any other worker could take.
+    private static var trustedNodes: CoreV1.Affinity {
+        let trusted = NodeTrust.values.filter { $0.value == .full }.keys.sorted()
+        let terms = [(NodeTrust.controlPlaneLabel, []), (NodeTrust.label, trusted)].map { key, values in
+            let requirement = CoreV1.NodeSelectorRequirement {
+                $0.key = key
+                $0.operator = values.isEmpty ? .exists : .in
+                $0.values = values
+            }
+            return CoreV1.NodeSelectorTerm { $0.matchExpressions = [requirement] }
+        }
+        let selector = CoreV1.NodeSelector { $0.nodeSelectorTerms = terms }
+        let affinity = CoreV1.NodeAffinity { $0.requiredDuringSchedulingIgnoredDuringExecution = selector }
+        return CoreV1.Affinity { $0.nodeAffinity = affinity }
+    }
+}
