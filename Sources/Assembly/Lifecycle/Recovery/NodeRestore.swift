@@ -266,15 +266,14 @@ package struct NodeRestore {
         var backup = backup
         backup.settings.remove { $0.isAt("store.etcd") }
         let former = try ClusterOptions(backup)
-        var settings = own.document.filter {
-            !$0.scope.isShared || configuration.isAsked($0) || $0.traits.contains(.survivesRestore)
-        }
+        var settings = own.document.filter { !$0.scope.isShared || configuration.isAsked($0) }
         // The configuration file may override the backup, except for settings that the cluster's objects depend on.
         for shared in [former.controlPlaneSettings, former.clusterSettings] {
             settings.merge(
                 shared.filter { !configuration.isFromFile($0) || ClusterConfiguration.isNeeded($0, in: .worker) }
             )
         }
+        settings.merge(own.document.filter { $0.traits.contains(.survivesRestore) })
         let hasMoved =
             configuration.isAsked(\.controlPlane.$endpoint) || configuration.isAsked(\.controlPlane.$virtualIP)
         // The backups of a trial must not go where those of the real cluster go.
