@@ -26,10 +26,11 @@ package struct ClusterCreation {
         try self.checkIsNew()
         try UserKubeconfig.invoking.map(self.cluster.checkContextIsFree)
         try self.provisionally(prefersUsualPorts: true) { cluster in
-            try cluster.announce(on: self.console)
             try Files.remove(cluster.files.data + NamedCluster.provisionalMark)
             // After a power loss, the mark would have the cluster removed.
             try Descriptor(path: cluster.files.data, [.readOnly, .directory]).sync()
+            // This comes last, since a reader that stops at the first line ends this process.
+            try cluster.announce(on: self.console)
         }
     }
 
