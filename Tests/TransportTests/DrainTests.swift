@@ -87,6 +87,27 @@ import TransportTestSupport
         await client.shutdown()
     }
 
+    /// A client acknowledges what it reads. A closed socket answers that with a reset, and drops its unsent bytes.
+    @Test func aServerThatHasSentItsLastByteStillReads() async throws {
+        let server = try Self.server(.tcp(host: "127.0.0.1", port: 0)) { _, _ in }
+        let endpoint = try await server.bind()[0]
+        let windowUpdate = "\0\0\u{4}\u{8}\0\0\0\0\0\0\0\0\u{1}"
+        try await withThrowingTaskGroup { group in
+            group.addTask { try await server.run() }
+            try await RawConnection.open(endpoint, allowsHalfClosure: true) { connection in
+                try await connection.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\u{4}\0\0\0\0\0")
+                #expect(try await connection.readSome() > 0)
+                group.cancelAll()
+                // The server's ping, and its acknowledgement.
+                #expect(try await connection.read(until: "martlet\0") != nil)
+                try await connection.send("\0\0\u{8}\u{6}\u{1}\0\0\0\0martlet\0")
+                _ = try await connection.readToEnd()
+                for _ in 0..<1000 { try await connection.send(windowUpdate) }
+            }
+            try await group.waitForAll()
+        }
+    }
+
     @Test(arguments: ExchangeTests.versions)
     func requestsThatDoNotEndAreEnded(_ version: HTTPClientOptions.Version) async throws {
         var limits = HTTPLimits()

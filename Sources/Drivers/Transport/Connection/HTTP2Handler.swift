@@ -22,6 +22,8 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
 
     private static let outputBytes = 64 * 1024
     private static let drainPing: UInt64 = 0x6D61_7274_6C65_7400
+    /// The longest lingering close of a server that ends. The client ends it as soon as it has read everything.
+    private static var linger: TimeAmount { .seconds(10) }
 
     private let side: Side
     private let mailbox: ExchangeMailbox
@@ -38,6 +40,8 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
     private var pingNumber: UInt64 = 0
     private var isPumping = false
     private var isDraining = false
+    /// True if the client has sent anything since the server began to end.
+    private var isHeardWhileDraining = false
     private var isClosing = false
 
     init(
@@ -81,6 +85,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         self.liveness?.heard()
+        self.isHeardWhileDraining = self.isDraining
         do {
             try self.session.receive(self.unwrapInboundIn(data))
             self.handleEvents()
@@ -137,7 +142,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
         self.pump()
         // A client whose machine is gone never answers, and would hold up the server's end for the whole drain timeout.
         self.context?.eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { [weak self] in
-            guard let self, self.liveness != nil, self.streams.isEmpty else { return }
+            guard let self, self.liveness != nil, self.streams.isEmpty, !self.isHeardWhileDraining else { return }
             self.act(on: .close(.idle))
         }
     }
@@ -215,7 +220,8 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
         self.isClosing = true
         let promise = context.eventLoop.makePromise(of: Void.self)
         context.writeAndFlush(self.wrapOutboundOut(ByteBuffer()), promise: promise)
-        context.close(after: promise.futureResult)
+        // A client sends window updates for as long as it reads. A closed socket would answer them with a reset.
+        context.close(after: promise.futureResult, lingering: self.isHeardWhileDraining ? Self.linger : nil)
     }
 
     func process(_ exchanges: [Exchange]) {
