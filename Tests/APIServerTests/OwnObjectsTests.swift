@@ -131,6 +131,7 @@ struct OwnObjectsTests {
         func announcing(_ address: String) -> (inout APIServer.Configuration) -> Void {
             {
                 $0.advertiseAddress = address
+                $0.nodeName = "node-\(address)"
                 $0.ownObjectsInterval = .seconds(3600)
             }
         }
@@ -141,7 +142,8 @@ struct OwnObjectsTests {
                 let text = try await other.send("GET", endpoints).text
                 #expect(text.contains("192.0.2.2"))
             }
-            #expect(try await ServerLeases(store: store, address: "192.0.2.2").withdraw() == ["192.0.2.1"])
+            let others = try await ServerLeases(store: store, address: "192.0.2.2").withdraw()
+            #expect(others.map(\.nodeName) == ["node-192.0.2.1"])
             try await eventually { try await !server.send("GET", endpoints).text.contains("192.0.2.2") }
             // The last server stays.
             #expect(try await ServerLeases(store: store, address: "192.0.2.1").withdraw() == [])

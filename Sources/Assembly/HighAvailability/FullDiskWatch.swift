@@ -1,5 +1,6 @@
 internal import APIServer
 internal import Core
+internal import KubernetesAPI
 internal import Linux
 package import Logging
 package import Store
@@ -47,13 +48,7 @@ package struct FullDiskWatch: Sendable {
     private func withdraw(from store: EtcdStore) async throws {
         // Control planes that are dead or full themselves have no lease, and must not be made the leader.
         let serving = try await ServerLeases(store: store, address: self.options.advertisedAddress).withdraw()
-        // External addresses do not tell which members those are.
-        let isUnknown = self.options.advertisedAddress != self.options.nodeAddress
-        await self.member.resign { heir in
-            isUnknown
-                || serving.contains { address in
-                    heir.peerURLs.contains { $0.hasPrefix("https://\(address.asURLHost):") }
-                }
-        }
+        // The lease of an earlier version has no name, and could be any member's.
+        await self.member.resign { heir in serving.contains { $0.nodeName == heir.name || $0.nodeName == nil } }
     }
 }

@@ -20,6 +20,7 @@ extension ClusterOptions {
         configuration.audit = .cluster(path: ClusterLayout(self).auditLog)
         configuration.serviceCIDRs = self.serviceRanges.map(\.description)
         configuration.advertiseAddress = self.advertisedAddress
+        configuration.nodeName = self.nodeName
         // NodeRestriction limits a node's writes to its own objects. DenyServiceExternalIPs keeps those who may write
         // a Service from intercepting traffic to any address (CVE-2020-8554).
         configuration.enabledAdmissionPlugins = ["NodeRestriction", "DenyServiceExternalIPs"]

@@ -61,6 +61,8 @@ extension APIServer {
         package var serviceNodePorts = 30_000...32_767
         /// The address that the server publishes as an endpoint of the Service `kubernetes`; nil publishes none.
         package var advertiseAddress: String?
+        /// The name of the server's node, for its lease. An address does not tell it behind NAT.
+        package var nodeName: String?
         /// The TLS client configuration for connections to kubelets, as for logs.
         package var kubeletClient: TLSClientConfiguration?
         /// Authorization modes, by Kubernetes' names, in the order in which they are consulted.

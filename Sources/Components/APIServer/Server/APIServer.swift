@@ -165,7 +165,9 @@ extension APIServer {
     private func announcement(port: Int) -> ServerAnnouncement? {
         guard self.configuration.advertiseAddress != nil else { return nil }
         let address = self.announcedAddress
-        let leases = address.map { ServerLeases(store: self.service.store, address: $0) }
+        let leases = address.map {
+            ServerLeases(store: self.service.store, address: $0, nodeName: self.configuration.nodeName)
+        }
         return ServerAnnouncement(
             service: self.service,
             clusterIP: self.parts.allocation.addresses.defaults[0].address(at: 1)?.description ?? "",

@@ -35,7 +35,7 @@ struct ServerAnnouncement: Sendable {
     /// Renews this server's lease, and writes the Endpoints and the EndpointSlice of all that have one.
     func keepEndpoints() async throws {
         guard let address else { return }
-        var addresses = self.shouldWithdraw() ? try await self.leases?.withdraw() ?? [] : []
+        var addresses = self.shouldWithdraw() ? try await self.leases?.withdraw().map(\.ip) ?? [] : []
         if addresses.isEmpty { addresses = try await self.leases?.renew() ?? [address] }
         try await self.service.put(self.endpoints(addresses))
         try await self.service.put(self.slice(addresses))

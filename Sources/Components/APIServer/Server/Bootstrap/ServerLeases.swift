@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+package import KubernetesAPI
 package import Store
 
 /// The leases of the API servers that share a store. Each renews a key while it serves, as kube-apiserver does
@@ -11,11 +11,13 @@ package struct ServerLeases: Sendable {
 
     private let store: any KeyValueStore
     private let address: String
+    private let nodeName: String?
 
     private var key: [UInt8] { Self.start + Array(self.address.utf8) }
 
     /// The leases as the server with this advertise address sees them.
-    package init(store: any KeyValueStore, address: String) {
+    package init(store: any KeyValueStore, address: String, nodeName: String? = nil) {
+        self.nodeName = nodeName
         self.store = store
         self.address = address
     }
@@ -29,11 +31,11 @@ package struct ServerLeases: Sendable {
             let addresses = try await self.addresses()
             if addresses.contains(self.address) { return addresses }
         }
-        let endpoints = CoreV1.Endpoints {
-            $0.subsets = [
-                CoreV1.EndpointSubset { $0.addresses = [CoreV1.EndpointAddress { $0.ip = self.address }] }
-            ]
+        let server = CoreV1.EndpointAddress {
+            $0.ip = self.address
+            $0.nodeName = self.nodeName
         }
+        let endpoints = CoreV1.Endpoints { $0.subsets = [CoreV1.EndpointSubset { $0.addresses = [server] }] }
         let lease = try await self.store.grantLease(id: 0, timeToLive: Self.timeToLive)
         let value = ObjectEnvelope(endpoints.underlying).bytes()
         _ = try await self.store.put(self.key, value, expectedModRevision: nil, lease: lease.id)
@@ -41,12 +43,15 @@ package struct ServerLeases: Sendable {
     }
 
     /// Deletes this server's lease, so that the others take it out of the Service `kubernetes`. The last server stays.
-    /// - Returns: the addresses of the other servers.
-    package func withdraw() async throws -> [String] {
-        let all = try await self.addresses()
-        let others = all.filter { $0 != self.address }
-        if !others.isEmpty, others != all { _ = try await self.store.delete(self.key, expectedModRevision: nil) }
-        return others
+    /// - Returns: the addresses and node names of the other servers.
+    package func withdraw() async throws -> [CoreV1.EndpointAddress] {
+        let all = try await self.leases()
+        let others = all.filter { $0.key != self.key }
+        if !others.isEmpty, others.count < all.count {
+            _ = try await self.store.delete(self.key, expectedModRevision: nil)
+        }
+        let subsets = try others.flatMap { try CoreV1.Endpoints(protobuf: ObjectEnvelope($0.value).raw).subsets }
+        return subsets.flatMap(\.addresses)
     }
 
     /// Calls `body` whenever a lease is withdrawn or runs out, until the watch ends or the task is cancelled.
@@ -59,9 +64,11 @@ package struct ServerLeases: Sendable {
         }
     }
 
+    private func leases() async throws -> [StoredValue] {
+        try await self.store.list(start: Self.start, end: Self.end, limit: 0, revision: 0).values
+    }
+
     private func addresses() async throws -> [String] {
-        try await self.store.list(start: Self.start, end: Self.end, limit: 0, revision: 0).values.map { value in
-            String(decoding: value.key.dropFirst(Self.start.count), as: UTF8.self)
-        }
+        try await self.leases().map { String(decoding: $0.key.dropFirst(Self.start.count), as: UTF8.self) }
     }
 }
