@@ -66,7 +66,11 @@ package struct HelmChartController: Controller {
 
     package var watches: [Watch<ObjectKey>] {
         let secrets = Watch<ObjectKey>(CoreV1.Secret.self) { secret, world in
-            world.list(HelmChart.self, namespace: secret.metadata.namespace).map { ObjectKey($0.metadata) }
+            let users = world.list(HelmChart.self, namespace: secret.metadata.namespace).filter { chart in
+                let config = world.get(HelmChartConfig.self, ObjectKey(chart.metadata))
+                return [chart.spec, config?.spec].contains { $0?.secretNames.contains(secret.metadata.name) == true }
+            }
+            return users.map { ObjectKey($0.metadata) }
         }
         return [
             .objects(HelmChart.self), .objects(HelmChartConfig.self), secrets.outlines(),
@@ -89,9 +93,8 @@ package struct HelmChartController: Controller {
         }
         do {
             let command = try HelmCommand(installing: chart, config: run.config)
-            let followed = command.secrets.filter { $0.optional != true }.map(\.localObjectReference.name)
             var versions: [String] = []
-            for name in followed {
+            for name in command.followedSecrets {
                 guard let secret = world.get(CoreV1.Secret.self, ObjectKey(namespace: key.namespace, name: name)) else {
                     throw ConfigurationError(description: "the Secret \(name) does not exist")
                 }
@@ -219,5 +222,12 @@ package struct HelmChartController: Controller {
             "finalizers": .array(finalizers.map { .string($0) }),
         ]
         return .patch(chart, merging: ["metadata": metadata]).tolerating(.notFound)
+    }
+}
+
+extension HelmChart.Spec {
+    /// The Secrets whose contents become files of the Job.
+    fileprivate var secretNames: [String] {
+        ((self.valuesSecrets ?? []).map(\.name) + [self.dockerRegistrySecret?.name]).compactMap(\.self)
     }
 }

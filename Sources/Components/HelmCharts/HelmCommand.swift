@@ -12,6 +12,8 @@ struct HelmCommand {
     private(set) var files: [String: [UInt8]] = [:]
     /// The files that come from the user's Secrets.
     private(set) var secrets: [CoreV1.SecretProjection] = []
+    /// The name of the Secret with the `username` and `password` for the chart's repository.
+    private(set) var login: String?
 
     /// Creates the command that removes a release.
     init(uninstalling chart: HelmChart) {
@@ -37,6 +39,9 @@ struct HelmCommand {
         self.arguments += ["--", chart.metadata.name, source]
     }
 
+    /// The names of the Secrets whose changes are to run the command again.
+    var followedSecrets: [String] { self.secrets.filter { $0.optional != true }.map(\.localObjectReference.name) }
+
     private mutating func add(_ flag: String, _ value: String?) {
         if let value = value?.nonEmpty { self.arguments.append("--\(flag)=\(value)") }
     }
@@ -58,6 +63,7 @@ struct HelmCommand {
             let text = "spec.chart must be a chart's name or URL; the charts that come with k3s are not served here"
             throw ConfigurationError(description: text)
         }
+        self.login = spec.authSecret?.name
         self.add("repo", spec.repo)
         self.add("version", spec.version)
         self.add("pass-credentials", spec.authPassCredentials)

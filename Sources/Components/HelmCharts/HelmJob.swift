@@ -97,7 +97,7 @@ struct HelmJob {
         job.spec.template.spec = self.pod(for: command)
         job.spec.template.spec.restartPolicy = abortsAtOnce ? .never : .onFailure
         // Martlet's own choices are left out, so that upgrading it does not upgrade every chart.
-        let own = [self.spec.jobImage, "\(abortsAtOnce)", self.spec.targetNamespace, self.spec.authSecret?.name]
+        let own = [self.spec.jobImage, "\(abortsAtOnce)", self.spec.targetNamespace, command.login]
         let files = command.files.sorted { $0.key < $1.key }.map { Base64.encode($0.value) }
         let inputs = ["\(self.chart.metadata.generation)"] + own.map { $0 ?? "" } + command.arguments + files + versions
         job.metadata.annotations[Self.digestAnnotation] = "SHA256=" + HashName.sha256(inputs.joined(separator: "\n"))
@@ -111,7 +111,7 @@ struct HelmJob {
         container.command = (["sh", "-c", Self.script, "helm"] + command.arguments).map {
             $0.replacing("$", with: "$$")
         }
-        container.env = self.environment
+        container.env = self.environment(for: command)
         container.terminationMessagePolicy = .fallbackToLogsOnError
         container.securityContext = self.spec.securityContext ?? Self.confinement
         for (path, volume) in self.volumes(for: command) {
@@ -137,7 +137,7 @@ struct HelmJob {
         return pod
     }
 
-    private var environment: [CoreV1.EnvVar] {
+    private func environment(for command: HelmCommand) -> [CoreV1.EnvVar] {
         var values = [
             "RELEASE": self.chart.metadata.name, "HOME": "/tmp", "HELM_DRIVER": self.spec.driver ?? "secret",
             "HELM_NAMESPACE": self.spec.targetNamespace?.nonEmpty ?? self.namespace,
@@ -154,7 +154,7 @@ struct HelmJob {
                 $0.value = value
             }
         }
-        guard self.isInstalling, let secret = self.spec.authSecret?.name else { return plain }
+        guard let secret = command.login else { return plain }
         let login = ["username", "password"].map { key in
             let selector = CoreV1.SecretKeySelector {
                 $0.localObjectReference.name = secret

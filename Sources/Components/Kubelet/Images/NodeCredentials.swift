@@ -18,6 +18,8 @@ final class NodeCredentials: Sendable {
 
     /// The time for which a failure is kept, so that the pulls which waited for a hung program do not run it again.
     private static let failureDuration = Duration.seconds(5)
+    /// A provider that hangs keeps its thread until its timeout, so it gets none of those for the kubelet's files.
+    private static let threads = BlockingWork.Pool("credentials", threadsMax: 8)
 
     private let directory: String
     private let providers: [CredentialProvider]
@@ -94,7 +96,7 @@ final class NodeCredentials: Sendable {
         -> Result<Value, OperationError>
     {
         do {
-            return .success(try await FileThreads.run(body))
+            return .success(try await BlockingWork.run(Self.threads, body))
         } catch {
             return .failure(OperationError("\(error)"))
         }
