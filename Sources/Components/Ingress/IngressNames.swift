@@ -4,6 +4,8 @@ package enum IngressNames {
     package static let controller = "martlet.io/ingress"
     /// The IngressClass that every cluster has.
     package static let builtInClass = "martlet"
+    /// The classes that charts often name, each with the controller that usually has it.
+    package static let usualClasses = ["nginx": "k8s.io/ingress-nginx", "traefik": "traefik.io/ingress-controller"]
     /// The annotation of an IngressClass that says where it is served: `shared`, `auto`, or IP addresses.
     static let addressAnnotation = "martlet.io/address"
     /// The annotation of the default IngressClass.

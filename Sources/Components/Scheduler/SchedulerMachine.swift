@@ -62,7 +62,7 @@ struct SchedulerMachine: ~Copyable {
         let isReplaced = old.map { $0.metadata.uid != pod.uid } ?? false
         let node = pod.pod.spec.nodeName
         let status = pod.pod.status
-        let hasEnded = isGone || status.phase == .succeeded || status.phase == .failed
+        let hasEnded = isGone || status.hasTerminalPhase
         if isReplaced || hasEnded { self.remove(pod.key) }
         guard !hasEnded else { return }
         guard node.isEmpty else { return self.place(pod, on: node) }

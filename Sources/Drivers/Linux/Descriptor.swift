@@ -151,6 +151,12 @@ package final class Descriptor: Sendable {
         }
     }
 
+    /// Waits for the file's exclusive lock, and keeps the file open while `body` runs.
+    package func whileLocked<Result>(_ body: () throws -> Result) throws -> Result {
+        try self.lockWaiting()
+        return try withExtendedLifetime(self, body)
+    }
+
     /// False if this file was removed or replaced since it was opened, as by the former holder of its lock.
     package func isStill(at path: String) -> Bool { Files.identity(of: self)?.inode == Files.identity(of: path)?.inode }
 

@@ -44,7 +44,7 @@ struct DrainCommand: SessionCommand {
         }
 
         func applies(to pod: CoreV1.Pod) -> Bool {
-            guard ![.succeeded, .failed].contains(pod.status.phase) else { return false }
+            guard !pod.status.hasTerminalPhase else { return false }
             let controller = pod.metadata.controllerReference?.kind
             return switch self {
             case .daemonSet: controller == "DaemonSet"

@@ -12,7 +12,7 @@ struct AllocatedResources {
 
     /// The pods that have not ended, of those bound to the node.
     init(pods: [CoreV1.Pod], allocatable: [String: Resource.Quantity]) {
-        self.pods = pods.filter { $0.status.phase != .succeeded && $0.status.phase != .failed }
+        self.pods = pods.filter { !$0.status.hasTerminalPhase }
         self.allocatable = allocatable
     }
 

@@ -79,7 +79,7 @@ struct MergedLogs: Sendable {
                 // A pod that is being deleted is likely to be replaced.
                 for pod in change.present {
                     isOver[pod.metadata.uid] =
-                        [.succeeded, .failed].contains(pod.status.phase) && pod.metadata.deletionTimestamp == nil
+                        pod.status.hasTerminalPhase && pod.metadata.deletionTimestamp == nil
                 }
                 return isOver.isEmpty ? !scope.fieldSelector.isEmpty : isOver.values.allSatisfy(\.self)
             }

@@ -374,7 +374,7 @@ extension Investigation {
 extension CoreV1.Pod {
     var isReady: Bool { self.condition(.ready).status == .true }
     /// True if the pod has neither ended nor been deleted.
-    var isActive: Bool { !self.isBeingDeleted && ![.succeeded, .failed].contains(self.status.phase) }
+    var isActive: Bool { !self.isBeingDeleted && !self.status.hasTerminalPhase }
 
     /// The scheduler's reasons against the nodes, without its account of how it tried to make room.
     var schedulerVerdict: String {

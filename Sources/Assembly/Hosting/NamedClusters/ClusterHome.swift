@@ -79,7 +79,7 @@ package struct ClusterHome: Sendable {
     /// - Parameter failure: the consequence, as in "nothing was saved".
     func checkHasRoom(or failure: String) throws {
         let usage = try LinuxSystemCalls().usage(ofFileSystemAt: self.directory)
-        if usage.availableBytes < 1 << 20 { throw Self.fullDisk(at: self.directory, failure: failure) }
+        if usage.isFull { throw Self.fullDisk(at: self.directory, failure: failure) }
     }
 
     static func fullDisk(at directory: String, failure: String) -> BootstrapError {
@@ -102,10 +102,7 @@ package struct ClusterHome: Sendable {
 
     /// Runs `body` while no other command adds a directory, or chooses ports.
     func inTurn<Result>(_ body: () throws -> Result) throws -> Result {
-        let lock = try Descriptor(path: self.directory, [.readOnly, .directory])
-        try lock.lockWaiting()
-        defer { withExtendedLifetime(lock) {} }
-        return try body()
+        try Descriptor(path: self.directory, [.readOnly, .directory]).whileLocked(body)
     }
 
     /// Runs `body` with a new directory, which it may move elsewhere. It stays locked for as long as `body` runs. If

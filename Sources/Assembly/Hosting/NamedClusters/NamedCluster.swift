@@ -57,9 +57,7 @@ package struct NamedCluster {
 
     /// Runs `body` while no other command starts or saves the cluster.
     func inTurn(_ body: () throws -> Void) throws {
-        let lock = try Descriptor(path: self.files.data + "/turn", [.readOnly, .create], mode: 0o600)
-        try lock.lockWaiting()
-        try withExtendedLifetime(lock, body)
+        try Descriptor(path: self.files.data + "/turn", [.readOnly, .create], mode: 0o600).whileLocked(body)
     }
 
     /// Starts the cluster, writes its own kubeconfig, and waits for the pods that it has. It prints only warnings.

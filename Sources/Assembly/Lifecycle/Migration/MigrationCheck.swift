@@ -156,7 +156,7 @@ package struct MigrationCheck {
         let name = ingress.annotations["kubernetes.io/ingress.class"] ?? ingress.spec?["ingressClassName"]?.string
         let isForNginx = name?.contains("nginx") == true
         guard !self.controllers.contains(isForNginx ? "ingress-nginx" : "traefik") else { return [] }
-        if let name, !["nginx", "traefik", IngressNames.builtInClass].contains(name) {
+        if let name, name != IngressNames.builtInClass, IngressNames.usualClasses[name] == nil {
             guard !self.names.contains("IngressClass \(name)") else { return [] }
             let remedy = "install its controller, or create it with the controller \(IngressNames.controller)"
             return [Obstacle(what: "There is no IngressClass \(name).", remedy: remedy)]

@@ -72,8 +72,9 @@ package struct ResumingPods: Sendable {
     }
 
     private func isStarting(_ pod: CoreV1.Pod) -> Bool {
-        let hasEnded = pod.status.phase == .succeeded || pod.status.phase == .failed
-        guard !pod.spec.nodeName.isEmpty, !hasEnded, pod.metadata.deletionTimestamp == nil else { return false }
+        guard !pod.spec.nodeName.isEmpty, !pod.status.hasTerminalPhase, pod.metadata.deletionTimestamp == nil else {
+            return false
+        }
         let containers = pod.status.containerStatuses
         let reasons = pod.status.allContainerStatuses.compactMap { $0.state.waiting?.reason }
         guard reasons.allSatisfy(Self.passingReasons.contains) else { return false }

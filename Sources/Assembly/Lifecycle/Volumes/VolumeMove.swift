@@ -88,9 +88,8 @@ package struct VolumeMove {
     private func users(of claim: CoreV1.PersistentVolumeClaim) async throws -> [CoreV1.Pod] {
         let pods = try await self.client.list(CoreV1.Pod.self, namespace: claim.metadata.namespace).items
         return pods.filter { pod in
-            let hasEnded = pod.status.phase == .succeeded || pod.status.phase == .failed
             let hasClaim = pod.spec.volumes.contains { pod.claimName(of: $0) == claim.metadata.name }
-            return hasClaim && !hasEnded && !pod.spec.nodeName.isEmpty
+            return hasClaim && !pod.status.hasTerminalPhase && !pod.spec.nodeName.isEmpty
         }
     }
 

@@ -36,7 +36,7 @@ package struct ClusterLayout: Hashable, Sendable {
         }
     }
 
-    /// The settings of the last start.
+    /// The file in which each start saves its settings.
     package var settings: SavedSettings { SavedSettings(dataDirectory: self.dataDirectory) }
     /// The runtime's records, with what containers have written.
     package var runtimeRecords: [String] { ["containers", "sandboxes"].map { "\(self.dataDirectory)/\($0)" } }

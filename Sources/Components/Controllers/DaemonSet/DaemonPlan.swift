@@ -28,8 +28,8 @@ struct DaemonPlan {
         let placement = DaemonPlacement(set)
         self.wanted = nodes.filter(placement.shouldRun).map(\.metadata.name)
         let staying = Set(nodes.filter(placement.mayStay).map(\.metadata.name))
-        self.failed = pods.filter { $0.isTerminated && $0.metadata.deletionTimestamp == nil }
-        let living = pods.filter { !$0.isTerminated }
+        self.failed = pods.filter { $0.status.hasTerminalPhase && $0.metadata.deletionTimestamp == nil }
+        let living = pods.filter { !$0.status.hasTerminalPhase }
         let sorted = living.sorted {
             ($0.metadata.creationTimestamp.instant, $0.metadata.name)
                 < ($1.metadata.creationTimestamp.instant, $1.metadata.name)

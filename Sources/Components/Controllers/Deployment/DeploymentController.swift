@@ -114,7 +114,9 @@ package struct DeploymentController: Controller {
 
     private static func oldPodsRemain(_ rollout: Rollout, _ world: borrowing World) -> Bool {
         for set in rollout.oldSets {
-            for pod in world.list(CoreV1.Pod.self, by: .owner, set.metadata.uid) where !pod.isTerminated { return true }
+            for pod in world.list(CoreV1.Pod.self, by: .owner, set.metadata.uid) where !pod.status.hasTerminalPhase {
+                return true
+            }
         }
         return false
     }

@@ -33,7 +33,8 @@ struct PodEndpoint: Hashable {
     /// returns nil for an address that is not global unicast, such as loopback: the API would reject the whole object.
     init?(_ pod: CoreV1.Pod, of service: CoreV1.Service, family: IPFamily) {
         let addresses = (pod.status.podIPs.map(\.ip) + [pod.status.podIP]).lazy.compactMap { IPAddress($0) }
-        guard !pod.isTerminated, let address = addresses.first(where: { $0.family == family }), address.isGlobalUnicast
+        guard !pod.status.hasTerminalPhase, let address = addresses.first(where: { $0.family == family }),
+            address.isGlobalUnicast
         else { return nil }
         self.address = address.description
         self.ports = service.spec.ports.compactMap { Self.port($0, of: pod) }.sorted()

@@ -36,7 +36,7 @@ struct JobPods {
 
     /// True if the pod has failed. A terminating pod also counts as failed, unless pods are replaced late.
     func isFailed(_ pod: CoreV1.Pod) -> Bool {
-        if pod.isTerminated || self.areReplacedLate { return pod.status.phase == .failed }
+        if pod.status.hasTerminalPhase || self.areReplacedLate { return pod.status.phase == .failed }
         return pod.metadata.deletionTimestamp != nil
     }
 

@@ -12,7 +12,7 @@ struct NodeAddressGrants {
     static let byHostPort = ObjectIndex("hostPort") { message in
         let pod = CoreV1.Pod(underlying: message)
         let ports = (pod.spec.initContainers + pod.spec.containers).flatMap(\.ports).filter { $0.hostPort != 0 }
-        guard !ports.isEmpty, !pod.isTerminated else { return [] }
+        guard !ports.isEmpty, !pod.status.hasTerminalPhase else { return [] }
         return ports.map { "\($0.hostPort)/\($0.protocol) on \(pod.spec.nodeName)" }
     }
 

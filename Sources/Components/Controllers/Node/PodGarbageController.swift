@@ -14,7 +14,7 @@ package struct PodGarbageController: Controller {
     static let checkPeriod = Duration.seconds(10)
 
     private static let terminated = ObjectIndex("terminated") { message in
-        CoreV1.Pod(underlying: message).isTerminated ? [""] : []
+        CoreV1.Pod(underlying: message).status.hasTerminalPhase ? [""] : []
     }
 
     /// Tracks how long the missing nodes that pods are bound to have been gone, by node name.
@@ -40,8 +40,8 @@ package struct PodGarbageController: Controller {
                 if pod.metadata.isDeleting { keys.append(.pod(ObjectKey(pod.metadata))) }
                 let node = ObjectKey(name: pod.spec.nodeName)
                 if !node.name.isEmpty, world.get(CoreV1.Node.self, node) == nil { keys.append(.node(node.name)) }
-                let wasTerminated = change.old.map { CoreV1.Pod(underlying: $0).isTerminated } ?? false
-                if pod.isTerminated, !wasTerminated { keys.append(.terminated) }
+                let wasTerminated = change.old.map { CoreV1.Pod(underlying: $0).status.hasTerminalPhase } ?? false
+                if pod.status.hasTerminalPhase, !wasTerminated { keys.append(.terminated) }
                 return keys
             },
             Watch(CoreV1.Node.resource) { change, world in
@@ -125,7 +125,7 @@ package struct PodGarbageController: Controller {
     /// Force-deletes a pod, after marking it as failed if it has not ended. A rejected write does not block other pods.
     private static func remove(_ pod: CoreV1.Pod, _ condition: CoreV1.PodCondition? = nil) -> [Write] {
         var writes: [Write] = []
-        if !pod.isTerminated {
+        if !pod.status.hasTerminalPhase {
             writes.append(.mark(pod, isFailed: true, condition).tolerating(.forbidden, .invalid, .internalError))
         }
         // A pod that is already force-deleted and only held by finalizers needs no second deletion.

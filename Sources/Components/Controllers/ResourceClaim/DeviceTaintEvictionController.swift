@@ -102,7 +102,7 @@ extension ResourceV1.ResourceClaim {
                     CoreV1.Pod.self,
                     ObjectKey(namespace: self.metadata.namespace, name: consumer.name)
                 ),
-                pod.metadata.uid == consumer.uid, !pod.spec.nodeName.isEmpty, !pod.isTerminated,
+                pod.metadata.uid == consumer.uid, !pod.spec.nodeName.isEmpty, !pod.status.hasTerminalPhase,
                 ResourceClaims.names(of: pod).contains(self.metadata.name)
             else { continue }
             pods.append(pod)

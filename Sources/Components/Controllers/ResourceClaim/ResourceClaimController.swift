@@ -141,6 +141,6 @@ package struct ResourceClaimController: Controller {
 extension CoreV1.Pod {
     /// True if none of the pod's containers runs or ever will.
     var isDoneWithClaims: Bool {
-        [.succeeded, .failed].contains(self.status.phase) || (self.metadata.isDeleting && self.spec.nodeName.isEmpty)
+        self.status.hasTerminalPhase || (self.metadata.isDeleting && self.spec.nodeName.isEmpty)
     }
 }

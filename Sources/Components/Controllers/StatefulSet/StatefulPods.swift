@@ -51,7 +51,7 @@ struct StatefulPods {
                 if self.isOrdered { return writes }
                 continue
             }
-            if pod.isTerminated, pod.metadata.deletionTimestamp == nil {
+            if pod.status.hasTerminalPhase, pod.metadata.deletionTimestamp == nil {
                 writes.append(self.delete(pod))
                 if self.isOrdered { return writes }
                 continue
@@ -134,7 +134,7 @@ struct StatefulPods {
 
     var status: AppsV1.StatefulSetStatus {
         var status = self.set.status
-        let living = self.pods.values.filter { !$0.isTerminated }
+        let living = self.pods.values.filter { !$0.status.hasTerminalPhase }
         let active = living.filter { $0.metadata.deletionTimestamp == nil }
         status.observedGeneration = self.set.metadata.generation
         status.replicas = Int32(living.count)

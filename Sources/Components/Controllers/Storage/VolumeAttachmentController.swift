@@ -188,7 +188,7 @@ package struct VolumeAttachmentController: Controller {
             by: ClaimProtectionController.byClaim,
             "\(key.namespace)/\(key.name)"
         )
-        return pods.filter { !$0.spec.nodeName.isEmpty && !$0.isTerminated }
+        return pods.filter { !$0.spec.nodeName.isEmpty && !$0.status.hasTerminalPhase }
     }
 
     private static func attachment(

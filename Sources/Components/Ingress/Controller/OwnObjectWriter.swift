@@ -2,8 +2,9 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// Keeps the objects that the controller makes for the Gateway API: Services, their EndpointSlices, and a class.
-struct GatewayObjectWriter {
+/// Keeps the objects that the controller makes: a GatewayClass, and the Services and EndpointSlices of Gateways and
+/// IngressClasses.
+struct OwnObjectWriter {
     let world: World
     let client: KubernetesClient
 

@@ -173,7 +173,7 @@ struct RoutingReconciler {
     }
 
     private mutating func keep(_ all: [ProxyService.Objects], in world: World) async {
-        let writer = GatewayObjectWriter(world: world, client: self.client)
+        let writer = OwnObjectWriter(world: world, client: self.client)
         let now = self.clock.steady()
         if let name = self.settings.gatewayClass, let resource = self.gateways[.gatewayClass] {
             await self.attempt { _ in try await writer.keepClass(named: name, as: resource) }

@@ -120,10 +120,10 @@ struct GatewayService {
                 $0.protocol = listener.transport == .udp ? .udp : .tcp
             }
         }
+        var slices = self.proxy.proxySlices(for: ports, nodes: nodes)
         // A Service needs a port, and a mistake in the listeners must not cost the Gateway its address.
         if ports.isEmpty, self.hasOwnAddress { ports = self.proxy.current?.spec.ports ?? [] }
         guard !ports.isEmpty, !self.proxy.isNameTaken else { return nil }
-        var slices = self.proxy.proxySlices(for: distinct.isEmpty ? [] : ports, nodes: nodes)
         for family in self.proxy.families {
             for listener in distinct where listener.transport == .udp {
                 let byPort = listener.forwarding.map { backends.endpoints(of: $0, family: family) } ?? [:]

@@ -5,8 +5,6 @@ internal import Wire
 
 /// The cluster's IngressClasses, which decide whether an Ingress is ours, and where it is served.
 struct IngressClasses {
-    /// The classes that charts often name, each with the controller that usually has it.
-    private static let usual = ["nginx": "k8s.io/ingress-nginx", "traefik": "traefik.io/ingress-controller"]
     /// The age by which a class must precede the others to have been in service without them.
     private static let headStartSeconds: Int64 = 60
 
@@ -21,7 +19,7 @@ struct IngressClasses {
             $0.metadata.precedes($1.metadata)
         }
         // These controllers also take the annotation with their usual name when their class is called otherwise.
-        self.substituted = Self.usual.compactMap { name, controller in
+        self.substituted = IngressNames.usualClasses.compactMap { name, controller in
             all.contains { $0.metadata.name == name || $0.spec.controller == controller } ? nil : name
         }
     }
@@ -65,7 +63,7 @@ struct IngressClasses {
         let start = classes.first?.creationTimestamp.seconds ?? 0
         let together = classes.filter { $0.creationTimestamp.seconds - start < Self.headStartSeconds }
         guard together.count > 1 else { return together.first }
-        return together.first { Self.usual[$0.name] != nil || $0.name.parts("-").contains("public") }
+        return together.first { IngressNames.usualClasses[$0.name] != nil || $0.name.parts("-").contains("public") }
     }
 
     /// Returns the notice for an Ingress that we serve in the place of its class's controller.

@@ -32,11 +32,6 @@ struct NestedMount: Hashable {
 
     /// Splits a path, and resolves `.` and `..`. A path that is too long to be mounted has no components.
     private static func components(_ path: String) -> [String] {
-        guard path.utf8.count < VariableExpansion.pathBytesMax else { return [] }
-        var names: [String] = []
-        for name in path.split(separator: "/") where name != "." {
-            if name == ".." { _ = names.popLast() } else { names.append(String(name)) }
-        }
-        return names
+        path.utf8.count < VariableExpansion.pathBytesMax ? path.pathNames : []
     }
 }

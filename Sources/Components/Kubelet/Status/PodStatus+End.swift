@@ -1,8 +1,6 @@
 internal import KubernetesAPI
 
 extension CoreV1.PodStatus {
-    var hasTerminalPhase: Bool { [.succeeded, .failed].contains(self.phase) }
-
     /// True if the pod has a terminal phase and none of its containers is running.
     var isOver: Bool {
         self.hasTerminalPhase && self.allContainerStatuses.allSatisfy { $0.state.running == nil }

@@ -58,7 +58,7 @@ struct PodStatusBuilder {
             status.containerStatuses = status.containerStatuses.map(Self.ended)
         }
         if self.isOver { status.initContainerStatuses = Self.ended(initContainers: status.initContainerStatuses) }
-        if let failure = self.failure, Self.terminalPhases.contains(status.phase) {
+        if let failure = self.failure, status.hasTerminalPhase {
             status.reason = failure.reason
             status.message = failure.message
         }
@@ -88,11 +88,9 @@ struct PodStatusBuilder {
 
     // MARK: Phase
 
-    private static let terminalPhases: [CoreV1.PodPhase] = [.succeeded, .failed]
-
     /// Returns the pod's phase. It becomes terminal only when the last container has exited, and then never changes.
     private func phase(_ status: CoreV1.PodStatus, isInitialized: Bool) -> CoreV1.PodPhase {
-        if Self.terminalPhases.contains(self.previous.phase) { return self.previous.phase }
+        if self.previous.hasTerminalPhase { return self.previous.phase }
         if self.isOver {
             if self.failure != nil { return .failed }
             if !self.isLeaving, let phase = self.lifecycle.terminalPhase { return phase }
@@ -107,7 +105,7 @@ struct PodStatusBuilder {
     /// True if the pod fails only because it is deleted before all of its containers have run. Kubernetes' kubelet sets
     /// that phase last (`TerminatePod`), so that the conditions keep the reasons of a pending pod.
     private func isDeletedWhilePending(_ status: CoreV1.PodStatus) -> Bool {
-        guard self.isLeaving, self.failure == nil, !Self.terminalPhases.contains(self.previous.phase) else {
+        guard self.isLeaving, self.failure == nil, !self.previous.hasTerminalPhase else {
             return false
         }
         return self.lifecycle.terminalPhase == nil && !status.containerStatuses.allSatisfy(\.hasRun)

@@ -28,7 +28,7 @@ struct PolicyPod: Hashable, Sendable {
         let metadata = pod.metadata
         let spec = pod.spec
         let status = pod.status
-        guard !spec.hostNetwork, status.phase != .succeeded, status.phase != .failed else { return nil }
+        guard !spec.hostNetwork, !status.hasTerminalPhase else { return nil }
         self.uid = metadata.annotations["kubernetes.io/config.mirror"] ?? metadata.uid
         self.nodeName = spec.nodeName
         let addresses = ([status.podIP] + status.podIPs.map(\.ip)).compactMap { IPAddress($0) }

@@ -13,8 +13,9 @@ struct HTTP1Upgrade {
         self.name = name.lowercased()
     }
 
-    /// True if a handler may upgrade to this protocol. Other upgrade offers, like curl's `h2c`, are ignored.
+    /// True if a handler may upgrade to this protocol: one of Kubernetes' or of Martlet's own. Other upgrade offers,
+    /// like curl's `h2c`, are ignored.
     var isSupported: Bool {
-        ["websocket", "martlet-tunnel"].contains(self.name) || self.name.hasPrefix("spdy/")
+        self.name == "websocket" || self.name.hasPrefix("spdy/") || self.name.hasPrefix("martlet-")
     }
 }

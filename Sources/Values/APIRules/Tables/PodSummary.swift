@@ -32,7 +32,7 @@ package struct PodSummary: Hashable, Sendable {
         guard pod.metadata.deletionTimestamp != nil else { return }
         if pod.status.reason == Self.unreachable {
             self.reason = "Unknown"
-        } else if pod.status.phase != .failed, pod.status.phase != .succeeded {
+        } else if !pod.status.hasTerminalPhase {
             self.reason = "Terminating"
         }
     }

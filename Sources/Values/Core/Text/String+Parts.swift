@@ -10,6 +10,15 @@ extension String {
 
     /// The parts between separators, without empty ones.
     package func parts(_ separator: String) -> [String] { self.split(separator: separator).map(String.init) }
+
+    /// The names of this path below the root, with `.` and `..` resolved as text.
+    package var pathNames: [String] {
+        var names: [String] = []
+        for name in self.parts("/") where name != "." {
+            if name == ".." { _ = names.popLast() } else { names.append(name) }
+        }
+        return names
+    }
 }
 
 extension [String] {

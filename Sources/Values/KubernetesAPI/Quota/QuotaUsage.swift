@@ -57,7 +57,7 @@ package enum QuotaUsage {
 
     /// Returns false for a pod that has finished or is overdue for deletion, which counts only toward `count/pods`.
     private static func isAlive(_ pod: CoreV1.Pod, _ now: Instant) -> Bool {
-        guard pod.status.phase != .failed, pod.status.phase != .succeeded else { return false }
+        guard !pod.status.hasTerminalPhase else { return false }
         guard let deletion = pod.metadata.deletionTimestamp, let seconds = pod.metadata.deletionGracePeriodSeconds
         else {
             return true

@@ -80,7 +80,7 @@ enum DeletionPlan {
         if pod.metadata.deletionTimestamp != nil, let wanted = request.gracePeriodSeconds {
             return Self.atLeastShortest(wanted)
         }
-        let isIdle = pod.spec.nodeName.isEmpty || [.failed, .succeeded].contains(pod.status.phase)
+        let isIdle = pod.spec.nodeName.isEmpty || pod.status.hasTerminalPhase
         return isIdle
             ? 0 : Self.atLeastShortest(request.gracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 0)
     }

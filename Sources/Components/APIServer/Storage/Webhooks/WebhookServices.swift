@@ -77,10 +77,6 @@ extension WebhookServices.Target {
 
     /// Returns a path as client-go requests it. envtest begins each with two slashes, which Go's servers redirect.
     fileprivate static func cleaned(_ path: String) -> String {
-        var names: [String] = []
-        for name in path.parts("/") where name != "." {
-            if name == ".." { _ = names.popLast() } else { names.append(name) }
-        }
-        return "/" + names.joined(separator: "/")
+        "/" + path.pathNames.joined(separator: "/")
     }
 }
