@@ -1,3 +1,4 @@
+internal import Blocking
 package import Core
 internal import Linux
 package import Logging
@@ -40,6 +41,9 @@ package final class LocalVolumeDriver: Sendable {
 
     /// Serves until cancelled.
     package func run() async throws {
+        let arrivals = VolumeDirectory(forArrivalsAt: self.configuration.directory)
+        // A power cut may have left half a volume. If it stays now, the next arrival reports why.
+        try? await BlockingWork.run { try arrivals.discardStaged() }
         let router = GRPCRouter()
         self.serveRegistration(on: router)
         self.serveIdentity(on: router)

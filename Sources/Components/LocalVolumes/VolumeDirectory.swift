@@ -10,11 +10,20 @@ package struct VolumeDirectory: Sendable {
     /// The directory's path. It need not exist.
     package let root: String
 
-    /// The directory at a path.
-    package init(root: String) { self.root = root }
-
     /// The place where items wait between `stage` and `adopt`. It is on their disk, so that they can be renamed.
-    private var staging: String { "\(self.root)/.restoring" }
+    private let staging: String
+
+    /// The directory at a path.
+    package init(root: String) {
+        self.root = root
+        self.staging = "\(root)/.restoring"
+    }
+
+    /// The same for volumes that arrive from another node, which may happen during a restore.
+    init(forArrivalsAt root: String) {
+        self.root = root
+        self.staging = "\(root)/.arriving"
+    }
 
     /// True if removing the directory could lose data. Whatever is not known to be an empty item counts as data.
     package var holdsData: Bool { Files.exists(self.root) && !Self.holdsOnlyEmptyItems(self.root) }

@@ -24,6 +24,8 @@ struct VolumeTransfer: HTTPHandler {
     }
 
     private static let chunkBytes = 256 << 10
+    /// An arriving volume leaves so much of the disk free, or a twentieth if that is less.
+    private static let reserveBytes: UInt64 = 1 << 30
     private static let parts = ["data", "record"]
 
     private let driver: LocalVolumeDriver
@@ -67,7 +69,12 @@ struct VolumeTransfer: HTTPHandler {
     private func deleteIfSealed(_ item: VolumeStoreItem) async throws {
         try await self.driver.operations.run(writing: item, isLengthy: true) { [store = self.driver.store] in
             // Without its record, it is what an interrupted deletion has left.
-            if Files.exists(item.sealPath) || !Files.exists(item.recordPath) { try store.delete(item) }
+            guard Files.exists(item.sealPath) || !Files.exists(item.recordPath), Files.exists(store.root) else {
+                return
+            }
+            try store.delete(item)
+            // Once the move has ended, nobody would delete a copy that a power cut brings back.
+            try Descriptor(path: store.root, [.readOnly, .directory]).syncFileSystem()
         }
     }
 
@@ -128,7 +135,7 @@ struct VolumeTransfer: HTTPHandler {
         let staging = try self.driver.item(.snapshot, "arrival")
         try await self.driver.operations.run(writing: staging, reading: item, isLengthy: true) {
             let input = pipe.takeReading()
-            let directory = VolumeDirectory(root: store.root)
+            let directory = VolumeDirectory(forArrivalsAt: store.root)
             defer { try? directory.discardStaged() }
             try store.checkIsUnused(item)
             try directory.stage([item.id]) { place in
@@ -136,8 +143,9 @@ struct VolumeTransfer: HTTPHandler {
                 let unpacker = try TreeUnpacker(into: place, trees: trees)
                 let archive = try ArchiveReader(item.title) { buffer in
                     // The disk may also hold the store.
-                    guard try !store.system.usage(ofFileSystemAt: store.root).isFull else {
-                        throw GRPCStatus(.resourceExhausted, "no space left in \(store.root)")
+                    let usage = try store.system.usage(ofFileSystemAt: store.root)
+                    guard !usage.isFull, usage.availableBytes > min(Self.reserveBytes, usage.capacityBytes / 20) else {
+                        throw GRPCStatus(.resourceExhausted, "too little space is left in \(store.root)")
                     }
                     return try input?.read(into: buffer) ?? 0
                 }
