@@ -1,3 +1,4 @@
+internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
@@ -55,6 +56,13 @@ struct OwnObjectWriter {
             spec: .init(controllerName: IngressNames.controller)
         )
         try await self.client.create(own.encoded(), in: resource, namespace: nil)
+    }
+
+    /// Marks an IngressClass as one that is served only once it names an address.
+    func withhold(class name: String) async throws {
+        let annotations: JSONValue = [IngressNames.withheldAnnotation: "true"]
+        let patch = ObjectPatch.merge(["metadata": ["annotations": annotations]])
+        _ = try await self.client.patch(NetworkingV1.IngressClass.self, name: name, patch)
     }
 
     /// Uses server-side apply, which keeps the fields that others have added, such as source ranges.

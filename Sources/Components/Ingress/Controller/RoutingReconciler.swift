@@ -178,6 +178,9 @@ struct RoutingReconciler {
         if let name = self.settings.gatewayClass, let resource = self.gateways[.gatewayClass] {
             await self.attempt { _ in try await writer.keepClass(named: name, as: resource) }
         }
+        for name in IngressClasses(world).newlyWithheld {
+            await self.attempt { _ in try await writer.withhold(class: name) }
+        }
         for slice in writer.leftovers(besides: all.flatMap(\.slices)) {
             await self.attempt { _ in try await writer.delete(slice) }
         }

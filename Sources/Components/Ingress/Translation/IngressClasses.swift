@@ -51,10 +51,22 @@ struct IngressClasses {
         let first = Self.first(of: all.filter { $0.name != IngressNames.builtInClass })
         let shared = all.filter { metadata in
             let address = metadata.annotations[IngressNames.addressAnnotation]
-            return address == "shared"
-                || address == nil && [IngressNames.builtInClass, first?.name].contains(metadata.name)
+            let isFirst = metadata.name == first?.name && metadata.annotations[IngressNames.withheldAnnotation] == nil
+            return address == "shared" || address == nil && (isFirst || metadata.name == IngressNames.builtInClass)
         }
         return shared.map(\.name)
+    }
+
+    /// The names of the classes that are refused for lack of an address, and do not say so yet. Without that mark,
+    /// deleting the first class would make the next one public.
+    var newlyWithheld: [String] {
+        let shared = self.shared
+        return self.own.map(\.metadata).filter { metadata in
+            !shared.contains(metadata.name)
+                && [IngressNames.addressAnnotation, IngressNames.withheldAnnotation].allSatisfy {
+                    metadata.annotations[$0] == nil
+                }
+        }.map(\.name)
     }
 
     /// Chooses the class that is served without saying where. A new class must change nothing for one in service.
