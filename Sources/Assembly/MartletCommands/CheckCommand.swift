@@ -15,12 +15,19 @@ struct CheckCommand: AsyncParsableCommand {
     )
 
     @Option(name: .shortAndLong, help: "The output format.") var output = DiagnosticOutput.text
+    @Option(help: "Also check this machine for a storage driver that does not run on it yet. Repeatable.")
+    var storage: [StorageEngine] = []
     @OptionGroup(visibility: .hidden) var node: NodeFlags
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
         try HostRequirements.check()
         let configuration = try self.node.configuration()
-        try await ClusterCheck(configuration, logger: self.logging.logger()).run(output: self.output)
+        try await ClusterCheck(configuration, logger: self.logging.logger()).run(
+            output: self.output,
+            storage: self.storage
+        )
     }
 }
+
+extension StorageEngine: ExpressibleByArgument {}

@@ -28,7 +28,8 @@ package struct ClusterCheck: Sendable {
     }
 
     /// Prints the results. Throws an `ExitStatus` if a trial has failed, or after a signal, once its pods are deleted.
-    package func run(output: DiagnosticOutput) async throws {
+    /// - Parameter storage: the drivers whose needs are checked, beside those that run on this node.
+    package func run(output: DiagnosticOutput, storage: [StorageEngine]) async throws {
         let options = self.node.options
         let console = Console()
         let isRunning = Self.isRunning(options)
@@ -38,7 +39,10 @@ package struct ClusterCheck: Sendable {
         Signal.ignoreBrokenPipes()
         let signals = await SignalTrap.stream(of: Signal.interrupt, Signal.terminate, Signal.hangUp)
         let trials = try await race {
-            isRunning ? await self.afterStart() : await self.beforeStart()
+            let running = isRunning ? await StorageEngine.running(on: self.node) : []
+            let engines = StorageEngine.allCases.filter((storage + running).contains)
+            return await (isRunning ? self.afterStart() : self.beforeStart())
+                + engines.map { $0.trial(of: StorageHost()) }
         } against: {
             for await number in signals { throw ExitStatus(128 + number) }
             return []
