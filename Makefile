@@ -68,7 +68,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-vm-upgrade test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-tunnel bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -232,6 +232,10 @@ test-vm-named: package ## Try named clusters on a virtual machine with systemd, 
 	$(call install,$(MACHINE_PACKAGES))
 	$(ON_MACHINES)/named-clusters.sh $(STATIC_PROGRAM)
 
+test-vm-upgrade: package ## Upgrade two virtual machines with systemd by one command, and roll a broken program back.
+	$(call install,$(MACHINE_PACKAGES))
+	$(ON_MACHINES)/upgrade.sh $(STATIC_PROGRAM)
+
 test-upgrade: test-deps build ## Take a busy cluster of four nodes from the martlet FORMER to this one, and back.
 	@[ -x "$(FORMER)" ] || { echo "name the martlet of an earlier build with FORMER=FILE" >&2; exit 2; }
 	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" Tests/Release/upgrade.sh '$(FORMER)' $(CURRENT_PROGRAM)
@@ -365,6 +369,9 @@ bench-client: peers release ## Print what an informer on 10,000 pods of the kube
 bench-cluster: peers release ## Print what nodes cost to start and join, the pod network's rates, and the pauses of failovers; NODES join at once.
 	$(call install,iperf3 iputils-ping)
 	$(SUDO) Tests/Benchmarks/cluster.sh .build/release/martlet $(NODES)
+
+bench-tunnel: peers release ## Print the rates of exec and logs behind NAT beside the direct ones, and the time to come back after a new address.
+	$(SUDO) Tests/Benchmarks/tunnel.sh .build/release/martlet
 
 bench-develop: peers release-bench ## Print the costs of named clusters, copies and envtest (ENVTEST=program of Tests/Benchmarks/envtest.go), beside the programs in KUBERNETES=directory.
 	$(SUDO) env KUBERNETES='$(KUBERNETES)' ENVTEST='$(ENVTEST)' Tests/Benchmarks/develop.sh .build/release/martlet

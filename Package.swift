@@ -374,7 +374,7 @@ let package = Package(
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Logs", "Systemd",
                 "Identity", "Transport", "RPC", "Store", "KubernetesClient", "ControllerRuntime", "APIServer",
                 "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Balancer", "Ingress", "LocalVolumes",
-                "Dashboard", "NodeTunnel", "HelmCharts", logging,
+                "Dashboard", "NodeTunnel", "HelmCharts", crypto, nio, logging,
             ]
         ),
         library(
@@ -416,7 +416,7 @@ let package = Package(
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Blocking", "Logs", "Systemd", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Runtime", "Proxy", "LocalVolumes", "Ingress", "NodeTunnel", nio, logging,
+                "Kubelet", "Runtime", "Proxy", "LocalVolumes", "Ingress", "NodeTunnel", crypto, nio, logging,
             ]
         ),
         library(

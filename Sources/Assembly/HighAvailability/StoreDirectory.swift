@@ -32,11 +32,18 @@ package struct StoreDirectory {
 
     /// Makes a store in `staging` from a verified snapshot, with this node as its only member. It begins above
     /// all revisions that clients have seen, so that they list again.
-    /// - Parameter dropsAuthentication: true to leave out etcd's users and roles.
-    package func stage(_ snapshot: String, as options: ClusterOptions, dropsAuthentication: Bool = false) throws {
+    /// - Parameters:
+    ///   - dropsAuthentication: true to leave out etcd's users and roles.
+    ///   - seen: a revision that clients have seen in a store elsewhere.
+    package func stage(
+        _ snapshot: String,
+        as options: ClusterOptions,
+        dropsAuthentication: Bool = false,
+        above seen: Int64 = 0
+    ) throws {
         try Files.removeTree(self.staging)
         var restore = StoreRestore(path: snapshot, dataDirectory: self.staging)
-        restore.replacedRevision = try self.highestRevision()
+        restore.replacedRevision = max(seen, try self.highestRevision())
         restore.dropsAuthentication = dropsAuthentication
         restore.identity.name = options.nodeName
         restore.identity.peerURLs = [options.storePeerURL]

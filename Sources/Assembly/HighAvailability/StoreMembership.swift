@@ -157,6 +157,26 @@ package struct StoreMembership: Sendable {
         }
     }
 
+    /// Removes all members but this machine's, the silent ones first, so that the quorum lasts.
+    package func removeOthers() async throws {
+        try await self.withClient { client in
+            var others: [(id: UInt64, isHealthy: Bool)] = []
+            for member in try await client.members() where !member.peerURLs.contains(self.options.storePeerURL) {
+                others.append((member.id, await self.healthyCount(of: member.clientURLs) > 0))
+            }
+            for (id, _) in others.sorted(by: { !$0.isHealthy && $1.isHealthy }) {
+                // A leader that removes itself may be gone before it has answered, and an election follows.
+                var failure: (any Error)?
+                let isGone = try await becomesTrue(within: .seconds(30), every: .milliseconds(200)) {
+                    do { try await client.removeMember(id: id) } catch { failure = error }
+                    return (try? await client.members().allSatisfy { $0.id != id }) == true
+                }
+                if !isGone, let failure { throw failure }
+            }
+        }
+        try self.layout.otherMembers.write([])
+    }
+
     private func removeOwn(_ client: EtcdStore) async throws {
         for member in try await client.members() where member.peerURLs.contains(self.options.storePeerURL) {
             try await client.removeMember(id: member.id)

@@ -45,7 +45,7 @@ package struct MartletCommand: AsyncParsableCommand {
                 subcommands: [
                     UpgradeCommand.self, BackupCommand.self, RestoreCommand.self, RecoverCommand.self,
                     MigrateCommand.self, CertsCommand.self, SecretsCommand.self, SnapshotCommand.self,
-                    VolumeCommand.self,
+                    VolumeCommand.self, MoveStoreCommand.self,
                 ]
             ),
             CommandGroup(

@@ -55,7 +55,7 @@ private struct FlagKey: CodingKey {
 }
 
 /// The flags of one section of a root.
-private struct SectionFlags<Root: SettingsRoot, Section: SettingsSection>: ParsableArguments, CustomReflectable {
+struct SectionFlags<Root: SettingsRoot, Section: SettingsSection>: ParsableArguments, CustomReflectable {
     /// The flags that were given, each with its value.
     private(set) var texts: [(flag: String, text: String)] = []
 

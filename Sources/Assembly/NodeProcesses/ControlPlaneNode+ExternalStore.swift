@@ -28,6 +28,7 @@ extension ControlPlaneNode {
         try await external.run(files, logger: logger) { etcd in
             try await self.console.step("external etcd") { try await self.claim(etcd, of: external, logger: logger) }
             try await self.prepareEncryption(for: etcd)
+            return try await external.shift(of: etcd)
         } _: { store, etcd in
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addPart("API server") { try await body(store) }
@@ -51,8 +52,7 @@ extension ControlPlaneNode {
     /// Claims the etcd for this cluster. If etcd does not answer, a new cluster fails at once, while an existing one
     /// keeps trying, as it must after a power cut.
     private func claim(_ etcd: EtcdStore, of external: ExternalStore, logger: Logger) async throws {
-        // This is the one key of a cluster that no rotation changes.
-        let id = HashName.sha256(self.identity.frontProxyAuthority.privateKeyPEM)
+        let id = self.identity.clusterID
         let isNew = !Files.exists(self.layout.encryption)
         while true {
             do {
@@ -87,4 +87,9 @@ extension ControlPlaneNode {
             }
         }
     }
+}
+
+extension ClusterIdentity {
+    /// The cluster's mark in an external etcd. It is derived from the one key that no rotation changes.
+    package var clusterID: String { HashName.sha256(self.frontProxyAuthority.privateKeyPEM) }
 }

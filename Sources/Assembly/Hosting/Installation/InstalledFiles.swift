@@ -65,7 +65,7 @@ struct InstalledFiles {
     }
 
     /// Replaces a file atomically. The program is too large for the memory of a small machine, so it is streamed.
-    private static func copy(_ item: Item) throws {
+    static func copy(_ item: Item) throws {
         let unfinished = item.target + ".new"
         defer { try? Files.remove(unfinished) }
         let source = try Descriptor(path: item.source, .readOnly)

@@ -164,7 +164,9 @@ package struct NodeJoin {
         logger: Logger
     ) async throws {
         let layout = ClusterLayout(options)
-        if let former = try? SharedKeys(directory: layout.pki), former != keys {
+        // A cluster that has moved to an external etcd leaves its other control planes with a store of no use.
+        let hasMoved = options.externalStore != nil && layout.hasStore
+        if hasMoved || (try? SharedKeys(directory: layout.pki)) ?? keys != keys {
             let record = DirectoryMarker.read(in: options.dataDirectory)?.record ?? NodeRecord()
             try StoreDirectory(layout).retire(keys: layout.pki, record: record, now: SystemWallClock().now())
         }

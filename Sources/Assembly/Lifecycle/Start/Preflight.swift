@@ -50,7 +50,10 @@ package struct Preflight {
         try self.options.componentProblems().check()
         guard !self.options.isWorker else { return }
         try AdministratorFile(path: self.options.kubeconfig).checkIsReplaceable()
-        if !self.replacesCluster { try self.options.checkFitsExistingCluster() }
+        guard !self.replacesCluster else { return }
+        try self.options.checkFitsExistingCluster()
+        // A control plane that joins takes the cluster's store, wherever that has moved.
+        if !self.isJoining { try self.options.checkKeepsStore() }
     }
 
     /// Returns the problems for `martlet status` and `martlet check`. A node that runs has taken its ports itself.

@@ -55,6 +55,7 @@ package struct SettingsEditor {
         let options = try configuration.options()
         var problems = options.componentProblems()
         problems.add(failureOf: options.checkFitsExistingCluster)
+        problems.add(failureOf: options.checkKeepsStore)
         problems.add(failureOf: options.checkCanRestart)
         problems.add(failureOf: { try LocalCluster(options)?.checkFitsWhatIsThere(changed: configuration.changed) })
         for problem in Preflight(options: options).settingProblems { problems.add(problem) }

@@ -5,6 +5,7 @@ internal import KubernetesClient
 internal import Linux
 package import Logging
 internal import Runtime
+internal import Systemd
 
 /// The replacement of a node's running process by another program. Containers and rules stay as they are, and the API
 /// server's socket listens throughout, so that new connections wait instead of being refused.
@@ -52,11 +53,9 @@ package struct NodeUpgrade {
         for node in nodes where node.metadata.name != self.options.nodeName {
             let name = node.metadata.name
             let version = node.status.nodeInfo.kubeletVersion
-            let isControlPlane =
-                node.metadata.annotations[KeyRotation.generationAnnotation] != nil && NodeTrust(of: node) == .full
-            rows.append([isControlPlane ? "control plane" : "worker", version, name])
+            rows.append([node.isControlPlane ? "control plane" : "worker", version, name])
             let minor = VersionSkew.minor(in: version)
-            if isControlPlane { controlPlanes[name] = minor } else { workers[name] = minor }
+            if node.isControlPlane { controlPlanes[name] = minor } else { workers[name] = minor }
         }
         let objections = VersionSkew.objections(
             from: old.minor,
@@ -81,59 +80,91 @@ package struct NodeUpgrade {
         return ["the other control planes would have no quorum meanwhile: start those that are down first"]
     }
 
+    /// The unit that runs the node. The service may have started local nodes, but does not run them.
+    private var unit: ServiceUnit? {
+        guard ServiceUnit.runs(process: "\(self.process)"), self.options.hostDirectory == nil else { return nil }
+        return UnitManager.system.map { ServiceUnit(manager: $0, options: self.options) }
+    }
+
     /// Ends the running process and starts the new program; starts the old one again unless that is ready in time.
     package func apply(timeout: Duration, console: Console) async throws {
-        // The service may have started local nodes, but does not run them.
-        let isInService = Files.line("/proc/\(self.process)/cgroup")?.contains("/martlet.service") == true
-        guard !isInService || self.options.hostDirectory != nil else {
-            let isPackaged = Files.linkTarget("/proc/\(self.process)/exe")?.hasPrefix("/usr/bin/") == true
+        guard self.unit == nil else {
+            let isPackaged = Files.linkTarget(self.running)?.hasPrefix("/usr/bin/") == true
             let remedy = isPackaged ? "install the new package" : "run the new program's `martlet install`"
             throw BootstrapError(.badOption, "systemd runs this node: \(remedy), which restarts it")
         }
-        let arguments = try await self.checkedArguments()
+        try await self.prepare(console: console)
+        try await self.restart(timeout: timeout, console: console)
+    }
+
+    /// Checks that the new program accepts the node's settings, and backs a control plane up.
+    package func prepare(console: Console) async throws {
+        try await self.options.checkSuits(program: self.program)
         try Files.makeRestricted(self.layout.beforeUpgrade)
+        guard !self.options.isWorker else { return }
+        _ = try await console.step("backup") {
+            let store = try StoreMembership(self.options, logger: self.logger)
+            return try await BackupWriter(options: self.options, store: store).write(to: self.backupPath)
+        }
+    }
+
+    /// Restarts the node with the new program until the next boot.
+    /// - Parameter check: called when that is ready. If it throws, the old program starts again, too.
+    package func restart(timeout: Duration, console: Console, check: () async throws -> Void = {}) async throws {
+        let unit = self.unit
         let former = try self.keepRunningProgram()
+        let last = try Files.read("/proc/\(self.process)/cmdline").split(separator: 0)
+        let arguments = self.options.upArguments(asVerboseAs: last.map { String(decoding: $0, as: UTF8.self) })
         var next = BackgroundProcess(layout: self.layout, console: console, program: self.program)
         next.timeout = timeout
-        if !self.options.isWorker {
-            _ = try await console.step("backup") {
-                let store = try StoreMembership(self.options, logger: self.logger)
-                return try await BackupWriter(options: self.options, store: store).write(to: self.backupPath)
-            }
-            next.listener = try ([self.process] + ProcessTree.forks(of: self.process).map(\.pid)).compactMap {
-                try ProcessHandle.listener(ofPID: $0, port: self.options.apiServer.port)
-            }.first
-        }
+        next.listener = unit == nil ? try self.listener() : nil
         // A terminal that closes now must not leave the node without a process.
         Signal.ignore([Signal.hangUp, Signal.interrupt, Signal.pipe])
-        try await console.step("process \(self.process)") { try await ProcessLock.endHolder(path: self.layout.pidFile) }
+        try await console.step("process \(self.process)") { try await self.stop(unit) }
         do {
-            try await next.start(arguments)
+            if let unit {
+                try await self.start(self.program, in: unit, timeout: timeout)
+            } else {
+                try await next.start(arguments)
+            }
+            next.listener = nil
+            try await check()
         } catch {
             next.listener = nil
             console.line("The new program failed: \(error). Going back to \(former).")
-            try await BackgroundProcess(layout: self.layout, console: console, program: former).start(arguments)
+            try await self.stop(unit)
+            if let unit {
+                try await self.start(former, in: unit, timeout: ServiceUnit.startTimeout)
+            } else {
+                try await BackgroundProcess(layout: self.layout, console: console, program: former).start(arguments)
+            }
             throw BootstrapError(.process, "the upgrade was rolled back; the log is \(self.layout.logFile)")
         }
     }
 
-    /// The arguments that start the node again. Throws if the new program would not start with the node's settings.
-    private func checkedArguments() async throws -> [String] {
-        let last = try Files.read("/proc/\(self.process)/cmdline").split(separator: 0).map {
-            String(decoding: $0, as: UTF8.self)
+    /// Returns the API server's socket; nil on a worker.
+    private func listener() throws -> Descriptor? {
+        guard !self.options.isWorker else { return nil }
+        return try ([self.process] + ProcessTree.forks(of: self.process).map(\.pid)).compactMap {
+            try ProcessHandle.listener(ofPID: $0, port: self.options.apiServer.port)
+        }.first
+    }
+
+    private func stop(_ unit: ServiceUnit?) async throws {
+        try await unit?.stop()
+        try await ProcessLock.endHolder(path: self.layout.pidFile)
+    }
+
+    private func start(_ program: String, in unit: ServiceUnit, timeout: Duration) async throws {
+        try ServiceUnit.setTrial(of: UpgradeDirectory(self.layout).isOnTrial(program) ? program : nil)
+        try await unit.manager.reload()
+        try await unit.manager.start(ServiceUnit.name, timeout: timeout)
+        let running = ProcessLock.holder(path: self.layout.pidFile).map {
+            RunningCluster(options: self.options, process: $0, logger: self.logger, timeout: timeout)
         }
-        do {
-            _ = try await Self.output(
-                of: self.program,
-                ["config", "validate", "--data-dir", self.options.dataDirectory]
-            )
-        } catch {
-            throw BootstrapError(
-                .badOption,
-                "nothing was changed, since \(self.program) cannot use the node's settings: \(error)"
-            )
+        guard try await running?.becomesReady(changed: []) == true else {
+            throw BootstrapError(.process, "it exited during startup")
         }
-        return self.options.upArguments(asVerboseAs: last)
     }
 
     private var backupPath: String { "\(self.layout.beforeUpgrade)/backup.tar" }
@@ -150,15 +181,19 @@ package struct NodeUpgrade {
         return copy
     }
 
-    private static func output(of program: String, _ arguments: [String]) async throws -> String {
-        try await withStepTimeout(program) { try await Program(path: program).output(arguments) }
-    }
-
     static func version(of program: String) async throws -> (text: String, minor: Int) {
-        let text = String(try await Self.output(of: program, ["--version"]).prefix { !$0.isNewline })
+        let output = try await withStepTimeout(program) { try await Program(path: program).output(["--version"]) }
+        let text = String(output.prefix { !$0.isNewline })
         guard text.hasPrefix("martlet "), let minor = VersionSkew.minor(in: text) else {
             throw BootstrapError(.badOption, "\(program) is not martlet")
         }
         return (text, minor)
+    }
+}
+
+extension CoreV1.Node {
+    /// True for a control plane. A worker can give itself the annotation, but not the trust.
+    var isControlPlane: Bool {
+        self.metadata.annotations[KeyRotation.generationAnnotation] != nil && NodeTrust(of: self) == .full
     }
 }

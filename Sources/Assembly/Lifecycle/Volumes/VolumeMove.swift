@@ -1,6 +1,5 @@
 internal import Controllers
 internal import Core
-internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 package import Logging
@@ -30,20 +29,9 @@ package struct VolumeMove {
     )
         async throws
     {
-        let configuration = try ClientConfiguration(Kubeconfig.connection(at: kubeconfig), userAgent: "martlet")
-        let client = try KubernetesClient(configuration, logger: logger)
-        let move = VolumeMove(
-            client: client,
-            nodes: try MaintenanceClient(configuration, logger: logger),
-            console: Console()
-        )
-        try await client.shutdown {
-            try await move.nodes.http.shuttingDown {
-                try await move.run(
-                    client.get(CoreV1.PersistentVolumeClaim.self, namespace: namespace, name: name),
-                    to: target
-                )
-            }
+        try await MaintenanceClient.with(kubeconfig: kubeconfig, logger: logger) { client, nodes in
+            let claim = try await client.get(CoreV1.PersistentVolumeClaim.self, namespace: namespace, name: name)
+            try await VolumeMove(client: client, nodes: nodes, console: Console()).run(claim, to: target)
         }
     }
 

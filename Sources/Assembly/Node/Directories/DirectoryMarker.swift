@@ -109,19 +109,23 @@ extension ClusterOptions {
         }
         // Services, certificates and running pods have addresses of the old range.
         try self.checkUnchanged(self.networking.$serviceCIDRs)
+    }
+
+    /// Throws if these options would take the cluster on this machine away from the store that has its objects.
+    package func checkKeepsStore() throws {
         guard let marker = DirectoryMarker.ofCluster(in: self.dataDirectory) else { return }
         if self.externalStore != nil, ClusterLayout(self).hasStore {
             throw BootstrapError(
                 .badOption,
                 "the cluster on this machine has its objects in the built-in store, and would lose them with "
-                    + "--etcd-servers: leave that out, or choose another --data-dir for a new cluster"
+                    + "--etcd-servers: leave that out, or move them there with `martlet move-store`"
             )
         }
         if self.externalStore == nil, let servers = marker.settings[\.store.etcd.$servers]?.flagText {
             throw BootstrapError(
                 .badOption,
                 "the cluster on this machine has its objects in an external etcd: keep --etcd-servers \(servers), or "
-                    + "move them into the built-in store with `martlet backup` and, elsewhere, `martlet restore`"
+                    + "move them into the built-in store with `martlet move-store --built-in`"
             )
         }
     }

@@ -8,6 +8,8 @@ package struct ServiceUnit {
     package static let name = "martlet.service"
     /// The unit's `TimeoutStartSec`.
     package static let startTimeout = Duration.seconds(300)
+    /// The file that makes the unit start a program on trial. Being in /run, it does not survive a reboot.
+    private static let trialPath = "/run/systemd/system/\(Self.name).d/zz-upgrade.conf"
 
     package let manager: UnitManager
     package let options: ClusterOptions
@@ -27,6 +29,21 @@ package struct ServiceUnit {
         self.options = options
     }
 
+    /// True if a process is in the unit.
+    /// - Parameter process: its name in /proc.
+    package static func runs(process: String) -> Bool {
+        Files.line("/proc/\(process)/cgroup")?.contains("/\(Self.name)") == true
+    }
+
+    /// Makes the unit start another program until the next boot, or its own again for nil. systemd must then reload.
+    package static func setTrial(of program: String?) throws {
+        guard let program else { return try Files.remove(Self.trialPath) }
+        let quoted = program.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing("%", with: "%%")
+        let text = "[Service]\nExecStart=\nExecStart=\"\(quoted)\" up $MARTLET_FLAGS\n"
+        try Files.makeDirectories(Files.parent(Self.trialPath))
+        try Files.replace(Self.trialPath, with: Array(text.utf8), mode: 0o644)
+    }
+
     /// True if the unit starts at each boot.
     package var isEnabled: Bool { Files.exists("/etc/systemd/system/multi-user.target.wants/\(Self.name)") }
 
@@ -36,6 +53,7 @@ package struct ServiceUnit {
     /// Stops and disables the unit, which would make a new cluster at the next boot.
     package func disable(console: Console) async throws {
         try await self.stop()
+        try Self.setTrial(of: nil)
         guard self.isEnabled else { return }
         try await console.step("\(Self.name) disabled") { try await self.manager.setEnabled(false, Self.name) }
     }

@@ -7,8 +7,10 @@ internal import Transport
 
 /// An etcd cluster that holds the objects in place of the built-in store.
 package struct ExternalStore: SettingsSection {
-    /// The etcd key that records which cluster owns the etcd.
-    private static let ownerKey = Array("/martlet/cluster-id".utf8)
+    /// The etcd key that records which cluster owns the etcd. During and after a move, words follow the cluster's ID.
+    package static let ownerKey = Array("/martlet/cluster-id".utf8)
+    /// The etcd key with the number by which `ShiftedStore` raises the revisions, if the objects were moved there.
+    package static let shiftKey = Array("/martlet/revision-shift".utf8)
 
     @Setting(
         "URLs of an etcd cluster to use instead of the built-in store.",
@@ -60,18 +62,29 @@ package struct ExternalStore: SettingsSection {
     }
 
     /// Runs `body` with the cache that an API server reads from and the client below it, and then closes both.
+    /// - Parameter prepare: called first; returns the shift of the revisions.
     package func run(
         _ files: CertificateFiles,
         logger: Logger,
-        preparing prepare: (EtcdStore) async throws -> Void = { _ in },
+        preparing prepare: (EtcdStore) async throws -> Int64 = { _ in 0 },
         _ body: (any KeyValueStore, EtcdStore) async throws -> Void
     ) async throws {
         let etcd = try self.client(files, logger: logger)
         try await withCleanup(etcd.shutdown) {
-            try await prepare(etcd)
-            let store = CachedStore(etcd, start: APIServer.keys.start, end: APIServer.keys.end, logger: logger)
+            let shift = try await prepare(etcd)
+            let base: any KeyValueStore = shift == 0 ? etcd : ShiftedStore(etcd, by: shift)
+            let store = CachedStore(base, start: APIServer.keys.start, end: APIServer.keys.end, logger: logger)
             try await store.run { try await body(store, etcd) }
         }
+    }
+
+    /// Returns the number by which an etcd's revisions are shown higher.
+    package func shift(of etcd: any KeyValueStore) async throws -> Int64 {
+        guard let text = try await etcd.get(Self.shiftKey).value?.value else { return 0 }
+        guard let shift = Int64(String(decoding: text, as: UTF8.self)), (0..<1 << 62).contains(shift) else {
+            throw BootstrapError(.badOption, "\(self.name) has a damaged /martlet/revision-shift: restore its snapshot")
+        }
+        return shift
     }
 
     /// Returns the error for an etcd that was restored under a running cluster, whose caches are then wrong.
@@ -94,6 +107,13 @@ package struct ExternalStore: SettingsSection {
             owner = try await store.get(Self.ownerKey).value?.value
         }
         guard owner != own else { return }
+        if let owner, owner.starts(with: own) {
+            let remedy =
+                "there, run `martlet move-store` again if it has not finished; any other control plane joins anew with "
+                + "the line of `martlet certs upload`"
+            let state = String(decoding: owner.dropFirst(own.count), as: UTF8.self).trimmed
+            throw BootstrapError(.badOption, "\(self.name) \(state): \(remedy)")
+        }
         guard isNew else {
             let remedy = "restore this cluster's snapshot into it, or correct --etcd-servers"
             throw BootstrapError(.badOption, "\(self.name) does not hold this cluster's objects: \(remedy)")

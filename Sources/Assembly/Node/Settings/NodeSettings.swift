@@ -62,6 +62,7 @@ package struct NodeSettings: SettingsRoot {
     package var loadBalancers = BalancerComponent()
     var tunnel = TunnelComponent()
     var helm = HelmComponent()
+    var upgrades = UpgradeComponent()
     package var firewall = FirewallComponent()
     package var store = StoreSection()
     package var backups = BackupsSection()

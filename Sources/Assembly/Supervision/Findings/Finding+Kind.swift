@@ -7,7 +7,7 @@ extension Finding {
 
         // The node
         case stopped, startRefused, componentUnhealthy, crashed, apiUnavailable, policyUnenforced
-        case certificateExpiring, credentialsInvalid, nodeDeleted, servingCertificateMissing
+        case certificateExpiring, credentialsInvalid, nodeDeleted, servingCertificateMissing, upgradeUnfinished
 
         // The store
         case storeMissing, storeDamaged, storeFull, storeSuperseded, memberSilent, memberRemoved, quorumLost

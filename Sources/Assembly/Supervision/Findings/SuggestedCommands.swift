@@ -4,7 +4,9 @@ internal import Synchronization
 /// machine's own cluster.
 package struct SuggestedCommands: Sendable {
     /// The subcommands that work only on the machine's own node.
-    package static let machineOnly = ["init", "install", "join", "leave", "migrate", "recover", "token", "uninstall"]
+    package static let machineOnly = [
+        "init", "install", "join", "leave", "migrate", "move-store", "recover", "token", "uninstall",
+    ]
     /// Those, and the subcommands that are about no existing cluster or name theirs.
     private static let unaffected = Self.machineOnly + ["cluster", "envtest", "mctl", "snapshot"]
     private static let chosen = Mutex(SuggestedCommands(cluster: nil))

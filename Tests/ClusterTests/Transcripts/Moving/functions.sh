@@ -65,3 +65,65 @@ make_sites() {
 
 # renumber SITE NUMBER: gives a site's router another public address, so that it forgets all connections.
 renumber() { on $1-router sh -ec "ip address flush wan; ip address add 203.0.113.$2/24 dev wan"; }
+
+# start_lan CONTROL_PLANES WORKERS: starts a cluster of the hosts m1, m2… at 198.51.100.11 and on, each with a pod.
+# Each runs a program of its own, NAME/martlet. The array `machines` has their names.
+start_lan() {
+    local number name
+    machines=()
+    strip -o old $M || return
+    ip link add lan type bridge && ip address add 198.51.100.1/24 dev lan && ip link set lan up || return
+    for number in $(seq $(($1 + $2))); do
+        name=m$number machines+=("$name")
+        make_host $name && ip link add $name type veth peer name up0 netns ${host[$name]} &&
+            ip link set $name master lan up &&
+            on $name sh -ec "ip address add 198.51.100.1$number/24 dev up0; ip link set up0 up
+                ip route add default via 198.51.100.1" &&
+            mkdir $name && ln old $name/martlet && ln -s ${M%/*}/containerd-shim-martlet-v1 $name || return
+        if [ $number = 1 ]; then
+            quietly own m1 init --state-dir $D/m1-state --kubeconfig $D/m1.kubeconfig &&
+                sed s/127.0.0.1/198.51.100.11/ $D/m1.kubeconfig > $KUBECONFIG
+        else
+            join_lan $name $((number <= $1))
+        fi && add_image $D/$name && quietly run_on $name $name $IMAGE || return
+    done
+    await pods "length == ${#machines[@]} and all(ready)"
+}
+
+# own HOST ARGUMENT...: runs a host's own program on it, for its node.
+own() { on $1 $D/work/$1/martlet "${@:2}" --data-dir $D/$1; }
+
+# join_lan HOST IS_CONTROL_PLANE: runs on a host the line that m1 prints for a control plane (1) or a worker (0).
+join_lan() {
+    local line
+    if [ $2 = 1 ]; then
+        line="$(own m1 certs upload | grep -o 'join .*' | tail -n 1) --kubeconfig $D/$1.kubeconfig"
+    else
+        line=$(martlet token create --print-join-command --kubeconfig $KUBECONFIG | grep -o 'join .*')
+    fi
+    quietly own $1 $line --state-dir $D/$1-state
+}
+
+# programs: prints for each host whether it runs, and whether it has, the program `new` or the old one.
+programs() {
+    local name file
+    for name in "${machines[@]}"; do
+        echo $name $(for file in /proc/$(< $D/$name-state/martlet.pid)/exe $name/martlet; do
+            [ "$(tail -c 3 $file | tr -d '\0')" = new ] && echo new || echo old
+        done)
+    done
+}
+
+# upgrade_all ARGUMENT...: upgrades all hosts from m1, and prints all but its plan and its times.
+upgrade_all() {
+    on m1 $M upgrade apply --all-nodes --data-dir $D/m1 --observe 1s "$@" > upgrade.log 2>&1
+    local status=$?
+    sed -nE '/^(The new|  SHA|NODE|m[0-9] +(control|worker))/d; s/^  ✓ (.*[^ ]) +[0-9.]+ ?m?s$/✓ \1/; /^  …/d; p' upgrade.log
+    return $status
+}
+
+# during_trial HOST COMMAND: runs a command in the background, when a host next waits for its confirmation.
+during_trial() { { until [ -e $D/$1/upgrade/unconfirmed ]; do sleep 0.05; done; "${@:2}"; } & }
+
+# lose_power HOST: kills the node and the upgrade's step on a host, and starts the host's own program.
+lose_power() { pkill -KILL -f -- "--data-dir $D/$1( |$)"; until_true own $1 up --detach; }

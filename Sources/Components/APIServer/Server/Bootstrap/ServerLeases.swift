@@ -42,16 +42,21 @@ package struct ServerLeases: Sendable {
         return try await self.addresses()
     }
 
+    /// Returns the addresses and node names of the other servers.
+    package func others() async throws -> [CoreV1.EndpointAddress] {
+        let leases = try await self.leases().filter { $0.key != self.key }
+        let subsets = try leases.flatMap { try CoreV1.Endpoints(protobuf: ObjectEnvelope($0.value).raw).subsets }
+        return subsets.flatMap(\.addresses)
+    }
+
     /// Deletes this server's lease, so that the others take it out of the Service `kubernetes`. The last server stays.
-    /// - Returns: the addresses and node names of the other servers.
+    /// - Returns: the other servers.
     package func withdraw() async throws -> [CoreV1.EndpointAddress] {
-        let all = try await self.leases()
-        let others = all.filter { $0.key != self.key }
-        if !others.isEmpty, others.count < all.count {
+        let others = try await self.others()
+        if !others.isEmpty, try await self.store.get(self.key).value != nil {
             _ = try await self.store.delete(self.key, expectedModRevision: nil)
         }
-        let subsets = try others.flatMap { try CoreV1.Endpoints(protobuf: ObjectEnvelope($0.value).raw).subsets }
-        return subsets.flatMap(\.addresses)
+        return others
     }
 
     /// Calls `body` whenever a lease is withdrawn or runs out, until the watch ends or the task is cancelled.

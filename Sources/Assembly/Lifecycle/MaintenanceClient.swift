@@ -1,5 +1,6 @@
 internal import Core
 internal import Documents
+internal import Identity
 internal import KubernetesClient
 internal import Logging
 internal import NIOCore
@@ -8,11 +9,18 @@ internal import Transport
 
 /// Calls the nodes' endpoints for administrators through the API server, with bodies of any size.
 struct MaintenanceClient {
-    let http: HTTPClient
+    fileprivate let http: HTTPClient
 
-    /// - Parameter configuration: that of an administrator with a client certificate.
-    init(_ configuration: ClientConfiguration, logger: Logger) throws {
-        self.http = try HTTPClient(endpoint: configuration.endpoint, tls: configuration.tls, logger: logger)
+    /// Runs `body` with both clients of an administrator who has a client certificate, and then closes them.
+    static func with(
+        kubeconfig: String,
+        logger: Logger,
+        _ body: (KubernetesClient, MaintenanceClient) async throws -> Void
+    ) async throws {
+        let configuration = try ClientConfiguration(Kubeconfig.connection(at: kubeconfig), userAgent: "martlet")
+        let client = try KubernetesClient(configuration, logger: logger)
+        let http = try HTTPClient(endpoint: configuration.endpoint, tls: configuration.tls, logger: logger)
+        try await client.shutdown { try await http.shuttingDown { try await body(client, Self(http: http)) } }
     }
 
     /// Sends a request without a body, and returns the body of the answer.
@@ -23,7 +31,12 @@ struct MaintenanceClient {
 
     /// Sends a body as it arrives from elsewhere.
     /// - Parameter didSend: gets the number of bytes so far.
-    func put(_ body: HTTPBody, at path: String, on node: String, didSend: (Int) -> Void) async throws {
+    func put(
+        _ body: some AsyncSequence<ByteBuffer, any Error>,
+        at path: String,
+        on node: String,
+        didSend: (Int) -> Void = { _ in }
+    ) async throws {
         let exchange = try await self.http.open(Self.head("PUT", path, on: node))
         var count = 0
         for try await bytes in body {
@@ -45,7 +58,7 @@ struct MaintenanceClient {
         guard response.status != 200 else { return response.body }
         let text = String(buffer: try await response.body.collect(upTo: 1 << 16)).trimmed
         let message = (try? JSONParser.parse(text))?["message"]?.string ?? text
-        let hint = response.status == 404 ? " (it may run an earlier version, or have no local volumes)" : ""
+        let hint = response.status == 404 ? " (it may run an earlier version, or have that part turned off)" : ""
         throw BootstrapError(.notReady, "the node \(node) answers: \(message)\(hint)")
     }
 }

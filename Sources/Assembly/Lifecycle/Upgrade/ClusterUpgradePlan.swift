@@ -1,0 +1,90 @@
+/// The decisions of `martlet upgrade apply --all-nodes`: which nodes get which program, and in which order. It does no
+/// I/O.
+struct ClusterUpgradePlan {
+    /// The facts about a node.
+    struct Node {
+        var name: String
+        var isControlPlane: Bool
+        var architecture: String
+        /// The minor version of Kubernetes that its kubelet reports.
+        var minor: Int?
+        /// Its answer; nil if the user has told to skip it.
+        var state: Result<ProgramState, any Error>?
+    }
+
+    /// A node that takes part.
+    struct Target {
+        let name: String
+        let program: ProgramFile
+        /// True if an earlier run has put it on trial with that program.
+        let runsProgram: Bool
+    }
+
+    /// The space that a node keeps free beside the program, its unpacked bundle and its installed copy.
+    private static let spareBytes: UInt64 = 128 << 20
+
+    /// The nodes in their order.
+    private(set) var targets: [Target] = []
+    /// A row of a table for each node.
+    private(set) var rows = [["NODE", "ROLE", "RUNS", "PLAN"]]
+    /// The reasons against the upgrade.
+    private(set) var objections: [String] = []
+
+    /// - Parameters:
+    ///   - minor: the minor version of Kubernetes that the programs have.
+    ///   - own: the name of this machine's node. It is the last control plane, since the others are watched through it.
+    init(_ nodes: [Node], programs: [ProgramFile], minor: Int, own: String) {
+        // No kubelet may be newer than an API server.
+        let isDowngrade = nodes.contains { $0.isControlPlane && $0.minor ?? minor > minor }
+        let rank = { (node: Node) in (node.isControlPlane == isDowngrade ? 2 : 0) + (node.name == own ? 1 : 0) }
+        for node in nodes.sorted(by: { (rank($0), $0.name) < (rank($1), $1.name) }) {
+            let version = (try? node.state?.get().version) ?? node.minor.map { "Kubernetes v1.\($0)" } ?? ""
+            let verdict = self.add(node, programs: programs)
+            self.rows.append([node.name, node.isControlPlane ? "control plane" : "worker", version, verdict])
+        }
+        self.objections += self.skewObjections(nodes, to: minor)
+    }
+
+    /// Decides about a node, and returns that in words.
+    private mutating func add(_ node: Node, programs: [ProgramFile]) -> String {
+        let state: ProgramState
+        switch node.state {
+        case nil: return "stays: --skip names it"
+        case .failure(let error)?: return self.refuse(node, "it cannot be asked: \(error)")
+        case .success(let answer)?: state = answer
+        }
+        if let refusal = state.refusal { return "stays: \(refusal)" }
+        guard state.activity == .idle else { return self.refuse(node, "another upgrade is at work there") }
+        guard let program = programs.first(where: { $0.architecture ?? node.architecture == node.architecture }) else {
+            return self.refuse(node, "it needs a program for \(node.architecture), as a further argument")
+        }
+        let runsProgram = state.digest == program.digest
+        guard !runsProgram || state.isOnTrial else { return "stays: it has that program" }
+        let needed = 3 * program.bytes + Self.spareBytes
+        guard runsProgram || state.availableBytes >= needed else {
+            return self.refuse(node, "it needs \(needed >> 20) MiB of free space in its data directory")
+        }
+        self.targets.append(Target(name: node.name, program: program, runsProgram: runsProgram))
+        return runsProgram ? "keeps the program that it has on trial" : "changes"
+    }
+
+    private mutating func refuse(_ node: Node, _ reason: String) -> String {
+        self.objections.append("\(node.name): \(reason). Mend that, or leave it out with --skip \(node.name)")
+        return "is in the way"
+    }
+
+    private func skewObjections(_ nodes: [Node], to minor: Int) -> [String] {
+        let changing = Set(self.targets.map(\.name))
+        let after = nodes.compactMap { node in (changing.contains(node.name) ? minor : node.minor).map { (node, $0) } }
+        let workers = after.filter { !$0.0.isControlPlane }.map { ($0.0.name, $0.1) }
+        let controlPlanes = after.filter { $0.0.isControlPlane }.map { ($0.0.name, $0.1) }
+        return after.filter { $0.0.isControlPlane }.flatMap { node, version in
+            VersionSkew.objections(
+                from: node.minor ?? version,
+                to: version,
+                controlPlanes: Dictionary(controlPlanes, uniquingKeysWith: min),
+                workers: Dictionary(workers, uniquingKeysWith: min)
+            )
+        }.distinct
+    }
+}

@@ -1,0 +1,37 @@
+internal import ArgumentParser
+internal import Lifecycle
+internal import Linux
+internal import Node
+internal import Settings
+internal import Supervision
+
+/// `martlet move-store`: takes a cluster's objects to an external etcd, or back.
+struct MoveStoreCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "move-store",
+        abstract: "Move the cluster's objects from the built-in store to an external etcd, or back.",
+        discussion: """
+            Run it on one control plane. The API is down during the copy, and pods keep running. Other control planes \
+            join anew afterwards. The etcd is that of the flags, or of `store.etcd` in the configuration file. After \
+            an interruption, run the command again.
+            """
+    )
+
+    @Flag(help: "Move from the external etcd to the built-in store.") var builtIn = false
+    @OptionGroup var store: SectionFlags<NodeSettings, StoreSection>
+    @OptionGroup var node: InstalledNodeFlag
+    @OptionGroup var confirmation: ConfirmationFlag
+    @OptionGroup var logging: LoggingFlags
+
+    func run() async throws {
+        let source = try self.node.nodeOptions()
+        var given = NodeDocument()
+        given[\.$dataDirectory] = source.dataDirectory
+        for (flag, text) in self.store.texts {
+            try given.add(flag: flag, text: text, directory: CurrentProcess.directory ?? "/")
+        }
+        let configuration = try ClusterConfiguration(commandLine: given)
+        try await StoreMove(from: source, to: configuration, toBuiltIn: self.builtIn, logger: self.logging.logger())
+            .run(self.confirmation.value)
+    }
+}

@@ -1,0 +1,35 @@
+internal import Kubelet
+internal import Linux
+internal import Logging
+internal import Settings
+
+/// A node's part in `martlet upgrade apply --all-nodes`.
+struct UpgradeComponent: NodeComponent {
+    @Setting("Let a cluster administrator replace this node's program from another machine.", flag: "remote-upgrades")
+    var remote = true
+
+    var logNames: [String] { ["upgrade"] }
+    var fileNames: [String] { [UpgradeDirectory.name] }
+
+    func configure(_ kubelet: inout Kubelet.Configuration, on node: NodeContext) {
+        let endpoint = UpgradeEndpoint(node.options, logger: node.logger.of("upgrade"))
+        kubelet.maintenance[UpgradeDirectory.name] = { await endpoint.answer($0, path: $1, to: $2) }
+    }
+
+    func tasks(on node: NodeContext) async -> [ComponentTask] {
+        // The copy of a program that was kept runs until this start.
+        await node.logger.of("upgrade").attempt { try await UpgradeEndpoint(node.options, logger: node.logger).tidy() }
+        return []
+    }
+
+    func findings(_ options: ClusterOptions) -> [Finding] {
+        let layout = ClusterLayout(options)
+        let directory = UpgradeDirectory(layout)
+        guard let process = ProcessLock.holder(path: layout.pidFile),
+            let program = Files.linkTarget("/proc/\(process)/exe"), directory.isOnTrial(program)
+        else { return [] }
+        let what = "an upgrade is not finished, and a reboot would bring back \(directory.home(of: program))"
+        let remedy = "unless it is still running, repeat `martlet upgrade apply --all-nodes` on a control plane"
+        return [Finding(.upgradeUnfinished, what, remedy: remedy)]
+    }
+}

@@ -1,0 +1,85 @@
+internal import Crypto
+internal import Linux
+internal import Runtime
+
+/// The programs that a node has received, and the files through which its processes follow a step. Its calls block.
+///
+/// Each program has a directory that is named by its digest. Whether a node is on trial follows from the path of the
+/// program that it runs, so that no record can contradict it.
+package struct UpgradeDirectory: Sendable {
+    /// The name in the data directory.
+    static let name = "upgrade"
+
+    private let path: String
+
+    package init(_ layout: ClusterLayout) {
+        // The kernel reports the paths of programs with their links resolved.
+        self.path = "\(Files.realPath(layout.dataDirectory) ?? layout.dataDirectory)/\(Self.name)"
+    }
+
+    private var programs: String { "\(self.path)/programs" }
+    /// The output of the last step.
+    package var log: String { "\(self.path)/log" }
+    /// A file that exists while a step waits for the confirmation. Whoever removes it has decided.
+    package var question: String { "\(self.path)/unconfirmed" }
+
+    /// Returns the path of a program that was received.
+    package func program(_ digest: String) -> String { "\(self.programs)/\(digest)/martlet" }
+
+    /// Returns the digest of the program at a path; nil unless it was received.
+    func digest(ofReceived program: String) -> String? {
+        Files.parent(Files.parent(program)) == self.programs ? Files.parent(program).parts("/").last : nil
+    }
+
+    /// Returns the path of the program that starts after a reboot, given that of the running one.
+    package func home(of program: String) -> String {
+        self.digest(ofReceived: program).flatMap { _ in Files.line("\(Files.parent(program))/home") } ?? program
+    }
+
+    /// True if a program was received, and is not yet at its home.
+    package func isOnTrial(_ program: String) -> Bool {
+        self.digest(ofReceived: program) != nil && !Files.exists("\(Files.parent(program))/kept")
+    }
+
+    /// Records that a program's home has a copy of it.
+    package func noteKept(_ program: String) throws { try Files.replace("\(Files.parent(program))/kept", with: []) }
+
+    /// Returns the lock that each step and each transfer holds; nil if one is at work.
+    func lock() throws -> Descriptor? {
+        try Files.makeDirectories(self.programs, mode: 0o700)
+        let lock = try Descriptor(path: "\(self.path)/lock", [.readOnly, .create], mode: 0o600)
+        return try lock.lock() ? lock : nil
+    }
+
+    /// Makes the directory of a program that is about to arrive, and returns the path of its file.
+    func prepare(_ digest: String, besides running: String) throws -> String {
+        let directory = Files.parent(self.program(digest))
+        let home = self.home(of: running)
+        try self.removeAll(except: running)
+        try Files.makeDirectories(directory)
+        try Files.replace("\(directory)/home", with: Array(home.utf8))
+        // A build that is not packaged has its shim beside it.
+        let shim = RuntimeConfiguration.shimName
+        try Files.replaceLink("\(directory)/\(shim)", with: "\(Files.parent(home))/\(shim)")
+        return self.program(digest)
+    }
+
+    /// Removes the programs that do not run, and the question of a step that was interrupted. It needs the lock.
+    func removeAll(except running: String) throws {
+        try Files.remove(self.question)
+        for name in try Files.names(inOptional: self.programs) where name != self.digest(ofReceived: running) {
+            try Files.removeTree("\(self.programs)/\(name)")
+        }
+    }
+
+    /// True if a program was ever sent to this node.
+    var exists: Bool { Files.exists(self.path) }
+
+    /// Returns the SHA-256 of a file, in hexadecimal.
+    package static func digest(ofFile path: String) throws -> String {
+        let file = try Descriptor(path: path, .readOnly)
+        var hash = SHA256()
+        while case let bytes = try file.read(upTo: 1 << 20), !bytes.isEmpty { hash.update(data: bytes) }
+        return Hexadecimal.encode(hash.finalize())
+    }
+}
