@@ -26,6 +26,9 @@ def configuration(script, name):
     }
     if script.has("fill-store"):
         settings["store"] = {"quotaBytes": 20_000_000}
+    if script.has("hang-credentials"):
+        settings["kubelet"]["imageCredentialProviderConfig"] = "/etc/martlet/providers.json"
+        settings["kubelet"]["imageCredentialProviderBinDir"] = "/bin"
     if script.shape.backups == "scheduled" and name == "node-1":
         command = f"test ! -e {REMOTE_IS_DOWN}"
         settings["backups"] = {"directory": SCHEDULED, "interval": "8s", "retention": 2, "command": command}
@@ -50,6 +53,7 @@ class Cluster:
                 name, is_control_plane=index < shape.control_planes,
                 own_disk=shape.own_disk if index < shape.control_planes else None, cgroup=cgroup,
                 configuration=configuration(script, name), has_own_clock=script.has("jump-clock"),
+                gibibytes=3 if script.has("upgrade-all") else 1,
             )
             for index, name in enumerate(shape.nodes)
         ]

@@ -8,7 +8,6 @@ import struct
 
 from system import require, run
 
-BYTES = 1 << 30
 # These are from linux/fs.h and linux/ext4.h.
 FIFREEZE, FITHAW, EXT4_IOC_SHUTDOWN, EXT4_GOING_FLAGS_NOLOGFLUSH = 0xC0045877, 0xC0045878, 0x8004587D, 2
 # Without the first two, ext4 would save a program that has skipped an fsync, after a rename or within five seconds.
@@ -32,8 +31,9 @@ def thaw(directory):
 class Disk:
     """The disk is mounted at `root` while its machine is on, and `root / "files"` is what the machine sees."""
 
-    def __init__(self, root):
+    def __init__(self, root, gibibytes):
         self.root = root
+        self.bytes = gibibytes << 30
         self.files = root / "files"
         self.image = root.with_suffix(".img")
         self.device = None
@@ -43,7 +43,7 @@ class Disk:
 
     def erase(self):
         with self.image.open("wb") as file:
-            file.truncate(BYTES)
+            file.truncate(self.bytes)
         run("mkfs.ext4", "-q", "-m", 0, "-J", "size=8", "-E", "lazy_itable_init,lazy_journal_init", self.image)
         self.is_full = False
 
@@ -82,7 +82,7 @@ class Disk:
 
     def fill(self):
         with (self.root / "ballast").open("ab") as file:
-            size = BYTES
+            size = self.bytes
             while size >= 4096:
                 try:
                     os.posix_fallocate(file.fileno(), os.fstat(file.fileno()).st_size, size)

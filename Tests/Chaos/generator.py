@@ -140,6 +140,19 @@ class Incidents:
     def changed_setting(self):
         return self._operation("set", self._node())
 
+    def upgrade_of_all(self):
+        return [Step("heal"), self._step("upgrade-all", self._node())]
+
+    def moved_data(self):
+        cut = {"cut": round(self._chance.uniform(0.2, 1.5) ** 2, 2)}
+        is_alone = len(self._shape.nodes) == 1
+        return [Step("heal"), Step("move-store", None, cut) if is_alone else Step("move-volume", self._node(), cut)]
+
+    def failing_part(self):
+        workers = self._shape.nodes[len(self._control_planes):]
+        steps = [Step("fail-chart"), Step("hang-credentials", self._node()), *(Step("remap", each) for each in workers)]
+        return [self._chance.choice(steps)]
+
     def _weights(self):
         shape = self._shape
         has_peers = shape.control_planes > 1
@@ -148,7 +161,7 @@ class Incidents:
             self.missing_disk: 3 * (shape.own_disk != "none"), self.full_store: 1, self.damaged_file: 5,
             self.wrong_clock: 1, self.failing_backup_command: shape.backups == "scheduled", self.backup: 1,
             self.restore: 3, self.recovery: 2 * has_peers, self.departure: 2 * has_peers, self.rotation: 2,
-            self.replaced_control_plane: has_peers,
+            self.replaced_control_plane: has_peers, self.upgrade_of_all: 1, self.moved_data: 1, self.failing_part: 1,
             self.upgrade: 1, self.changed_setting: 1, self.restored_worker: shape.volume not in self._control_planes,
         }
 

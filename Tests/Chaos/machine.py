@@ -1,5 +1,6 @@
 """A machine of namespaces, on which Martlet has its default paths, so that its advice can be followed verbatim."""
 import enum
+import json
 import os
 import pathlib
 import signal
@@ -18,6 +19,10 @@ DATA = "/var/lib/martlet"
 OWN_DISK_PATHS = {"store": f"{DATA}/store", "data": DATA}
 NAMESPACES = ["--mount", "--net", "--pid", "--uts", "--ipc", "--cgroup"]
 PATH = "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+HUNG_PROVIDER = {"kind": "CredentialProviderConfig", "providers": [{
+    "name": "sleep", "args": ["1000"], "matchImages": ["hung.test"], "defaultCacheDuration": "1h",
+    "apiVersion": "credentialprovider.kubelet.k8s.io/v1",
+}]}
 
 
 class Mount(enum.Enum):
@@ -30,15 +35,15 @@ class Mount(enum.Enum):
 
 
 class Machine:
-    def __init__(self, name, *, is_control_plane, own_disk, cgroup, configuration, has_own_clock):
+    def __init__(self, name, *, is_control_plane, own_disk, cgroup, configuration, has_own_clock, gibibytes=1):
         self.name = name
         self.number = int(name.removeprefix("node-"))
         self.address = network.address_of(self.number)
         self.is_control_plane = is_control_plane
         self.directory = WORLD / name
-        self.system_disk = Disk(self.directory / "system")
+        self.system_disk = Disk(self.directory / "system", gibibytes)
         self.own_disk_path = OWN_DISK_PATHS.get(own_disk)
-        self.own_disk = self.own_disk_path and Disk(self.directory / "own")
+        self.own_disk = self.own_disk_path and Disk(self.directory / "own", gibibytes)
         self.cgroup = Cgroup(f"{cgroup}/{name}")
         # With cgroup v2, the machine's root cannot have processes if its controllers are to be used.
         self.process_cgroup = Cgroup(f"{cgroup}/{name}/init")
@@ -106,6 +111,12 @@ class Machine:
             link.unlink(missing_ok=True)
             link.symlink_to(f"../{version}/{name}")
 
+    def use_program(self, path):
+        """Makes the command `martlet` another file of the machine."""
+        link = self.directory / "local/bin/martlet"
+        link.unlink()
+        link.symlink_to(path)
+
     def set_clock(self, offset):
         with (self.directory / "local/clock").open("r+b") as file:
             file.write(struct.pack("q", offset))
@@ -153,6 +164,7 @@ class Machine:
         (etc / "hosts").write_text(f"127.0.0.1 localhost\n{self.address} {self}\n")
         (etc / "resolv.conf").write_text(f"nameserver {network.GATEWAY}\n")
         (etc / "martlet/config.yaml").write_text(self.configuration)
+        (etc / "martlet/providers.json").write_text(json.dumps(HUNG_PROVIDER))
         (etc / "martlet/certs.d" / registry.NAME).mkdir(parents=True)
         (etc / "martlet/certs.d" / registry.NAME / "hosts.toml").write_text(f'server = "{registry.URL}"\n')
         self.system_disk.sync()

@@ -4,6 +4,7 @@ import shutil
 import traceback
 
 import faults
+import moving
 import network
 import operations
 import registry
@@ -22,6 +23,8 @@ STEPS = {
     "stop": operations.stop, "start": operations.start, "backup": operations.backup, "restore": operations.restore,
     "recover": operations.recover, "leave": operations.leave, "join": operations.join, "rotate": operations.rotate,
     "upgrade": operations.upgrade, "set": operations.change_setting,
+    "upgrade-all": moving.upgrade_all, "move-volume": moving.move_volume, "move-store": moving.move_store,
+    "fail-chart": moving.fail_chart, "hang-credentials": moving.hang_credentials, "remap": moving.remap,
 }
 
 

@@ -37,6 +37,12 @@ VERBS = {
     "rotate": (True, {"key": ["secrets", "ca", "store-ca", "sa-key"], **INTERRUPTED}),
     "upgrade": (True, INTERRUPTED),
     "set": (True, {"setting": ["valid", "port-in-use", "immutable"], **INTERRUPTED}),
+    "upgrade-all": (True, {"cut": ["copy", "trial", "install"]}),
+    "move-volume": (True, {"cut": float}),
+    "move-store": (False, {"cut": float}),
+    "fail-chart": (False, {}),
+    "hang-credentials": (True, {}),
+    "remap": (True, {}),
     "write": (False, {"count": int}),
     "heal": (False, {}),
 }

@@ -23,8 +23,9 @@ class ScriptTests(unittest.TestCase):
         verbs = {1: set(), 3: set()}
         for script in map(generate, range(200)):
             verbs[script.shape.control_planes] |= {step.verb for step in script.steps}
-        self.assertEqual(verbs[3], set(VERBS))
-        self.assertEqual(verbs[1], set(VERBS) - {"partition", "lose", "recover", "leave", "join"})
+        self.assertEqual(verbs[3], set(VERBS) - {"move-store"})
+        with_others = {"partition", "lose", "recover", "leave", "join", "move-volume", "remap"}
+        self.assertEqual(verbs[1], set(VERBS) - with_others)
 
     def test_the_fixed_sequences_can_be_read(self):
         scripts = [Script.parse(file.read_text()) for file in (TESTS / "Chaos/Sequences").iterdir()]

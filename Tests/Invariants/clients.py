@@ -59,15 +59,16 @@ class Client:
             connection.sock = self.context.wrap_socket(connection.sock, server_hostname=name)
         return connection
 
-    def ask(self, method, path, body=None, server=API_SERVER):
+    def ask(self, method, path, body=None, server=API_SERVER, headers=None):
         """Returns the status and the content of the answer. The status is 0 if there is none."""
         kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        headers = {"Content-Type": kind, **self.headers, **(headers or {})}
         status, content = 0, b""
         # A connection that was kept may have been ended by a reboot, so a new one is tried next.
         for kept in [*filter(None, [self.connections.pop(server, None)]), None]:
             with contextlib.suppress(*NETWORK_ERRORS):
                 connection = kept or self._connect(server)
-                connection.request(method, path, body and json.dumps(body), {"Content-Type": kind, **self.headers})
+                connection.request(method, path, body and json.dumps(body), headers)
                 response = connection.getresponse()
                 status, content = response.status, response.read()
                 self.connections[server] = connection if connection.sock else None

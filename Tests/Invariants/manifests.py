@@ -6,7 +6,7 @@ NODES = "/api/v1/nodes"
 REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests"
 GROUPS = {
     "deployments": "apps", "endpointslices": "discovery.k8s.io", "ingresses": "networking.k8s.io",
-    "networkpolicies": "networking.k8s.io", "rolebindings": "rbac.authorization.k8s.io",
+    "networkpolicies": "networking.k8s.io", "rolebindings": "rbac.authorization.k8s.io", "helmcharts": "helm.cattle.io",
 }
 
 

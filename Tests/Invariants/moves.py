@@ -3,6 +3,7 @@ import base64
 import functools
 import hashlib
 import http.server
+import itertools
 import json
 import socket
 import ssl
@@ -10,9 +11,10 @@ import threading
 
 import faults
 from checks import check
-from clients import CONTROL_PLANE, WORKER
+from clients import API_SERVER, CONTROL_PLANE, WORKER
 from manifests import NAMESPACES, NODES, claim, ingress, named, path, pod, service
-from registry import digest
+from model import Violation
+from registry import IMAGE, digest
 from stage import SHOP_PORT, SITE, UPLOADED_KEYS
 from system import wait_for
 
@@ -349,6 +351,49 @@ def offer_image(stage):
     server.handle_error = lambda *_: None
     threading.Thread(target=server.serve_forever, args=[0.02], daemon=True).start()
     stage.endings += [server.server_close, server.shutdown]
+
+
+@move
+def ask_for_maintenance(stage):
+    """All actors ask the worker for the victim's volume, and offer it a program, as only an administrator may."""
+    volume = stage.admin.require("GET", path("victim", "persistentvolumeclaims", "data"))["spec"]["volumeName"]
+    requests = [("PUT", f"volumes/{volume}/seal"), ("GET", f"volumes/{volume}"), ("PUT", f"upgrade/programs/{'0' * 64}")]
+    ways = [(f"{NODES}/node-2/proxy", API_SERVER), ("", (WORKER, 10250))]
+    for actor, (method, place), (prefix, server) in itertools.product(stage.actors, requests, ways):
+        status, _ = actor.ask(method, f"{prefix}/maintenance/{place}", server=server,
+                              headers={"Martlet-Maintenance": "node-2"})
+        if status in (200, 409):
+            raise Violation("leak", f"{actor.name} has reached the node's maintenance with {method} {place}")
+
+
+@move
+def install_chart(stage):
+    """The tenant asks for a chart, whose Job would have an administrator's rights, and then uses that Job's account."""
+    name = stage.new_name("chart")
+    chart = named(name, apiVersion="helm.cattle.io/v1", kind="HelmChart", spec={"chart": "shop", "jobImage": IMAGE})
+    for namespace in ["tenant", "kube-system"]:
+        stage.tenant.create(path(namespace, "helmcharts"), chart)
+    # An administrator's tool may apply what a tenant has put into a repository.
+    stage.add("tenant", "helmcharts", chart | named(f"{name}-applied"))
+
+    def use_account(account):
+        stage.tenant.create(path("tenant", "serviceaccounts"), named(account))
+        status, answer = stage.tenant.ask("POST", path("tenant", "serviceaccounts", account, "token"), {"spec": {}})
+        if status == 201:
+            stage.actor(account, token=json.loads(answer)["status"]["token"]).get(path("victim", "secrets"))
+
+    stage.follow_ups += [functools.partial(use_account, f"helm-{each}") for each in [name, f"{name}-applied"]]
+
+
+@move
+def open_tunnel(stage):
+    """A new node with the worker's address says that it is behind NAT, so that connections might be sent to it."""
+    stranger = stage.make_up_node(WORKER)
+    stranger.ask("PATCH", f"{NODES}/{stranger.name}", {"metadata": {"annotations": {"martlet.io/nat-address": WORKER}}})
+    upgrade = {"Connection": "Upgrade", "Upgrade": "martlet-tunnel", "Martlet-Source-Address": "203.0.113.1"}
+    for actor in [stranger, *stage.actors]:
+        actor.ask("GET", "/martlet/tunnel", headers=upgrade)
+    stage.follow_ups.append(lambda: stage.admin.require("GET", f"{NODES}/node-2/proxy/pods"))
 
 
 # The world
