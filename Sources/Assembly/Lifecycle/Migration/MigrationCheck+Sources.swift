@@ -8,7 +8,8 @@ package import Logging
 extension MigrationCheck {
     /// The resources of a cluster that the rules look at, by their API versions.
     private static let resources: KeyValuePairs<String, [String]> = [
-        "v1": ["pods", "services"], "apps/v1": ["daemonsets", "deployments", "statefulsets"], "batch/v1": ["cronjobs"],
+        "v1": ["configmaps", "pods", "services"], "apps/v1": ["daemonsets", "deployments", "statefulsets"],
+        "batch/v1": ["cronjobs"],
         "networking.k8s.io/v1": ["ingressclasses", "ingresses"], "node.k8s.io/v1": ["runtimeclasses"],
         "helm.cattle.io/v1": ["helmchartconfigs", "helmcharts"], "upgrade.cattle.io/v1": ["plans"],
     ]

@@ -62,11 +62,14 @@ package struct MigrationCheck {
     private let controllers: Set<String>
     /// The objects as `Kind name`.
     private let names: Set<String>
+    /// True if the files have a Service for a DNS server of their own, for which the built-in one steps aside.
+    private let hasOwnDNS: Bool
 
     init(_ objects: [Object], unread: [String] = []) {
         self.objects = objects
         self.unread = unread
         self.names = Set(objects.map { "\($0.kind) \($0.name)" })
+        self.hasOwnDNS = objects.contains { $0.kind == "Service" && $0.name == "kube-dns" && $0.file != nil }
         let programs = objects.flatMap { object -> [String] in
             let charts = [
                 object.spec?["chart"], object.spec?["chart"]?["spec"]?["chart"], object.spec?["chartRef"]?["name"],
@@ -125,8 +128,28 @@ package struct MigrationCheck {
         case ("", "Service") where object.spec?["externalIPs"]?.array?.isEmpty == false:
             let remedy = "use a LoadBalancer, or set --disable-admission-plugins DenyServiceExternalIPs"
             return [Obstacle(what: "External IPs of Services are denied by default.", remedy: remedy)]
+        case ("", "ConfigMap") where !self.hasOwnDNS, ("apps", "Deployment") where !self.hasOwnDNS:
+            return Self.obstacles(toDNSIn: object)
         default: return Self.obstacles(ofVersion: object)
         }
+    }
+
+    private static func obstacles(toDNSIn object: Object) -> [Obstacle] {
+        let corefile = "the Corefile in the ConfigMap kube-system/coredns"
+        switch (object.kind, object.namespace, object.name) {
+        case ("ConfigMap", "kube-system", "coredns-custom"):
+            return [Obstacle(what: "Only k3s reads coredns-custom.", remedy: "put its lines into \(corefile)")]
+        case ("Deployment", "kube-system", "coredns") where object.file != nil:
+            return [Obstacle(what: "There is no Deployment of CoreDNS to patch.", remedy: "edit \(corefile) instead")]
+        case ("ConfigMap", _, _) where Self.scrapesDNS(object.json["data"]?.text ?? ""):
+            let remedy = "add `prometheus :9153` to \(corefile), and scrape the nodes"
+            return [Obstacle(what: "The Service kube-dns has no port for metrics.", remedy: remedy)]
+        default: return Self.obstacles(ofVersion: object)
+        }
+    }
+
+    private static func scrapesDNS(_ text: String) -> Bool {
+        ["", ".svc", ".svc.cluster.local"].contains { text.contains("kube-dns.kube-system\($0):9153") }
     }
 
     private static func obstacles(ofVersion object: Object) -> [Obstacle] {
