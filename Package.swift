@@ -374,7 +374,7 @@ let package = Package(
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Logs", "Systemd",
                 "Identity", "Transport", "RPC", "Store", "KubernetesClient", "ControllerRuntime", "APIServer",
                 "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Balancer", "Ingress", "LocalVolumes",
-                "Dashboard", "NodeTunnel", "HelmCharts", crypto, nio, logging,
+                "Dashboard", "NodeTunnel", "HelmCharts", nio, logging,
             ]
         ),
         library(

@@ -32,7 +32,7 @@ runs() {
         for file in /proc/\$(systemctl show -P MainPID martlet)/exe /usr/local/bin/martlet; do
             [ \"\$(head -c 16 \$file | tail -c 1 | tr -d '\\0')\" = '$2' ] || exit; done"
 }
-rolls_back() { grep 'all nodes run their former programs' <<< "$(upgrade broken 2>&1 | tee /dev/stderr)" && runs one ''; }
+rolls_back() { grep 'the nodes run their installed programs' <<< "$(upgrade broken 2>&1 | tee /dev/stderr)" && runs one ''; }
 upgrades() { upgrade new && runs one N && runs two N && lives | diff "$MACHINES/lives" -; }
 survives_a_power_cut() { machine power-cut two && machine start two && runs two N; }
 

@@ -171,7 +171,7 @@ package struct StoreMembership: Sendable {
                     do { try await client.removeMember(id: id) } catch { failure = error }
                     return (try? await client.members().allSatisfy { $0.id != id }) == true
                 }
-                if !isGone, let failure { throw failure }
+                guard isGone else { throw failure ?? BootstrapError(.notReady, "the store keeps its member \(id)") }
             }
         }
         try self.layout.otherMembers.write([])

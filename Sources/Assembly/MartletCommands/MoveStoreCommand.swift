@@ -12,8 +12,7 @@ struct MoveStoreCommand: AsyncParsableCommand {
         abstract: "Move the cluster's objects from the built-in store to an external etcd, or back.",
         discussion: """
             Run it on one control plane. The API is down during the copy, and pods keep running. Other control planes \
-            join anew afterwards. The etcd is that of the flags, or of `store.etcd` in the configuration file. After \
-            an interruption, run the command again.
+            join anew afterwards. After an interruption, run the command again.
             """
     )
 

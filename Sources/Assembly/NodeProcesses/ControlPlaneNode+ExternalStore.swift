@@ -28,7 +28,6 @@ extension ControlPlaneNode {
         try await external.run(files, logger: logger) { etcd in
             try await self.console.step("external etcd") { try await self.claim(etcd, of: external, logger: logger) }
             try await self.prepareEncryption(for: etcd)
-            return try await external.shift(of: etcd)
         } _: { store, etcd in
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addPart("API server") { try await body(store) }

@@ -35,7 +35,10 @@ import Testing
         #expect(lacking == ["csi-driver-nfs needs the kernel module nfs for all volumes"])
     }
 
-    @Test(arguments: [("# blacklist {", 1), ("blacklist_exceptions {", 1), ("blacklist {", 0)])
+    @Test(arguments: [
+        ("# blacklist { devnode", 1), ("blacklist_exceptions { devnode", 1), ("blacklist {\n}", 1),
+        ("blacklist {\n  devnode \"^sd\"\n}", 0),
+    ])
     func multipathNeedsABlacklist(line: String, count: Int) throws {
         let sockets = "0 @ISCSIADM_ABSTRACT_NAMESPACE\n0 @/org/kernel/linux/storage/multipathd"
         #expect(

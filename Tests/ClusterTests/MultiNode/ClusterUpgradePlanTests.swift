@@ -58,5 +58,6 @@ import Testing
         let nodes = [small, Self.node("full") { $0.availableBytes = 0 }, Self.node("busy") { $0.activity = .working }]
         let reasons = ["busy: another upgrade", "full: it needs 128 MiB", "pi: it needs a program for arm64"]
         #expect(Self.plan(nodes).objections.elementsEqual(reasons) { $0.hasPrefix($1) })
+        #expect(Self.plan([Self.node("c1") { $0.obstacle = "restart it" }]).objections.count == 1)
     }
 }

@@ -88,8 +88,9 @@ struct StorageHost {
 
     /// True if multipathd would take the disks that iSCSI brings, which can then not be mounted.
     var hasGreedyMultipath: Bool {
-        let lines = self.text("/etc/multipath.conf").parts("\n").map(\.trimmed)
-        let hasBlacklist = lines.contains { $0.hasPrefix("blacklist") && !$0.hasPrefix("blacklist_") }
+        let lines = self.text("/etc/multipath.conf").parts("\n").map(\.trimmed).filter { !$0.hasPrefix("#") }
+        let blacklist = lines.drop { !$0.hasPrefix("blacklist") || $0.hasPrefix("blacklist_") }.joined().parts("}")
+        let hasBlacklist = ["devnode", "vendor"].contains { blacklist.first?.contains($0) == true }
         return self.text("/proc/net/unix").contains("multipathd") && !hasBlacklist
     }
 

@@ -30,7 +30,7 @@ package struct ProgramTrial {
         guard Files.exists(self.program) else {
             throw BootstrapError(.file, "the node has restarted since it got the program, and has deleted it")
         }
-        let home = self.directory.home(of: self.program)
+        let installed = self.directory.installedPath(of: self.program)
         switch step {
         case .try:
             let upgrade = try NodeUpgrade(self.options, to: self.program, logger: self.logger)
@@ -41,15 +41,15 @@ package struct ProgramTrial {
                 try await self.awaitConfirmation(within: confirmationTimeout)
             }
         case .undo:
-            try await NodeUpgrade(self.options, to: home, logger: self.logger)
+            try await NodeUpgrade(self.options, to: installed, logger: self.logger)
                 .restart(timeout: timeout, console: self.console)
         case .keep:
-            if InstalledFiles.areThere, home == Files.realPath(InstalledFiles.program) {
+            if InstalledFiles.areThere, installed == Files.realPath(InstalledFiles.program) {
                 try await Program(path: self.program).run(["install", "--no-start"])
             } else {
-                try InstalledFiles.copy(InstalledFiles.Item(source: self.program, target: home))
+                try InstalledFiles.copy(InstalledFiles.Item(source: self.program, target: installed))
             }
-            try Descriptor(path: home, .readOnly).syncFileSystem()
+            try Descriptor(path: installed, .readOnly).syncFileSystem()
             try self.directory.noteKept(self.program)
         }
     }
@@ -58,11 +58,11 @@ package struct ProgramTrial {
     /// refusal.
     private func awaitConfirmation(within timeout: Duration) async throws {
         let first = self.processes
-        try Files.replace(self.directory.question, with: [])
+        try Files.replace(self.directory.unconfirmedMarker, with: [])
         try await becomesTrue(within: timeout, every: Self.pollInterval) {
-            !Files.exists(self.directory.question) || self.processes != first
+            !Files.exists(self.directory.unconfirmedMarker) || self.processes != first
         }
-        if unlink(self.directory.question) != 0, errno == ENOENT { return }
+        if unlink(self.directory.unconfirmedMarker) != 0, errno == ENOENT { return }
         let cause = self.processes == first ? "the cluster has not confirmed it" : "one of its processes has ended"
         throw BootstrapError(.notReady, cause)
     }

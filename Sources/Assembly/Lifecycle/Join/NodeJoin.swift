@@ -166,7 +166,8 @@ package struct NodeJoin {
         let layout = ClusterLayout(options)
         // A cluster that has moved to an external etcd leaves its other control planes with a store of no use.
         let hasMoved = options.externalStore != nil && layout.hasStore
-        if hasMoved || (try? SharedKeys(directory: layout.pki)) ?? keys != keys {
+        let hasOtherKeys = (try? SharedKeys(directory: layout.pki)).map { $0 != keys } == true
+        if hasMoved || hasOtherKeys {
             let record = DirectoryMarker.read(in: options.dataDirectory)?.record ?? NodeRecord()
             try StoreDirectory(layout).retire(keys: layout.pki, record: record, now: SystemWallClock().now())
         }

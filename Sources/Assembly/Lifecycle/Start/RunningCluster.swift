@@ -135,6 +135,8 @@ extension ServiceUnit {
     package func takeOver(console: Console, logger: Logger) async throws {
         do {
             try await console.step(Self.name) {
+                // The start of the installed program has deleted any that was on trial.
+                try Self.setTrial(of: nil)
                 try await self.manager.setEnabled(true, Self.name)
                 try await self.manager.start(Self.name, timeout: Self.startTimeout)
                 // The unit only starts local nodes, and leaves those alone that run.

@@ -8,7 +8,6 @@ struct ObjectTransfer {
     private static let writersMax = 32
     /// Only events and the API servers' leases expire. The former get their whole hour again.
     private static let timeToLive: Int64 = 3600
-    private static let serverLeases = Array("/registry/masterleases/".utf8)
 
     let source: any KeyValueStore
     let target: any KeyValueStore
@@ -21,7 +20,7 @@ struct ObjectTransfer {
         }
         let lease = try await self.target.grantLease(id: 0, timeToLive: Self.timeToLive).id
         try await Self.forEach(in: self.source) { [target] value in
-            guard !value.key.starts(with: Self.serverLeases) else { return }
+            guard !value.key.starts(with: ServerLeases.start) else { return }
             _ = try await target.put(
                 value.key,
                 value.value,

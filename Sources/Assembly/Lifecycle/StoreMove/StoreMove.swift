@@ -30,14 +30,16 @@ package struct StoreMove {
     {
         guard !source.isWorker else { throw BootstrapError(.badOption, "run this on a control plane") }
         var configuration = configuration
+        let etcdSettings = configuration.settings.entries.keys.filter { $0.isAt("store.etcd") }.sorted()
         if toBuiltIn {
-            if let setting = configuration.settings.entries.keys.filter({ $0.isAt("store.etcd") }).sorted()
-                .first(where: configuration.isAsked)
-            {
+            if let setting = etcdSettings.first(where: configuration.isAsked) {
                 throw configuration.settings.setting(setting).refusal("contradicts --built-in: remove it first")
             }
             configuration.settings.remove { $0.isAt("store.etcd") }
             configuration.record.hasStore = true
+        } else if source.externalStore == nil, let setting = etcdSettings.first(where: configuration.isFromFile) {
+            throw configuration.file.setting(setting)
+                .refusal("would keep the node from starting if the move failed: remove it, and give its flag instead")
         }
         self.target = try configuration.options()
         guard toBuiltIn || self.target.externalStore != nil else {
@@ -70,7 +72,7 @@ package struct StoreMove {
     private func move(into external: ExternalStore, _ confirmation: Confirmation) async throws {
         // An interrupted move may have set the store aside already.
         guard self.layout.hasStore || self.layout.lastSettings.store.etcd.servers.isEmpty else {
-            return try await self.start(on: external.name, rejoining: [])
+            return try await self.start(on: external.name)
         }
         if let fault = StoreRecord(self.layout).fault(of: self.source) {
             throw BootstrapError(.file, await fault.finding(self.source, logger: self.logger))
@@ -80,10 +82,11 @@ package struct StoreMove {
         try await self.withClient(of: external) { etcd in
             let hasCopy = try await self.checkIsFree(etcd, of: external, id: identity.clusterID)
             if hasCopy { self.console.line("This replaces the cluster's outdated objects in \(external.name).") }
-            try self.announce(external.name, rejoining: others, confirmation)
+            let warning = "\(OwnedDirectory.list(others)) are removed from the store first, and must join anew."
+            try self.announce(external.name, warning: others.isEmpty ? nil : warning, confirmation)
             _ = try await etcd.put(ExternalStore.ownerKey, Array((identity.clusterID + Self.filling).utf8))
             if !others.isEmpty { try await self.console.step("other members") { try await self.removeOthers() } }
-            try await self.whileStopped(rejoining: others) {
+            try await self.whileStopped {
                 try await self.copy(to: etcd, identity)
                 _ = try await etcd.put(ExternalStore.ownerKey, Array(identity.clusterID.utf8))
                 try self.configuration.save()
@@ -93,7 +96,7 @@ package struct StoreMove {
         if let aside = try store.retire(keys: self.layout.pki, record: self.source.record, now: self.clock.now()) {
             self.console.line("The former store and its keys are kept in \(aside).")
         }
-        try await self.start(on: external.name, rejoining: others)
+        try await self.start(on: external.name)
     }
 
     /// Throws if an etcd has objects that may be in use.
@@ -109,9 +112,12 @@ package struct StoreMove {
             throw BootstrapError(.badOption, "\(external.name) holds another cluster: use an etcd of its own")
         }
         // A move writes the plain ID last, so that any later write is one of an API server.
-        guard owner.value.count > id.utf8.count || owner.modRevision == read.revision else {
-            let remedy = "run `martlet stop` here, and the line that `martlet certs upload` prints there"
-            throw BootstrapError(.badOption, "another control plane has moved the cluster to that etcd: \(remedy)")
+        let isInUse = owner.value.elementsEqual(id.utf8) && owner.modRevision < read.revision
+        guard !isInUse else {
+            let remedy =
+                "if a control plane still uses it, run `martlet stop` here, and the line that `martlet certs upload` "
+                + "prints there. Otherwise use an etcd with a new data directory"
+            throw BootstrapError(.badOption, "this cluster has been running on that etcd: \(remedy)")
         }
         return count > 0
     }
@@ -155,27 +161,35 @@ package struct StoreMove {
                 try await external.claim(etcd, id: id, isNew: false)
             }
             try await self.checkIsOnlyServer(of: etcd)
-            try self.announce("the built-in store", rejoining: [], confirmation)
-            try await self.whileStopped(rejoining: []) {
+            let warning = "Other control planes must be stopped, also those that cannot reach the etcd at the moment."
+            try self.announce("the built-in store", warning: self.source.isMultiNode ? warning : nil, confirmation)
+            try self.detachEtcdFromFile()
+            try await self.whileStopped {
                 do {
                     // With this mark, no control plane starts on the etcd any more.
                     _ = try await etcd.put(ExternalStore.ownerKey, left)
                     try await self.checkIsOnlyServer(of: etcd)
                     try await self.console.step("copy") { try await self.stage(etcd, of: external, in: store) }
+                    try store.retire(keys: "", record: self.source.record, now: self.clock.now())
+                    try store.adoptStaged()
                 } catch {
                     try? Files.removeTree(store.staging)
-                    _ = try await etcd.put(ExternalStore.ownerKey, Array(id.utf8))
+                    // If the mark stays, the next start says what to do.
+                    _ = try? await etcd.put(ExternalStore.ownerKey, Array(id.utf8))
                     throw error
                 }
-                try store.retire(keys: "", record: self.source.record, now: self.clock.now())
-                try store.adoptStaged()
                 try self.configuration.save()
             }
         }
         self.console.line("A copy stays in \(external.name), which Martlet no longer uses.")
-        try await self.start(on: "the built-in store", rejoining: [])
-        guard self.source.isMultiNode else { return }
-        self.console.line("On each other control plane, run the line that `martlet certs upload` prints here.")
+        try await self.start(on: "the built-in store")
+    }
+
+    /// Lets the node start on the etcd after a failure, although that has been removed from the configuration file.
+    private func detachEtcdFromFile() throws {
+        var applied = self.configuration.saved.appliedFile
+        applied.settings.remove { $0.isAt("store.etcd") }
+        try self.configuration.saved.write(applied)
     }
 
     private func checkIsOnlyServer(of etcd: EtcdStore) async throws {
@@ -211,17 +225,15 @@ package struct StoreMove {
         }
     }
 
-    private func announce(_ place: String, rejoining others: [String], _ confirmation: Confirmation) throws {
+    private func announce(_ place: String, warning: String?, _ confirmation: Confirmation) throws {
         self.console.line("This moves all objects to \(place). The API is down meanwhile, and pods keep running.")
         self.console.line("The history of changes, which `mctl undo` uses, begins anew.")
-        if !others.isEmpty {
-            self.console.line("\(OwnedDirectory.list(others)) stand down until they have joined anew.")
-        }
+        if let warning { self.console.line(warning) }
         try confirmation.ask(self.console, refusal: "nothing was changed")
     }
 
     /// Runs `body` while the node is stopped, and starts the node as it was if that fails.
-    private func whileStopped(rejoining others: [String], _ body: () async throws -> Void) async throws {
+    private func whileStopped(_ body: () async throws -> Void) async throws {
         // A terminal that closes now must not leave the node without a process.
         Signal.ignore([Signal.hangUp, Signal.pipe])
         let saved = self.configuration.saved.record
@@ -229,25 +241,24 @@ package struct StoreMove {
         do {
             try await ProcessLock(path: self.layout.pidFile).holding(body)
         } catch {
-            self.console.line("Going on with the former store.")
+            self.console.line("The move has failed: \(error). Going on with the former store.")
             try self.configuration.saved.write(saved)
             try await self.source.startInBackground(console: self.console, logger: self.logger)
-            self.adviseJoining(others)
-            throw BootstrapError(.process, "the objects were not moved: \(error)")
+            if self.source.externalStore == nil { self.adviseJoining() }
+            throw BootstrapError(.process, "the objects were not moved")
         }
     }
 
-    private func start(on place: String, rejoining others: [String]) async throws {
+    private func start(on place: String) async throws {
         try self.layout.otherMembers.write([])
         try OwnedDirectory.data(self.target).claim(for: self.target.record)
         try await self.target.startInBackground(console: self.console, logger: self.logger)
         self.console.line("The objects are now in \(place).")
-        self.adviseJoining(others)
+        self.adviseJoining()
     }
 
-    private func adviseJoining(_ others: [String]) {
-        guard !others.isEmpty else { return }
-        let names = OwnedDirectory.list(others)
-        self.console.line("On \(names), run `martlet stop` and the line that `martlet certs upload` prints here.")
+    private func adviseJoining() {
+        guard self.source.isMultiNode else { return }
+        self.console.line("On any other control plane, run `martlet stop` and the line of `martlet certs upload`.")
     }
 }

@@ -34,7 +34,7 @@ package struct ClusterUpgrade {
     private static let pollInterval = Duration.milliseconds(200)
     private static let answerTimeout = Duration.seconds(10)
     /// A container that has restarted within this time may do so again, whatever program its node runs.
-    private static let calmSeconds: Int64 = 600
+    private static let stableSeconds: Int64 = 600
 
     private let request: Request
     private let client: KubernetesClient
@@ -53,7 +53,7 @@ package struct ClusterUpgrade {
         guard !options.isWorker else { throw BootstrapError(.badOption, "run this on a control plane") }
         try await MaintenanceClient.with(kubeconfig: options.kubeconfig, logger: logger) { client, nodes in
             let upgrade = ClusterUpgrade(request: request, client: client, nodes: nodes)
-            let targets = try await upgrade.plan(own: options.nodeName)
+            let targets = try await upgrade.plan(from: options, logger: logger)
             guard !targets.isEmpty else { return upgrade.console.line("No node changes.") }
             guard !onlyPlans else {
                 return upgrade.console.line(
@@ -64,7 +64,7 @@ package struct ClusterUpgrade {
         }
     }
 
-    private func plan(own: String) async throws -> [Target] {
+    private func plan(from options: ClusterOptions, logger: Logger) async throws -> [Target] {
         let programs = try self.request.programs.map(ProgramFile.init)
         let version = try await NodeUpgrade.version(of: programs[0].path)
         let all = try await self.client.list(CoreV1.Node.self).items
@@ -73,11 +73,13 @@ package struct ClusterUpgrade {
         }
         var known: [ClusterUpgradePlan.Node] = []
         for node in all { known.append(await self.survey(node)) }
-        let plan = ClusterUpgradePlan(known, programs: programs, minor: version.minor, own: own)
+        let plan = ClusterUpgradePlan(known, programs: programs, minor: version.minor, own: options.nodeName)
         self.console.line("The new program is \(version.text).")
         for program in programs { self.console.line("  SHA-256 \(program.digest) \(program.architecture ?? "")") }
         for line in TextColumns(rows: plan.rows, gap: 3).lines { self.console.line(line) }
-        try BootstrapError.refuseUpgrade(for: plan.objections)
+        var objections = plan.objections
+        if plan.restartsControlPlane { objections += try await NodeUpgrade.quorumObjections(options, logger: logger) }
+        try BootstrapError.refuseUpgrade(for: objections)
         return plan.targets
     }
 
@@ -133,19 +135,19 @@ package struct ClusterUpgrade {
 
     /// Restarts a node with the new program, and confirms that after the time of observation.
     private func `try`(_ target: Target) async throws {
-        let before = try await self.containers(on: target.name, onlyCalm: true)
+        let before = try await self.containers(on: target.name, onlyStable: true)
         var state = try await self.take(.try, on: target)
         if state.activity == .awaitingConfirmation {
             try await self.clock.sleep(for: self.request.observation)
-            state = try await self.waitForStep(on: target.name, confirming: true)
+            state = try await self.poll(until: [.idle]) { try await self.ask(target.name, to: "POST", "confirmation") }
         }
         guard state.digest == target.program.digest else { throw Self.failure(state) }
         let node = try await self.client.get(CoreV1.Node.self, name: target.name)
         guard node.status.isReady else {
             throw BootstrapError(.notReady, "it is not Ready: \(node.readyCondition?.message ?? "")")
         }
-        let after = try await self.containers(on: target.name, onlyCalm: false)
-        let restarted = before.filter { after[$0.key] ?? $0.value != $0.value }.keys.sorted()
+        let after = try await self.containers(on: target.name, onlyStable: false)
+        let restarted = after.filter { name, count in before[name].map { $0 != count } == true }.keys.sorted()
         guard restarted.isEmpty else {
             throw BootstrapError(.notReady, "these containers have restarted: \(OwnedDirectory.list(restarted))")
         }
@@ -162,7 +164,8 @@ package struct ClusterUpgrade {
         for target in targets.reversed() {
             do {
                 try await self.console.step("roll back \(target.name)") {
-                    guard try await self.waitForStep(on: target.name).isOnTrial else { return }
+                    let settled = try await self.poll(until: [.idle]) { try await self.ask(target.name) }
+                    guard settled.isOnTrial else { return }
                     let state = try await self.take(.undo, on: target)
                     guard !state.isOnTrial else { throw Self.failure(state) }
                 }
@@ -171,7 +174,7 @@ package struct ClusterUpgrade {
             }
         }
         guard !left.isEmpty else {
-            return BootstrapError(.process, "the upgrade was rolled back, and all nodes run their former programs")
+            return BootstrapError(.process, "the upgrade was rolled back, and the nodes run their installed programs")
         }
         let remedy = "no file was replaced there, so a reboot brings back the former program"
         return BootstrapError(
@@ -186,15 +189,15 @@ package struct ClusterUpgrade {
     }
 
     /// Returns the restart counts of a node's containers that are meant to run forever, by their names.
-    private func containers(on node: String, onlyCalm: Bool) async throws -> [String: Int32] {
+    private func containers(on node: String, onlyStable: Bool) async throws -> [String: Int32] {
         let pods = try await self.client.list(CoreV1.Pod.self, ListOptions(fieldSelector: "spec.nodeName=\(node)"))
             .items
-        let calm = self.clock.now().secondsSinceEpoch - Self.calmSeconds
+        let stableSince = self.clock.now().secondsSinceEpoch - Self.stableSeconds
         var counts: [String: Int32] = [:]
         for pod in pods where pod.spec.restartPolicy == .always {
             for container in pod.status.containerStatuses {
                 let lastEnd = container.lastState.terminated?.finishedAt.seconds ?? 0
-                guard !onlyCalm || container.ready && lastEnd < calm else { continue }
+                guard !onlyStable || container.ready && lastEnd < stableSince else { continue }
                 counts["\(ObjectKey(pod.metadata))/\(container.name)"] = container.restartCount
             }
         }
@@ -208,21 +211,21 @@ package struct ClusterUpgrade {
         var refusal: (any Error)?
         // The answer may be lost in the very restart that it announces.
         do { _ = try await self.ask(target.name, to: "POST", path) } catch { refusal = error }
-        var state = try await self.waitForStep(on: target.name, untilQuestion: step == .try)
+        var state = try await self.poll(until: [.idle, .awaitingConfirmation]) { try await self.ask(target.name) }
         if let refusal, state.activity == .idle { state.report.append("Error: \(refusal)") }
         return state
     }
 
-    /// Waits for as long as the node says that it works, and through the silence of two restarts.
-    private func waitForStep(on node: String, untilQuestion: Bool = false, confirming: Bool = false) async throws
+    /// Repeats a request for as long as the node says that it works, and through the silence of two restarts.
+    private func poll(until goals: [ProgramState.Activity], _ request: () async throws -> ProgramState) async throws
         -> ProgramState
     {
         let silenceMax = self.confirmationTimeout + self.request.timeout * 2 + ProcessLock.endTime * 2
         var lastAnswer = self.clock.steady()
         while true {
             do {
-                let state = try await confirming ? self.ask(node, to: "POST", "confirmation") : self.ask(node)
-                if state.activity == .idle || state.activity == .awaitingConfirmation && untilQuestion { return state }
+                let state = try await request()
+                if goals.contains(state.activity) { return state }
                 lastAnswer = self.clock.steady()
             } catch {
                 guard self.clock.steady() - lastAnswer < silenceMax else {

@@ -29,14 +29,18 @@ struct ClusterUpgradePlan {
     private(set) var rows = [["NODE", "ROLE", "RUNS", "PLAN"]]
     /// The reasons against the upgrade.
     private(set) var objections: [String] = []
+    private(set) var restartsControlPlane = false
 
     /// - Parameters:
     ///   - minor: the minor version of Kubernetes that the programs have.
     ///   - own: the name of this machine's node. It is the last control plane, since the others are watched through it.
     init(_ nodes: [Node], programs: [ProgramFile], minor: Int, own: String) {
         // No kubelet may be newer than an API server.
-        let isDowngrade = nodes.contains { $0.isControlPlane && $0.minor ?? minor > minor }
-        let rank = { (node: Node) in (node.isControlPlane == isDowngrade ? 2 : 0) + (node.name == own ? 1 : 0) }
+        let isDowngrade = nodes.filter(\.isControlPlane).compactMap(\.minor).contains { $0 > minor }
+        func rank(_ node: Node) -> Int {
+            let isInFirstGroup = isDowngrade ? !node.isControlPlane : node.isControlPlane
+            return (isInFirstGroup ? 0 : 2) + (node.name == own ? 1 : 0)
+        }
         for node in nodes.sorted(by: { (rank($0), $0.name) < (rank($1), $1.name) }) {
             let version = (try? node.state?.get().version) ?? node.minor.map { "Kubernetes v1.\($0)" } ?? ""
             let verdict = self.add(node, programs: programs)
@@ -54,8 +58,9 @@ struct ClusterUpgradePlan {
         case .success(let answer)?: state = answer
         }
         if let refusal = state.refusal { return "stays: \(refusal)" }
+        if let obstacle = state.obstacle { return self.refuse(node, obstacle) }
         guard state.activity == .idle else { return self.refuse(node, "another upgrade is at work there") }
-        guard let program = programs.first(where: { $0.architecture ?? node.architecture == node.architecture }) else {
+        guard let program = programs.first(where: { [nil, node.architecture].contains($0.architecture) }) else {
             return self.refuse(node, "it needs a program for \(node.architecture), as a further argument")
         }
         let runsProgram = state.digest == program.digest
@@ -65,26 +70,27 @@ struct ClusterUpgradePlan {
             return self.refuse(node, "it needs \(needed >> 20) MiB of free space in its data directory")
         }
         self.targets.append(Target(name: node.name, program: program, runsProgram: runsProgram))
+        if node.isControlPlane, !runsProgram { self.restartsControlPlane = true }
         return runsProgram ? "keeps the program that it has on trial" : "changes"
     }
 
     private mutating func refuse(_ node: Node, _ reason: String) -> String {
         self.objections.append("\(node.name): \(reason). Mend that, or leave it out with --skip \(node.name)")
-        return "is in the way"
+        return "blocks the upgrade"
     }
 
     private func skewObjections(_ nodes: [Node], to minor: Int) -> [String] {
         let changing = Set(self.targets.map(\.name))
-        let after = nodes.compactMap { node in (changing.contains(node.name) ? minor : node.minor).map { (node, $0) } }
-        let workers = after.filter { !$0.0.isControlPlane }.map { ($0.0.name, $0.1) }
-        let controlPlanes = after.filter { $0.0.isControlPlane }.map { ($0.0.name, $0.1) }
-        return after.filter { $0.0.isControlPlane }.flatMap { node, version in
-            VersionSkew.objections(
-                from: node.minor ?? version,
-                to: version,
-                controlPlanes: Dictionary(controlPlanes, uniquingKeysWith: min),
-                workers: Dictionary(workers, uniquingKeysWith: min)
-            )
+        var controlPlanes: [String: Int] = [:]
+        var workers: [String: Int] = [:]
+        for node in nodes {
+            let after = changing.contains(node.name) ? minor : node.minor
+            if node.isControlPlane { controlPlanes[node.name] = after } else { workers[node.name] = after }
+        }
+        return nodes.flatMap { node -> [String] in
+            guard let new = controlPlanes[node.name] else { return [] }
+            let old = node.minor ?? new
+            return VersionSkew.objections(from: old, to: new, controlPlanes: controlPlanes, workers: workers)
         }.distinct
     }
 }

@@ -4,7 +4,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 package import Logging
-internal import Runtime
 internal import Systemd
 
 /// The replacement of a node's running process by another program. Containers and rules stay as they are, and the API
@@ -63,7 +62,7 @@ package struct NodeUpgrade {
             controlPlanes: controlPlanes,
             workers: workers
         )
-        return (rows, objections + (try await self.quorumObjections()))
+        return (rows, objections + (try await Self.quorumObjections(self.options, logger: self.logger)))
     }
 
     /// True if both programs report the same version.
@@ -73,8 +72,8 @@ package struct NodeUpgrade {
 
     /// Returns an objection if the other control planes would have no quorum during the upgrade. A cluster with one or
     /// two control planes always pauses, so it gets no objection.
-    private func quorumObjections() async throws -> [String] {
-        let membership = try StoreMembership(self.options, logger: self.logger)
+    static func quorumObjections(_ options: ClusterOptions, logger: Logger) async throws -> [String] {
+        let membership = try StoreMembership(options, logger: logger)
         let others = membership.others.map(\.url)
         guard others.count > 1, await membership.healthyCount(of: others) <= (others.count + 1) / 2 else { return [] }
         return ["the other control planes would have no quorum meanwhile: start those that are down first"]
@@ -89,7 +88,7 @@ package struct NodeUpgrade {
     /// Ends the running process and starts the new program; starts the old one again unless that is ready in time.
     package func apply(timeout: Duration, console: Console) async throws {
         guard self.unit == nil else {
-            let isPackaged = Files.linkTarget(self.running)?.hasPrefix("/usr/bin/") == true
+            let isPackaged = UpgradeDirectory.isPackaged(Files.linkTarget(self.running) ?? "")
             let remedy = isPackaged ? "install the new package" : "run the new program's `martlet install`"
             throw BootstrapError(.badOption, "systemd runs this node: \(remedy), which restarts it")
         }
@@ -175,9 +174,7 @@ package struct NodeUpgrade {
         if Files.exists(path) { return path }
         let copy = "\(self.layout.beforeUpgrade)/martlet"
         try Files.replace(copy, with: Files.read(self.running, upTo: 1 << 30), mode: 0o755)
-        // A build that is not packaged has its shim beside it.
-        let shim = RuntimeConfiguration.shimName
-        try Files.replaceLink("\(self.layout.beforeUpgrade)/\(shim)", with: "\(Files.parent(path))/\(shim)")
+        try UpgradeDirectory.linkShim(beside: copy, toThatOf: path)
         return copy
     }
 

@@ -2,6 +2,7 @@ internal import Blocking
 internal import KubernetesAPI
 internal import Linux
 internal import NIOCore
+internal import Runtime
 
 /// A program on this machine that is to be sent to nodes.
 struct ProgramFile: Equatable, Sendable {
@@ -39,7 +40,7 @@ extension ProgramFile {
         }
         self.init(
             path: path,
-            digest: try UpgradeDirectory.digest(ofFile: path),
+            digest: try ImageDigest(ofFile: path).hex,
             bytes: UInt64(clamping: try file.size()),
             architecture: isELF ? Self.architectures[head[18]] ?? "unknown" : nil
         )

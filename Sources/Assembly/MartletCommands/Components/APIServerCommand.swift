@@ -171,7 +171,6 @@ struct APIServerCommand: AsyncParsableCommand {
             return try await etcd.run(files, logger: logger) { client in
                 // After a power cut, etcd may come up later than the API server.
                 _ = try await StoreError.retrying(clock: SystemWallClock(), logger: logger, client.currentRevision)
-                return try await etcd.shift(of: client)
             } _: { store, _ in
                 try await body(store)
             }

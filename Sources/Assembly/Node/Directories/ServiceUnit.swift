@@ -16,10 +16,8 @@ package struct ServiceUnit {
 
     /// Returns nil unless the unit is installed, and would run this program for this node.
     package init?(_ options: ClusterOptions) {
-        // On Fedora CoreOS, /usr/local is a link.
-        guard options.isMachinesOwn, let program = Files.linkTarget(Program.ownPath),
-            let prefix = ["/usr", "/usr/local"].first(where: { program == Files.realPath("\($0)/bin/martlet") }),
-            Files.exists("\(prefix)/lib/systemd/system/\(Self.name)"), let manager = UnitManager.system
+        guard options.isMachinesOwn, Files.linkTarget(Program.ownPath).map(Self.isInstalled) == true,
+            let manager = UnitManager.system
         else { return nil }
         self.init(manager: manager, options: options)
     }
@@ -27,6 +25,14 @@ package struct ServiceUnit {
     package init(manager: UnitManager, options: ClusterOptions) {
         self.manager = manager
         self.options = options
+    }
+
+    /// True if the unit has come with this program.
+    static func isInstalled(for program: String) -> Bool {
+        // On Fedora CoreOS, /usr/local is a link.
+        ["/usr", "/usr/local"].contains {
+            program == Files.realPath("\($0)/bin/martlet") && Files.exists("\($0)/lib/systemd/system/\(Self.name)")
+        }
     }
 
     /// True if a process is in the unit.

@@ -62,16 +62,17 @@ package struct ExternalStore: SettingsSection {
     }
 
     /// Runs `body` with the cache that an API server reads from and the client below it, and then closes both.
-    /// - Parameter prepare: called first; returns the shift of the revisions.
+    /// - Parameter prepare: called first.
     package func run(
         _ files: CertificateFiles,
         logger: Logger,
-        preparing prepare: (EtcdStore) async throws -> Int64 = { _ in 0 },
+        preparing prepare: (EtcdStore) async throws -> Void = { _ in },
         _ body: (any KeyValueStore, EtcdStore) async throws -> Void
     ) async throws {
         let etcd = try self.client(files, logger: logger)
         try await withCleanup(etcd.shutdown) {
-            let shift = try await prepare(etcd)
+            try await prepare(etcd)
+            let shift = try await self.shift(of: etcd)
             let base: any KeyValueStore = shift == 0 ? etcd : ShiftedStore(etcd, by: shift)
             let store = CachedStore(base, start: APIServer.keys.start, end: APIServer.keys.end, logger: logger)
             try await store.run { try await body(store, etcd) }

@@ -1,4 +1,3 @@
-internal import Crypto
 internal import Linux
 
 /// Stores blobs by digest. A blob appears atomically: it is written elsewhere, verified, and renamed into place.
@@ -59,24 +58,11 @@ struct ContentStore: Sendable {
         isDurable: Bool = false
     ) throws -> ImageDigest {
         if let expected, self.contains(expected) { return expected }
-        let digest = try digest ?? Self.digest(ofFile: file)
+        let digest = try digest ?? ImageDigest(ofFile: file)
         try expected?.verify(digest)
         if !isDurable { try Descriptor(path: file, .readOnly).sync() }
         try Files.setMode(file, 0o644)
         try Files.rename(file, to: self.paths.blob(digest))
         return digest
-    }
-
-    /// Hashes a file.
-    static func digest(ofFile path: String) throws -> ImageDigest {
-        let file = try Descriptor(path: path, .readOnly)
-        var hash = SHA256()
-        let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 256 << 10, alignment: 16)
-        defer { buffer.deallocate() }
-        while true {
-            let count = try file.read(into: buffer)
-            if count == 0 { return ImageDigest(hash.finalize()) }
-            hash.update(bufferPointer: UnsafeRawBufferPointer(rebasing: buffer[..<count]))
-        }
     }
 }

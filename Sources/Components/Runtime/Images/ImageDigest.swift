@@ -1,5 +1,6 @@
 internal import Core
 internal import Crypto
+internal import Linux
 
 /// The SHA-256 of some content, as `sha256:` and 64 hexadecimal digits.
 package struct ImageDigest: Hashable, Sendable, Codable, CustomStringConvertible {
@@ -18,6 +19,18 @@ package struct ImageDigest: Hashable, Sendable, Codable, CustomStringConvertible
     /// Computes the digest of some bytes.
     package init(of bytes: [UInt8]) {
         self.init(SHA256.hash(data: bytes))
+    }
+
+    /// Computes the digest of a file. The call blocks.
+    package init(ofFile path: String) throws {
+        let file = try Descriptor(path: path, .readOnly)
+        var hash = SHA256()
+        let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 256 << 10, alignment: 16)
+        defer { buffer.deallocate() }
+        while case let count = try file.read(into: buffer), count > 0 {
+            hash.update(bufferPointer: UnsafeRawBufferPointer(rebasing: buffer[..<count]))
+        }
+        self.init(hash.finalize())
     }
 
     init(_ digest: SHA256.Digest) {

@@ -17,6 +17,8 @@ package struct ProgramState: Codable, Sendable {
     package var activity = Activity.idle
     /// The reason why this node takes no part; nil if it does.
     package var refusal: String?
+    /// The reason why it cannot take part until somebody has seen to it.
+    package var obstacle: String?
     /// The free space for programs, in bytes.
     package var availableBytes = UInt64.max
     /// The last lines that the last step has printed.

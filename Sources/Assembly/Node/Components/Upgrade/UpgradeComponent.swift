@@ -12,6 +12,8 @@ struct UpgradeComponent: NodeComponent {
     var fileNames: [String] { [UpgradeDirectory.name] }
 
     func configure(_ kubelet: inout Kubelet.Configuration, on node: NodeContext) {
+        // A kube-apiserver would pass these requests on for everybody who may use `nodes/proxy`.
+        guard node.hasOwnControlPlane else { return }
         let endpoint = UpgradeEndpoint(node.options, logger: node.logger.of("upgrade"))
         kubelet.maintenance[UpgradeDirectory.name] = { await endpoint.answer($0, path: $1, to: $2) }
     }
@@ -28,7 +30,7 @@ struct UpgradeComponent: NodeComponent {
         guard let process = ProcessLock.holder(path: layout.pidFile),
             let program = Files.linkTarget("/proc/\(process)/exe"), directory.isOnTrial(program)
         else { return [] }
-        let what = "an upgrade is not finished, and a reboot would bring back \(directory.home(of: program))"
+        let what = "an upgrade is not finished, and a reboot would bring back \(directory.installedPath(of: program))"
         let remedy = "unless it is still running, repeat `martlet upgrade apply --all-nodes` on a control plane"
         return [Finding(.upgradeUnfinished, what, remedy: remedy)]
     }

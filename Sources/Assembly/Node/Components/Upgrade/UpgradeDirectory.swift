@@ -1,4 +1,3 @@
-internal import Crypto
 internal import Linux
 internal import Runtime
 
@@ -21,7 +20,7 @@ package struct UpgradeDirectory: Sendable {
     /// The output of the last step.
     package var log: String { "\(self.path)/log" }
     /// A file that exists while a step waits for the confirmation. Whoever removes it has decided.
-    package var question: String { "\(self.path)/unconfirmed" }
+    package var unconfirmedMarker: String { "\(self.path)/unconfirmed" }
 
     /// Returns the path of a program that was received.
     package func program(_ digest: String) -> String { "\(self.programs)/\(digest)/martlet" }
@@ -32,16 +31,17 @@ package struct UpgradeDirectory: Sendable {
     }
 
     /// Returns the path of the program that starts after a reboot, given that of the running one.
-    package func home(of program: String) -> String {
-        self.digest(ofReceived: program).flatMap { _ in Files.line("\(Files.parent(program))/home") } ?? program
+    package func installedPath(of program: String) -> String {
+        self.digest(ofReceived: program).flatMap { _ in Files.line("\(Files.parent(program))/installed-path") }
+            ?? program
     }
 
-    /// True if a program was received, and is not yet at its home.
+    /// True if a program was received, and is not yet installed.
     package func isOnTrial(_ program: String) -> Bool {
         self.digest(ofReceived: program) != nil && !Files.exists("\(Files.parent(program))/kept")
     }
 
-    /// Records that a program's home has a copy of it.
+    /// Records that a program has been installed.
     package func noteKept(_ program: String) throws { try Files.replace("\(Files.parent(program))/kept", with: []) }
 
     /// Returns the lock that each step and each transfer holds; nil if one is at work.
@@ -54,19 +54,26 @@ package struct UpgradeDirectory: Sendable {
     /// Makes the directory of a program that is about to arrive, and returns the path of its file.
     func prepare(_ digest: String, besides running: String) throws -> String {
         let directory = Files.parent(self.program(digest))
-        let home = self.home(of: running)
+        let installed = self.installedPath(of: running)
         try self.removeAll(except: running)
         try Files.makeDirectories(directory)
-        try Files.replace("\(directory)/home", with: Array(home.utf8))
-        // A build that is not packaged has its shim beside it.
-        let shim = RuntimeConfiguration.shimName
-        try Files.replaceLink("\(directory)/\(shim)", with: "\(Files.parent(home))/\(shim)")
+        try Files.replace("\(directory)/installed-path", with: Array(installed.utf8))
+        try Self.linkShim(beside: self.program(digest), toThatOf: installed)
         return self.program(digest)
     }
 
-    /// Removes the programs that do not run, and the question of a step that was interrupted. It needs the lock.
+    /// Lets a program find the shim of another. A build that is not packaged has its shim beside it.
+    package static func linkShim(beside program: String, toThatOf other: String) throws {
+        let shim = RuntimeConfiguration.shimName
+        try Files.replaceLink("\(Files.parent(program))/\(shim)", with: "\(Files.parent(other))/\(shim)")
+    }
+
+    /// True if the distribution's package manager is in charge of a program.
+    package static func isPackaged(_ program: String) -> Bool { program.hasPrefix("/usr/bin/") }
+
+    /// Removes the programs that do not run, and the marker of a step that was interrupted. It needs the lock.
     func removeAll(except running: String) throws {
-        try Files.remove(self.question)
+        try Files.remove(self.unconfirmedMarker)
         for name in try Files.names(inOptional: self.programs) where name != self.digest(ofReceived: running) {
             try Files.removeTree("\(self.programs)/\(name)")
         }
@@ -74,12 +81,4 @@ package struct UpgradeDirectory: Sendable {
 
     /// True if a program was ever sent to this node.
     var exists: Bool { Files.exists(self.path) }
-
-    /// Returns the SHA-256 of a file, in hexadecimal.
-    package static func digest(ofFile path: String) throws -> String {
-        let file = try Descriptor(path: path, .readOnly)
-        var hash = SHA256()
-        while case let bytes = try file.read(upTo: 1 << 20), !bytes.isEmpty { hash.update(data: bytes) }
-        return Hexadecimal.encode(hash.finalize())
-    }
 }

@@ -48,11 +48,11 @@ final class UpgradeEndpoint: Sendable {
     }
 
     private func carryOut(_ request: HTTPServerRequest, _ words: [String]) async throws {
-        if let refusal = self.refusal { throw BootstrapError(.badOption, refusal) }
+        if let refusal = self.refusal ?? self.obstacle { throw BootstrapError(.badOption, refusal) }
         switch (request.head.method, words.first) {
         case ("PUT", "programs") where words.count == 2: try await self.receive(request.body, digest: words[1])
         case ("DELETE", "programs"): try await self.tidy()
-        case ("POST", "confirmation"): try await Self.run { try Files.remove(self.directory.question) }
+        case ("POST", "confirmation"): try await Self.run { try Files.remove(self.directory.unconfirmedMarker) }
         case ("POST", "steps"): try await Self.run { try self.begin(Array(words.dropFirst())) }
         default: throw BootstrapError(.badOption, "this version does not know that request")
         }
@@ -60,30 +60,41 @@ final class UpgradeEndpoint: Sendable {
 
     /// The reason why no other machine may replace this node's program.
     private var refusal: String? {
-        let home = self.directory.home(of: self.running)
+        let installed = self.directory.installedPath(of: self.running)
         guard self.options.upgrades.remote else { return "it has --remote-upgrades false" }
-        guard !home.hasPrefix("/usr/bin/") else { return "the package manager is in charge of \(home)" }
-        guard Files.exists(home) else { return "its program was replaced since it started: restart it there" }
+        guard !UpgradeDirectory.isPackaged(installed) else { return "the package manager is in charge of \(installed)" }
+        guard self.obstacle == nil else { return nil }
         // Whatever else has started the node would take the end of its process for the end of the node.
-        let isRestartable = ServiceUnit.runs(process: "self") || CommandLine.arguments.contains("--ready-descriptor")
-        return isRestartable ? nil : "it runs in the foreground, as in a container or a unit of your own"
+        guard ServiceUnit.runs(process: "self"), self.options.hostDirectory == nil else {
+            let isDetached = CommandLine.arguments.contains("--ready-descriptor")
+            return isDetached ? nil : "it runs in the foreground, as in a container or a unit of your own"
+        }
+        return self.options.isMachinesOwn && ServiceUnit.isInstalled(for: installed)
+            ? nil : "a unit of your own runs it"
+    }
+
+    /// The reason why the node cannot take part yet.
+    private var obstacle: String? {
+        let isThere = Files.exists(self.directory.installedPath(of: self.running))
+        return isThere ? nil : "its program was replaced since it started, so it needs a restart"
     }
 
     private func state() throws -> ProgramState {
         let digest = try self.knownDigest.withLock { known in
             let digest = known ?? self.directory.digest(ofReceived: self.running)
-            known = try digest ?? UpgradeDirectory.digest(ofFile: Program.ownPath)
+            known = try digest ?? ImageDigest(ofFile: Program.ownPath).hex
             return known ?? ""
         }
         var state = ProgramState(digest: digest, version: ProgramVersion.text)
         state.refusal = self.refusal
+        state.obstacle = self.obstacle
         state.isOnTrial = self.directory.isOnTrial(self.running)
         state.availableBytes = UInt64(
             clamping: try LinuxSystemCalls().usage(ofFileSystemAt: self.options.dataDirectory).availableBytes
         )
         guard self.directory.exists else { return state }
         if try self.directory.lock() == nil {
-            state.activity = Files.exists(self.directory.question) ? .awaitingConfirmation : .working
+            state.activity = Files.exists(self.directory.unconfirmedMarker) ? .awaitingConfirmation : .working
         }
         let lines = String(decoding: (try? Files.read(self.directory.log)) ?? [], as: UTF8.self).parts("\n")
         state.report = lines.suffix(Self.reportLinesMax).map { String($0.prefix(1000)) }
@@ -108,7 +119,7 @@ final class UpgradeEndpoint: Sendable {
             let path = try await Self.run { try self.directory.prepare(digest, besides: self.running) }
             try await self.write(body, to: path + ".new")
             try await Self.run {
-                guard try UpgradeDirectory.digest(ofFile: path + ".new") == digest else {
+                guard try ImageDigest(ofFile: path + ".new").hex == digest else {
                     throw BootstrapError(.file, "the program has arrived with another SHA-256 than \(digest)")
                 }
                 try Files.setMode(path + ".new", 0o755)
@@ -140,7 +151,7 @@ final class UpgradeEndpoint: Sendable {
             words[2...].allSatisfy({ UInt32($0) != nil })
         else { throw BootstrapError(.badOption, "this version does not know that step") }
         let lock = try self.lock()
-        try Files.remove(self.directory.question)
+        try Files.remove(self.directory.unconfirmedMarker)
         let log = try Descriptor(path: self.directory.log, [.writeOnly, .create, .truncate], mode: 0o600)
         let arguments = ["upgrade", "step"] + words + ["--data-dir", self.options.dataDirectory]
         var child = Program(path: Program.ownFile).child(arguments)

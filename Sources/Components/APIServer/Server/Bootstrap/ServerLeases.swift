@@ -4,7 +4,8 @@ package import Store
 /// The leases of the API servers that share a store. Each renews a key while it serves, as kube-apiserver does
 /// (`--endpoint-reconciler-type=lease`), so that servers of both kinds know each other.
 package struct ServerLeases: Sendable {
-    private static let start = Array("/registry/masterleases/".utf8)
+    /// The prefix of the leases' keys.
+    package static let start = Array("/registry/masterleases/".utf8)
     private static let end = Array("/registry/masterleases0".utf8)
     /// TTL of a server's lease, in seconds since its last renewal.
     private static let timeToLive: Int64 = 15

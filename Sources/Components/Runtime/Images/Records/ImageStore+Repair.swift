@@ -68,7 +68,7 @@ extension ImageStore {
     private func isUsable(_ image: ImageRecord) throws -> Bool {
         for digest in [image.manifest, image.id] where self.content.contains(digest) {
             let path = self.paths.blob(digest)
-            if try ContentStore.digest(ofFile: path) != digest { try Files.remove(path) }
+            if try ImageDigest(ofFile: path) != digest { try Files.remove(path) }
         }
         return self.content.contains(image.id) && self.layerDirectories(image).allSatisfy(Files.exists)
     }
