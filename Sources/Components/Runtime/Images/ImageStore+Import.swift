@@ -64,7 +64,12 @@ extension ImageStore {
         let bytes = try source.files.read("manifest.json")
         let entries = try source.inspector.read(DockerArchiveManifest.self, from: bytes, "manifest.json").entries
         guard !entries.isEmpty else { throw RuntimeError(.notFound, "manifest.json lists no image") }
-        return try entries.map { try self.importDocker($0, from: source) }
+        // A layer that several images share is read only once.
+        var layers: [String: ImageDescriptor] = [:]
+        return try entries.map { entry in
+            for name in entry.layers where layers[name] == nil { layers[name] = try self.takeLayer(name, from: source) }
+            return try self.importDocker(entry, layers: entry.layers.compactMap { layers[$0] }, from: source)
+        }
     }
 
     // MARK: OCI layout
@@ -142,19 +147,18 @@ extension ImageStore {
 
     // MARK: docker archive
 
-    private func importDocker(_ entry: DockerArchiveManifest.Entry, from source: Source) throws -> ImageRecord {
+    private func takeLayer(_ name: String, from source: Source) throws -> ImageDescriptor {
+        let file = try source.files.open(name)
+        let size = try file.size()
+        // The file is copied, not moved, because two layers of one archive may be links to the same file.
+        let digest = try self.adopt(file, expecting: nil, isOwn: false)
+        return ImageDescriptor(mediaType: "application/vnd.oci.image.layer.v1.tar", digest: digest, size: size)
+    }
+
+    private func importDocker(_ entry: DockerArchiveManifest.Entry, layers: [ImageDescriptor], from source: Source)
+        throws -> ImageRecord
+    {
         let config = try self.content.store(try source.files.read(entry.config))
-        let layers = try entry.layers.map { layer -> ImageDescriptor in
-            let file = try source.files.open(layer)
-            let size = try file.size()
-            // The file is copied, not moved, because two layers of one archive may be links to the same file.
-            let digest = try self.adopt(file, expecting: nil, isOwn: false)
-            return ImageDescriptor(
-                mediaType: "application/vnd.oci.image.layer.v1.tar",
-                digest: digest,
-                size: size
-            )
-        }
         let manifest = ImageManifest(
             schemaVersion: 2,
             mediaType: "application/vnd.oci.image.manifest.v1+json",
