@@ -8,8 +8,8 @@ package enum IngressNames {
     package static let usualClasses = ["nginx": "k8s.io/ingress-nginx", "traefik": "traefik.io/ingress-controller"]
     /// The annotation of an IngressClass that says where it is served: `shared`, `auto`, or IP addresses.
     static let addressAnnotation = "martlet.io/address"
-    /// The controller's annotation of an IngressClass that it has once refused for lack of an address.
-    static let withheldAnnotation = "martlet.io/needs-address"
+    /// The annotation of the built-in IngressClass that lists the classes which must not share its address.
+    static let needsAddressAnnotation = "martlet.io/needs-address"
     /// The annotation of the default IngressClass.
     package static let defaultClassMark = "ingressclass.kubernetes.io/is-default-class"
     /// The annotation with which an Ingress, a Gateway, a route or a Service shares its hosts with other namespaces.

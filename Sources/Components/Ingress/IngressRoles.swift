@@ -13,7 +13,7 @@ package enum IngressRoles {
             Self.allow(["list", "watch"], on: ["configmaps", "namespaces", "nodes", "secrets", "services"]),
             Self.allow(["list", "watch"], on: ["customresourcedefinitions"], in: "apiextensions.k8s.io"),
             Self.allow(["list", "watch"], on: ["ingressclasses", "ingresses"], in: networking),
-            Self.allow(["patch"], on: ["ingressclasses"], in: networking),
+            Self.allow(["patch"], on: ["ingressclasses"], in: networking, named: [IngressNames.builtInClass]),
             Self.allow(["update"], on: ["ingresses/status"], in: networking),
             Self.allow(Self.reading, on: kinds.map(\.plural), in: GatewayKind.group),
             Self.allow(["update"], on: statuses, in: GatewayKind.group),

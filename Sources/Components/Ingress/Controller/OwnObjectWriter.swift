@@ -58,11 +58,12 @@ struct OwnObjectWriter {
         try await self.client.create(own.encoded(), in: resource, namespace: nil)
     }
 
-    /// Marks an IngressClass as one that is served only once it names an address.
-    func withhold(class name: String) async throws {
-        let annotations: JSONValue = [IngressNames.withheldAnnotation: "true"]
+    /// Records the IngressClasses that are served only at an address of their own.
+    func record(needingAddress names: [String]) async throws {
+        let list: JSONValue = names.isEmpty ? .null : .string(names.joined(separator: ","))
+        let annotations: JSONValue = [IngressNames.needsAddressAnnotation: list]
         let patch = ObjectPatch.merge(["metadata": ["annotations": annotations]])
-        _ = try await self.client.patch(NetworkingV1.IngressClass.self, name: name, patch)
+        _ = try await self.client.patch(NetworkingV1.IngressClass.self, name: IngressNames.builtInClass, patch)
     }
 
     /// Uses server-side apply, which keeps the fields that others have added, such as source ranges.

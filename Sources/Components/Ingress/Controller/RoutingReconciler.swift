@@ -178,8 +178,8 @@ struct RoutingReconciler {
         if let name = self.settings.gatewayClass, let resource = self.gateways[.gatewayClass] {
             await self.attempt { _ in try await writer.keepClass(named: name, as: resource) }
         }
-        for name in IngressClasses(world).newlyWithheld {
-            await self.attempt { _ in try await writer.withhold(class: name) }
+        if let names = IngressClasses(world).changedNeedingAddress {
+            await self.attempt { _ in try await writer.record(needingAddress: names) }
         }
         for slice in writer.leftovers(besides: all.flatMap(\.slices)) {
             await self.attempt { _ in try await writer.delete(slice) }

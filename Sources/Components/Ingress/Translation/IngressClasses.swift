@@ -12,15 +12,21 @@ struct IngressClasses {
     private let own: [NetworkingV1.IngressClass]
     /// The usual classes that nobody has installed, and that we serve meanwhile.
     private let substituted: [String]
+    /// The classes that need an address of their own, as the built-in class records them; nil without that class.
+    private let needingAddress: [String]?
 
     init(_ world: World) {
         let all = world.list(NetworkingV1.IngressClass.self)
         self.own = all.filter { $0.spec.controller == IngressNames.controller }.sorted {
             $0.metadata.precedes($1.metadata)
         }
+        let builtIn = self.own.first { $0.metadata.name == IngressNames.builtInClass }
+        let recorded = builtIn.map { $0.metadata.annotations[IngressNames.needsAddressAnnotation]?.parts(",") ?? [] }
+        self.needingAddress = recorded
         // These controllers also take the annotation with their usual name when their class is called otherwise.
         self.substituted = IngressNames.usualClasses.compactMap { name, controller in
-            all.contains { $0.metadata.name == name || $0.spec.controller == controller } ? nil : name
+            let isInstalled = all.contains { $0.metadata.name == name || $0.spec.controller == controller }
+            return isInstalled || recorded?.contains(name) == true ? nil : name
         }
     }
 
@@ -51,22 +57,25 @@ struct IngressClasses {
         let first = Self.first(of: all.filter { $0.name != IngressNames.builtInClass })
         let shared = all.filter { metadata in
             let address = metadata.annotations[IngressNames.addressAnnotation]
-            let isFirst = metadata.name == first?.name && metadata.annotations[IngressNames.withheldAnnotation] == nil
+            let isFirst = metadata.name == first?.name && self.needingAddress?.contains(metadata.name) != true
             return address == "shared" || address == nil && (isFirst || metadata.name == IngressNames.builtInClass)
         }
         return shared.map(\.name)
     }
 
-    /// The names of the classes that are refused for lack of an address, and do not say so yet. Without that mark,
-    /// deleting the first class would make the next one public.
-    var newlyWithheld: [String] {
+    /// The new record of the classes that need an address of their own; nil if it is up to date. Without it, deleting
+    /// the first class would make the next one public, and deleting an internal `nginx` would make its Ingresses so.
+    var changedNeedingAddress: [String]? {
+        guard let recorded = self.needingAddress else { return nil }
         let shared = self.shared
-        return self.own.map(\.metadata).filter { metadata in
-            !shared.contains(metadata.name)
-                && [IngressNames.addressAnnotation, IngressNames.withheldAnnotation].allSatisfy {
-                    metadata.annotations[$0] == nil
-                }
-        }.map(\.name)
+        let isUsual = { (name: String) in IngressNames.usualClasses[name] != nil }
+        let present = self.own.map(\.metadata).filter { metadata in
+            let hasAddress = metadata.annotations[IngressNames.addressAnnotation] != nil
+            return !shared.contains(metadata.name) && (!hasAddress || isUsual(metadata.name))
+        }
+        let deleted = recorded.filter { name in isUsual(name) && !self.own.contains { $0.metadata.name == name } }
+        let names = (present.map(\.name) + deleted).sorted()
+        return names == recorded ? nil : names
     }
 
     /// Chooses the class that is served without saying where. A new class must change nothing for one in service.
