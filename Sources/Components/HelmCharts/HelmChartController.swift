@@ -20,6 +20,8 @@ package struct HelmChartController: Controller {
             self.namespaces = namespaces
             self.apiPort = apiPort
         }
+
+        func allows(_ namespace: String) -> Bool { self.namespaces.contains { $0 == "*" || $0 == namespace } }
     }
 
     /// The state of a chart's Job.
@@ -72,8 +74,12 @@ package struct HelmChartController: Controller {
             }
             return users.map { ObjectKey($0.metadata) }
         }
+        let contents = secrets.outlines { [settings] secret in
+            let metadata = ObjectMetadata.of(secret)
+            return settings.allows(metadata.namespace) && !metadata.name.hasPrefix("sh.helm.release.")
+        }
         return [
-            .objects(HelmChart.self), .objects(HelmChartConfig.self), secrets.outlines(),
+            .objects(HelmChart.self), .objects(HelmChartConfig.self), contents,
             Watch(BatchV1.Job.self) { job, _ in HelmJob.chart(of: job.metadata).map { [$0] } ?? [] },
             Watch(CoreV1.Pod.self, indexes: [.owner]) { pod, _ in HelmJob.chart(of: pod.metadata).map { [$0] } ?? [] },
             .reading(CoreV1.Namespace.self),
@@ -81,9 +87,9 @@ package struct HelmChartController: Controller {
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        guard let chart = world.get(HelmChart.self, key) else { return Reconciliation() }
+        guard let chart = world.get(HelmChart.self, key) else { return self.removeLeftovers(of: key, in: world) }
         let run = HelmJob(chart: chart, config: world.get(HelmChartConfig.self, key)?.spec, settings: self.settings)
-        let isAllowed = self.settings.namespaces.contains { $0 == "*" || $0 == key.namespace }
+        let isAllowed = self.settings.allows(key.namespace)
         guard !chart.metadata.isDeleting else { return self.uninstall(run, isAllowed: isAllowed, in: world) }
         guard isAllowed else {
             let text =
@@ -98,7 +104,9 @@ package struct HelmChartController: Controller {
                 guard let secret = world.get(CoreV1.Secret.self, ObjectKey(namespace: key.namespace, name: name)) else {
                     throw ConfigurationError(description: "the Secret \(name) does not exist")
                 }
-                versions.append(secret.metadata.resourceVersion)
+                // Its resource version also changes when it is encrypted anew, or moves to another store.
+                let contents = secret.data.sorted { $0.key < $1.key }.map { "\($0.key)=\(Base64.encode($0.value))" }
+                versions += [secret.metadata.uid] + contents
             }
             guard chart.metadata.finalizers.contains(Self.finalizer) else {
                 return Reconciliation([Self.setFinalizers(chart.metadata.finalizers + [Self.finalizer], of: chart)])
@@ -108,6 +116,19 @@ package struct HelmChartController: Controller {
         } catch {
             return Self.refuse(run, reason: "InvalidSpec", message: "\(error)", in: world)
         }
+    }
+
+    /// Ends the Jobs of a chart whose finalizer somebody has removed, and takes their rights.
+    private func removeLeftovers(of key: ObjectKey, in world: borrowing World) -> Reconciliation {
+        var metadata = MetaV1.ObjectMeta()
+        metadata.namespace = key.namespace
+        metadata.name = key.name
+        let run = HelmJob(chart: HelmChart(metadata: metadata), config: nil, settings: self.settings)
+        let found = [world.get(BatchV1.Job.self, run.installKey), world.get(BatchV1.Job.self, run.deleteKey)]
+        let jobs = found.compactMap(\.self).filter { HelmJob.chart(of: $0.metadata) == key }
+        guard self.settings.allows(key.namespace), !jobs.isEmpty else { return Reconciliation() }
+        let deletions = jobs.map { Write.delete($0, propagation: .background) }
+        return Reconciliation([.delete(run.binding), .delete(run.account)] + deletions)
     }
 
     /// Reports that a chart cannot be installed, and ends a Job that still runs for it, with its rights.

@@ -86,7 +86,7 @@ struct HelmJob {
     }
 
     /// Returns the Job.
-    /// - Parameter versions: the resource versions of the Secrets whose changes are to run it again.
+    /// - Parameter versions: the contents of the Secrets whose changes are to run it again.
     func job(for command: HelmCommand, versions: [String]) -> BatchV1.Job {
         let abortsAtOnce = (self.config?.failurePolicy ?? self.spec.failurePolicy) == "abort" && self.isInstalling
         var job = BatchV1.Job()
