@@ -68,7 +68,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-vm-upgrade test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-tunnel bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-vm-storage test-vm-upgrade test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-tunnel bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -231,6 +231,11 @@ test-vm: $(if $(DIST),,dist) ## Try the files of make dist, or those in DIST, on
 test-vm-named: package ## Try named clusters on a virtual machine with systemd, Docker and Podman, with and without root.
 	$(call install,$(MACHINE_PACKAGES))
 	$(ON_MACHINES)/named-clusters.sh $(STATIC_PROGRAM)
+
+test-vm-storage: package ## Cut off a database's virtual machine on csi-driver-nfs and on Longhorn, whose files are in DRIVERS=directory.
+	@[ -d "$(DRIVERS)" ] || { echo "name a directory with DRIVERS=DIRECTORY; see Tests/Machines/storage.sh" >&2; exit 2; }
+	$(call install,$(MACHINE_PACKAGES))
+	$(ON_MACHINES)/storage.sh $(STATIC_PROGRAM) '$(DRIVERS)'
 
 test-vm-upgrade: package ## Upgrade two virtual machines with systemd by one command, and roll a broken program back.
 	$(call install,$(MACHINE_PACKAGES))
