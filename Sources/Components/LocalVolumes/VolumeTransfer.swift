@@ -43,6 +43,9 @@ struct VolumeTransfer: HTTPHandler {
             let item = try self.driver.item(.volume, words[1])
             switch (request.head.method, words.dropFirst(2).joined(separator: "/")) {
             case ("GET", ""): return try await self.send(item, to: response)
+            case ("GET", "presence"):
+                let isPresent = try await BlockingWork.run { Files.exists(item.recordPath) }
+                return try await response.respond(status: 200, body: ByteBuffer(string: "\(isPresent)"))
             case ("PUT", ""): try await self.receive(item, from: request.body)
             case ("DELETE", ""): try await self.deleteIfSealed(item)
             case ("PUT", "seal"): try await self.seal(item)

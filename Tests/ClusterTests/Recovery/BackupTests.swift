@@ -147,7 +147,8 @@ final class BackupTests {
         #expect(
             try self.plan().warnings(about: volumes, present: ["fine", "stray", "later", ".snapshots/s"]) == [
                 "the volume lost has no data on this machine, so its pods will not start",
-                "the volume stray is bound to the node worker: to use it, restore with --node-name worker",
+                "the volume stray is bound to the node worker: to use it, restore with --node-name worker, "
+                    + "or if it has moved here, repeat `martlet volume move`",
                 "the backup has no PersistentVolume for later; its data stay on disk",
             ]
         )

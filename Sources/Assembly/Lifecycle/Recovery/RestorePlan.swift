@@ -61,7 +61,8 @@ struct RestorePlan: Equatable {
             let subject = "the volume \(volume.metadata.name)\(claim)"
             let isHere = unclaimed.remove(source.volumeHandle) != nil
             if isHere, node != self.nodeName {
-                lines.append("\(subject) is bound to the node \(node): to use it, restore with --node-name \(node)")
+                let remedy = "restore with --node-name \(node), or if it has moved here, repeat `martlet volume move`"
+                lines.append("\(subject) is bound to the node \(node): to use it, \(remedy)")
             } else if !isHere, node == self.nodeName {
                 lines.append("\(subject) has no data on this machine, so its pods will not start")
             }

@@ -3,6 +3,7 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 package import Logging
+internal import NIOCore
 internal import Transport
 
 /// Takes a claim of the built-in class to another node (`martlet volume move`). It can be interrupted at any point, and
@@ -94,6 +95,11 @@ package struct VolumeMove {
 
     private func copy(_ handle: LocalHandle, to target: String) async throws {
         let path = "volumes/\(handle.id)"
+        // After a restore, the PersistentVolume may name a node that the data have left since the backup.
+        if try await !self.isPresent(path, on: handle.node), try await self.isPresent(path, on: target) {
+            try await self.nodes.send("DELETE", "\(path)/seal", on: target)
+            return self.console.line("The data are on \(target) already.")
+        }
         let clock = SystemWallClock()
         var lastReport = clock.steady()
         try await self.nodes.send("PUT", "\(path)/seal", on: handle.node)
@@ -104,11 +110,15 @@ package struct VolumeMove {
         }
     }
 
+    private func isPresent(_ path: String, on node: String) async throws -> Bool {
+        try await String(buffer: self.nodes.send("GET", "\(path)/presence", on: node).collect(upTo: 16)) == "true"
+    }
+
     /// Gives the volume back to its pods, unless another run has taken it over. Returns the error to report.
     private func cancelling(_ claimed: CoreV1.PersistentVolume, _ handle: LocalHandle, after failure: any Error) async
         -> BootstrapError
     {
-        var state = "The data are still on \(handle.node), and `martlet logs local-volumes` there may say more"
+        var state = "Nothing has changed on \(handle.node), and `martlet logs local-volumes` there may say more"
         do {
             var released = try await self.current(claimed)
             released.metadata.annotations[Self.movingAnnotation] = nil
