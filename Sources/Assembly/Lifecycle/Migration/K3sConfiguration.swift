@@ -33,6 +33,9 @@ package struct K3sConfiguration {
         ),
         (["data-dir"], "Martlet needs a directory of its own, which dataDirectory names"),
         (["write-kubeconfig", "write-kubeconfig-mode", "write-kubeconfig-group"], "the user of sudo gets a context"),
+        (["etcd-snapshot-schedule-cron"], "backups.interval takes the time between two backups"),
+        (["etcd-expose-metrics"], "--metrics-address 0.0.0.0 exposes the metrics of the store and all other parts"),
+        (["default-local-storage-path"], "mount that disk at `volumes` in the data directory"),
         (["secrets-encryption"], "Secrets are always encrypted"),
         (["private-registry"], "copy that file to /etc/martlet/certs.d/registries.yaml"),
         (["embedded-registry"], "nodes share their images by default"),
@@ -85,6 +88,10 @@ package struct K3sConfiguration {
             } else {
                 rest.append(argument)
             }
+        }
+        let keys = Set(arguments.map(\.name))
+        if keys.contains(where: { $0.hasPrefix("etcd-snapshot-") }), !keys.contains("etcd-snapshot-dir") {
+            self.remarks.append("no backups are made until you set backups.directory")
         }
         let cluster = try FormerSettings(k3s: rest)
         var shared = cluster.settings

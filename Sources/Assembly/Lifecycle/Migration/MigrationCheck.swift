@@ -128,6 +128,9 @@ package struct MigrationCheck {
         case ("", "Service") where object.spec?["externalIPs"]?.array?.isEmpty == false:
             let remedy = "use a LoadBalancer, or set --disable-admission-plugins DenyServiceExternalIPs"
             return [Obstacle(what: "External IPs of Services are denied by default.", remedy: remedy)]
+        case ("", "Service") where object.file != nil && object.spec?["clusterIP"]?.string?.hasPrefix("10.43.") == true:
+            let remedy = "create the cluster with --service-cidr 10.43.0.0/16, as `martlet config translate` does"
+            return [Obstacle(what: "This ClusterIP is in k3s' range, and not in the default one.", remedy: remedy)]
         case ("", "ConfigMap") where !self.hasOwnDNS, ("apps", "Deployment") where !self.hasOwnDNS:
             return Self.obstacles(toDNSIn: object)
         default: return Self.obstacles(ofVersion: object)
