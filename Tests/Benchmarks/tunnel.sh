@@ -32,7 +32,7 @@ done
 
 # Each of these prints the number of bytes that have arrived.
 download() { mctl exec $1 -- busybox dd if=/dev/zero bs=1M count=500 2> /dev/null | wc -c; }
-upload() { head -c 500M /dev/zero | mctl exec -i $1 -- busybox sh -c 'busybox dd bs=1M of=/dev/null 2>&1' | awk '/bytes/ { print $1 }'; }
+upload() { head -c 500M /dev/zero | mctl exec -i $1 -- busybox dd bs=1M of=/dev/null 2> /dev/null && echo $((500 << 20)); }
 logs() { for _ in $(seq 20); do mctl logs $1; done | wc -c; }
 # Prints the best of five runs in MB/s.
 rate() {

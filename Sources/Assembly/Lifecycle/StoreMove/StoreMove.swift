@@ -29,6 +29,9 @@ package struct StoreMove {
         throws
     {
         guard !source.isWorker else { throw BootstrapError(.badOption, "run this on a control plane") }
+        guard source.hostDirectory == nil else {
+            throw BootstrapError(.badOption, "a cluster that was made with --nodes always uses the built-in store")
+        }
         var configuration = configuration
         let etcdSettings = configuration.settings.entries.keys.filter { $0.isAt("store.etcd") }.sorted()
         if toBuiltIn {
@@ -55,6 +58,15 @@ package struct StoreMove {
 
     /// Says what will happen, asks for confirmation, moves the objects, and starts the node on its new store.
     package func run(_ confirmation: Confirmation) async throws {
+        if let process = ProcessLock.holder(path: self.layout.pidFile) {
+            guard ServiceUnit.runs(process: "\(process)") || ServiceUnit.isDetached(process: "\(process)") else {
+                let remedy = "stop it where it was started, and run this command again"
+                throw BootstrapError(.badOption, "the node runs in the foreground, as in a container: \(remedy)")
+            }
+        } else {
+            // A reboot has removed that directory.
+            try OwnedDirectory.state(self.source).claim(for: self.source.record)
+        }
         switch (self.source.externalStore, self.target.externalStore) {
         case (nil, let external?): try await self.move(into: external, confirmation)
         case (let external?, nil): try await self.move(outOf: external, confirmation)
@@ -82,6 +94,7 @@ package struct StoreMove {
         try await self.withClient(of: external) { etcd in
             let hasCopy = try await self.checkIsFree(etcd, of: external, id: identity.clusterID)
             if hasCopy { self.console.line("This replaces the cluster's outdated objects in \(external.name).") }
+            self.console.line("The etcd must not run in a pod of this cluster, which could then never start again.")
             let warning = "\(OwnedDirectory.list(others)) are removed from the store first, and must join anew."
             try self.announce(external.name, warning: others.isEmpty ? nil : warning, confirmation)
             _ = try await etcd.put(ExternalStore.ownerKey, Array((identity.clusterID + Self.filling).utf8))

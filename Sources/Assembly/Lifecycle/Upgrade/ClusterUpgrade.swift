@@ -72,7 +72,7 @@ package struct ClusterUpgrade {
             throw BootstrapError(.badOption, "--skip \(name) names no node")
         }
         var known: [ClusterUpgradePlan.Node] = []
-        for node in all { known.append(await self.survey(node)) }
+        for node in all { known.append(await self.survey(node, own: options.nodeName)) }
         let plan = ClusterUpgradePlan(known, programs: programs, minor: version.minor, own: options.nodeName)
         self.console.line("The new program is \(version.text).")
         for program in programs { self.console.line("  SHA-256 \(program.digest) \(program.architecture ?? "")") }
@@ -83,10 +83,11 @@ package struct ClusterUpgrade {
         return plan.targets
     }
 
-    private func survey(_ node: CoreV1.Node) async -> ClusterUpgradePlan.Node {
+    private func survey(_ node: CoreV1.Node, own: String) async -> ClusterUpgradePlan.Node {
         var known = ClusterUpgradePlan.Node(
             name: node.metadata.name,
-            isControlPlane: node.isControlPlane,
+            // The node of a cluster of one machine has no marks.
+            isControlPlane: node.isControlPlane || node.metadata.name == own,
             architecture: node.status.nodeInfo.architecture,
             minor: VersionSkew.minor(in: node.status.nodeInfo.kubeletVersion)
         )

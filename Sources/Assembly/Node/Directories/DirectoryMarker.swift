@@ -118,7 +118,7 @@ extension ClusterOptions {
             throw BootstrapError(
                 .badOption,
                 "the cluster on this machine has its objects in the built-in store, and would lose them with "
-                    + "--etcd-servers: leave that out, or move them there with `martlet move-store`"
+                    + "store.etcd or --etcd-servers: leave that out, and move them with `martlet move-store` first"
             )
         }
         if self.externalStore == nil, let servers = marker.settings[\.store.etcd.$servers]?.flagText {

@@ -66,7 +66,7 @@ final class UpgradeEndpoint: Sendable {
         guard self.obstacle == nil else { return nil }
         // Whatever else has started the node would take the end of its process for the end of the node.
         guard ServiceUnit.runs(process: "self"), self.options.hostDirectory == nil else {
-            let isDetached = CommandLine.arguments.contains("--ready-descriptor")
+            let isDetached = ServiceUnit.isDetached(process: "self")
             return isDetached ? nil : "it runs in the foreground, as in a container or a unit of your own"
         }
         return self.options.isMachinesOwn && ServiceUnit.isInstalled(for: installed)
