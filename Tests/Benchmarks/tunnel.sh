@@ -1,6 +1,7 @@
 #!/bin/bash
 # `make bench-tunnel`: exec and logs of a worker behind NAT, beside those of one that the API server reaches directly.
 # Usage: tunnel.sh MARTLET
+# shellcheck disable=SC2016,SC2154 # A pod expands the quoted words, and hosts.sh sets `host`.
 set -uo pipefail
 export PATH=$PATH:/usr/sbin:/sbin
 [ $$ = 1 ] || exec unshare --mount --net --uts --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
