@@ -5,12 +5,12 @@ set -euo pipefail
 export DEBIAN_FRONTEND=noninteractive KUBECONFIG=/etc/martlet/admin.kubeconfig
 # shellcheck source=/dev/null
 . ./conditions.sh
+# Emulated machines take many minutes to start these drivers.
+export PATIENCE=900
 out_of_service=node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
 
 apt_install() { apt-get install -y -q --no-install-recommends "$@"; }
 sql() { mctl exec database-0 -- psql -h localhost -Atc "$1"; }
-# Emulated machines take minutes to start these drivers.
-patiently() { for _ in $(seq 150); do "$@" && return; sleep 5; done; return 1; }
 is_registered() { prints 2 grep -c "$1" <(mctl get csinodes -o jsonpath='{range .items[*]}{..drivers}{"\n"}{end}'); }
 has_no_volume() { eventually not grep kubernetes.io/csi /proc/mounts; }
 
@@ -35,7 +35,7 @@ provisioner: nfs.csi.k8s.io
 parameters: {server: 192.168.77.1, share: /srv/export}
 mountOptions: [nfsvers=4.1]
 END
-    patiently is_registered nfs.csi.k8s.io
+    eventually is_registered nfs.csi.k8s.io
 }
 
 prepares_for_longhorn() {
@@ -47,24 +47,24 @@ prepares_for_longhorn() {
 
 runs_longhorn() {
     sed 's/numberOfReplicas: "3"/numberOfReplicas: "2"/' longhorn.yaml | mctl apply -f -
-    patiently is_registered driver.longhorn.io
+    eventually is_registered driver.longhorn.io
 }
 
 # Usage: writes_rows STORAGE_CLASS
 writes_rows() {
     sed "s/CLASS/$1/" database.yaml | mctl apply -f -
-    patiently sql 'select 1'
+    eventually sql 'select 1'
     sql 'create table orders as select generate_series(1, 10000) as id'
     has_the_rows_on two
 }
 
 has_the_rows_on() {
-    patiently prints "$1" mctl get pod database-0 -o jsonpath='{.spec.nodeName}'
-    patiently prints 50005000 sql 'select sum(id) from orders'
+    eventually prints "$1" mctl get pod database-0 -o jsonpath='{.spec.nodeName}'
+    eventually prints 50005000 sql 'select sum(id) from orders'
 }
 
 releases_the_worker() {
-    patiently prints Unknown mctl get node two -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}'
+    eventually prints Unknown mctl get node two -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}'
     mctl taint node two $out_of_service
 }
 
@@ -76,7 +76,7 @@ takes_the_worker_back() {
 
 removes_the_database() {
     mctl delete statefulset/database pvc/data-database-0
-    patiently prints '' mctl get pv,volumeattachments -o name
+    eventually prints '' mctl get pv,volumeattachments -o name
 }
 
 "$@"
