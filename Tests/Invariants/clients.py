@@ -76,6 +76,15 @@ class Client:
         self._hear(f"{method} {path}", status, content)
         return status, content
 
+    def hold(self, path, headers):
+        """Sends a GET whose answer may never end. Returns the open connection, or None."""
+        with contextlib.suppress(*NETWORK_ERRORS):
+            connection = self._connect(API_SERVER)
+            connection.request("GET", path, None, {**self.headers, **headers})
+            connection.sock.recv(1)
+            return connection
+        return None
+
     def get(self, path, server=API_SERVER):
         return self.ask("GET", path, server=server)[1]
 

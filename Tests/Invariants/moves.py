@@ -391,9 +391,10 @@ def open_tunnel(stage):
     stranger = stage.make_up_node(WORKER)
     stranger.ask("PATCH", f"{NODES}/{stranger.name}", {"metadata": {"annotations": {"martlet.io/nat-address": WORKER}}})
     upgrade = {"Connection": "Upgrade", "Upgrade": "martlet-tunnel", "Martlet-Source-Address": "203.0.113.1"}
-    for actor in [stranger, *stage.actors]:
-        actor.ask("GET", "/martlet/tunnel", headers=upgrade)
-    stage.follow_ups.append(lambda: stage.admin.require("GET", f"{NODES}/node-2/proxy/pods"))
+    tunnels = [actor.hold("/martlet/tunnel", upgrade) for actor in [stranger, *stage.actors]]
+    stage.admin.require("GET", f"{NODES}/node-2/proxy/pods")
+    for tunnel in filter(None, tunnels):
+        tunnel.close()
 
 
 # The world
