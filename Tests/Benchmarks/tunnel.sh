@@ -13,9 +13,9 @@ until_true() { for _ in $(seq 1200); do "$@" > /dev/null 2>&1 && return; sleep 0
 must() { "$@" > $D/output 2>&1 || { tail $D/output >&2; exit 1; }; }
 mctl() { on cloud $M mctl "$@"; }
 microseconds() { echo ${EPOCHREALTIME/./}; }
-trap 'for name in home direct cloud; do martlet_on $name reset --force > /dev/null; done; rm -rf $D' EXIT
+trap 'for name in home direct cloud; do martlet_on $name reset --force > /dev/null; done; rm -rf $D $D.harness' EXIT
 trap exit INT TERM
-cd $D && mount -t tmpfs none /run && mount -t tmpfs none /var/log || exit
+mkdir $D.harness && cd $D && mount -t tmpfs none /run && mount -t tmpfs none /var/log || exit
 
 make_sites && make_host direct && ip link add up0 netns ${host[direct]} type veth peer name direct netns ${host[internet]}
 must on internet ip link set direct master world up
