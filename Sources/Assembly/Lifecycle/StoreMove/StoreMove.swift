@@ -206,7 +206,12 @@ package struct StoreMove {
     }
 
     private func checkIsOnlyServer(of etcd: EtcdStore) async throws {
-        let others = try await ServerLeases(store: etcd, address: self.source.advertisedAddress).others()
+        let leases = ServerLeases(store: etcd, address: self.source.advertisedAddress)
+        // The lease of a control plane that has just stopped may last for another 15 seconds.
+        try await becomesTrue(within: .seconds(20), every: .seconds(1)) {
+            (try? await leases.others())?.isEmpty == true
+        }
+        let others = try await leases.others()
         guard !others.isEmpty else { return }
         let names = OwnedDirectory.list(others.map { $0.nodeName ?? $0.ip })
         let remedy = "run `martlet stop` there first, which leaves their pods running"
