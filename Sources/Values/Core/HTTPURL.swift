@@ -62,8 +62,8 @@ package struct HTTPURL: Hashable, Sendable {
 
     private var pathWithoutQuery: String { String(self.path[..<(self.path.firstIndex(of: "?") ?? self.path.endIndex)]) }
 
-    /// True if the host is `localhost` or a loopback address. A DNS name such as `127.example.com` is not.
-    package var isLoopback: Bool { self.host == "localhost" || IPAddress(self.host)?.specialRange == .loopback }
+    /// True if the host is `localhost` or a loopback address.
+    package var isLoopback: Bool { IPAddress.isLoopback(host: self.host) }
 
     /// Resolves a reference, such as a `Location` header, against this URL (RFC 3986 §5.2). Dot segments are left to
     /// the server. Returns nil if the result is not a valid `http` or `https` URL.

@@ -74,6 +74,11 @@ package struct IPAddress: Hashable, Sendable {
         return self.specialRange == nil && !isMulticast && bytes != [255, 255, 255, 255]
     }
 
+    /// Returns true for `localhost` and for a loopback address, but not for a DNS name such as `127.example.com`.
+    package static func isLoopback(host: String) -> Bool {
+        host == "localhost" || Self(host)?.specialRange == .loopback
+    }
+
     /// A range of addresses whose meaning is local to a machine or its link.
     package enum SpecialRange: Sendable {
         case unspecified, loopback, linkLocal, linkLocalMulticast

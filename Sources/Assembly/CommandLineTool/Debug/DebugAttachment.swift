@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import NIOCore
 internal import Synchronization
 internal import Wire
 
@@ -59,9 +58,7 @@ struct DebugAttachment {
         // The end of the output may reach the log only after the attachment has closed.
         var log = log
         log.query.append(("follow", "true"))
-        guard let body = try? await session.client.stream(log) else { return }
-        var bytes: [UInt8] = []
-        while let chunk = try? await body.next() { bytes += chunk.readableBytesView }
+        guard let bytes = try? await session.client.bytes(log) else { return }
         let gap = bytes.dropFirst(before).dropLast(after)
         guard !gap.isEmpty else { return }
         session.terminal.writeError("Warning: this output came while attaching, and is missing above:\n")

@@ -23,7 +23,8 @@ enum ClaimRevival {
     /// - Parameter revision: one at which the claim existed.
     /// - Throws: `CommandError` if its retained volume has to come back first.
     init(_ deleted: Manifest, at revision: Int64, _ session: Session) async throws {
-        let claim = try await Self.lastHolder(ofDataOf: deleted, since: revision, session)
+        let changes = try await Self.changes(to: deleted, since: revision, session)
+        let claim = Self.lastHolder(ofDataOf: deleted, in: changes)
         let annotations = claim.metadata.annotations
         // The claim may have been waiting for the data of an even earlier one.
         if claim.spec.volumeName.isEmpty, let volume = annotations[LocalCSIDriver.formerVolumeKey],
@@ -62,13 +63,16 @@ enum ClaimRevival {
         }
     }
 
-    /// Returns the latest version of a claim that leads to its data. The claim may have been bound only after the
-    /// revision, and each undo moves the data to another volume.
-    private static func lastHolder(ofDataOf claim: Manifest, since revision: Int64, _ session: Session) async throws
-        -> CoreV1.PersistentVolumeClaim
+    private static func changes(to claim: Manifest, since revision: Int64, _ session: Session) async throws
+        -> [PastChange]
     {
         let query = ObjectSelection.Query(claim.resource, claim.key)
-        let changes = try await session.changes(query, since: revision, count: .max) { _ in true }
+        return try await session.changes(query, since: revision, count: .max) { _ in true }
+    }
+
+    /// Returns the latest version of a claim that leads to its data. The claim may have been bound only by one of the
+    /// later changes, and each undo moves the data to another volume.
+    private static func lastHolder(ofDataOf claim: Manifest, in changes: [PastChange]) -> CoreV1.PersistentVolumeClaim {
         var holder = CoreV1.PersistentVolumeClaim(viewing: claim.json)
         for later in changes.map({ CoreV1.PersistentVolumeClaim(viewing: $0.subject.json) }) {
             let isHeir = later.dataVolume != nil && later.dataVolume == holder.dataVolume
@@ -77,16 +81,17 @@ enum ClaimRevival {
         return holder
     }
 
-    /// Throws if a claim with other data has taken the place of a deleted one, since its volume cannot be exchanged.
+    /// Returns an error if a claim with other data has taken the place of a deleted one, since its volume cannot be
+    /// exchanged. The error advises the deletion of that claim, so check the namespace's tenant before showing it.
     /// - Parameter revision: one at which the former claim existed.
-    static func checkSuccessor(of former: Manifest, at revision: Int64, _ session: Session) async throws {
-        let query = ObjectSelection.Query(former.resource, former.key)
-        let creation = try await session.changes(query, since: revision, count: 1) { $0.previous == nil }.last
-        guard let creation else { return }
-        let holder = try await Self.lastHolder(ofDataOf: former, since: revision, session)
-        guard holder.dataVolume != nil, holder.uid != creation.subject.uid else { return }
-        try await session.checkTenant(of: former, at: revision)
-        throw CommandError(
+    static func conflictWithSuccessor(of former: Manifest, at revision: Int64, _ session: Session) async throws
+        -> CommandError?
+    {
+        let changes = try await Self.changes(to: former, since: revision, session)
+        guard let creation = changes.last(where: { $0.previous == nil }) else { return nil }
+        let holder = Self.lastHolder(ofDataOf: former, in: changes)
+        guard holder.dataVolume != nil, holder.uid != creation.subject.uid else { return nil }
+        return CommandError(
             "\(former.title) has been made anew. To get the data of the former one back, scale its workload to 0, "
                 + "save what you need from the new PVC and delete it, and run "
                 + "`\(MctlCommand.name) undo \(former.title) --to \(revision) -n \(former.namespace ?? "")`"

@@ -14,6 +14,14 @@ struct Reviver {
         var changed: [Manifest] = []
     }
 
+    /// The objects that a comparison covers.
+    private struct Scope {
+        /// Nil for the whole cluster.
+        var namespace: String?
+        /// True if it also covers the objects that were made after the revision, and have been deleted since.
+        var includesLaterOnes = false
+    }
+
     var writer: ObjectWriter
     /// A revision at which the objects existed.
     let revision: Int64
@@ -39,7 +47,8 @@ struct Reviver {
     func deletedClaims(of object: Manifest, replacing live: Manifest?) async throws -> [Manifest] {
         guard let replicas = AddedReplicas(object, replacing: live) else { return [] }
         try await replicas.checkNoClaimIsAboutToGo(self.writer.session)
-        let claims = try await self.compare(["persistentvolumeclaims"], in: object.namespace, includesLaterOnes: true)
+        let scope = Scope(namespace: object.namespace, includesLaterOnes: true)
+        let claims = try await self.compare(["persistentvolumeclaims"], in: scope)
         return claims.gone.filter { replicas.includes($0) && !self.triedClaims.contains($0.key) }
     }
 
@@ -57,24 +66,27 @@ struct Reviver {
     /// - Parameter remark: the end of the line that reports it.
     mutating func revive(_ object: Manifest, remark: String) async throws {
         try await self.create(object, remark: remark)
-        try await self.create(self.handwrittenEndpoints(of: Self.services(in: [object]), in: object.namespace))
+        try await self.create(self.handwrittenEndpoints(of: [object], in: Scope(namespace: object.namespace)))
         guard object.resource.objectPrefix == "namespace" else { return }
         // The server cannot try objects out in a namespace that does not exist.
         if self.writer.dryRun == .server { self.writer.dryRun = .client }
-        let contents = try await self.compare([], in: object.name)
+        let scope = Scope(namespace: object.name)
+        let contents = try await self.compare([], in: scope)
+        let endpoints = try await self.handwrittenEndpoints(of: contents.gone, in: scope)
         self.warnOfSecrets(in: contents.leftToControllers)
-        try await self.create(contents.gone + contents.changed.filter(Self.isDefaultAccount))
+        try await self.create(contents.gone + endpoints + contents.changed.filter(Self.isDefaultAccount))
     }
 
     /// Brings back all objects of some types, or of any, and names those that only differ.
     mutating func reviveAll(_ types: [String], isClusterWide: Bool) async throws {
         let session = self.writer.session
         let terminal = session.terminal
-        let objects = try await self.compare(
-            types,
-            in: isClusterWide ? nil : session.namespace,
-            includesLaterOnes: true
-        )
+        let scope = Scope(namespace: isClusterWide ? nil : session.namespace, includesLaterOnes: true)
+        var objects = try await self.compare(types, in: scope)
+        if types.isEmpty {
+            let present = try? await session.client.list(CoreV1.Service.self, namespace: scope.namespace).items
+            objects.gone += try await self.handwrittenEndpoints(of: objects.gone, and: present ?? [], in: scope)
+        }
         if objects.gone.isEmpty {
             terminal.writeError("None of the objects that were deleted since revision \(self.revision) is missing.\n")
         }
@@ -85,27 +97,30 @@ struct Reviver {
         var failures = [any Error]()
         await failures.collect { try await self.create(objects.gone) }
         for claim in objects.changed where claim.isClaim {
-            await failures.collect {
-                try await ClaimRevival.checkSuccessor(of: claim, at: self.revision(of: claim), session)
-            }
+            await failures.collect { try await self.checkSuccessor(of: claim) }
         }
         try failures.throwAll()
     }
 
-    /// - Parameter namespace: nil for the whole cluster.
-    private func compare(_ types: [String], in namespace: String?, includesLaterOnes: Bool = false) async throws
-        -> Differences
-    {
+    private mutating func checkSuccessor(of claim: Manifest) async throws {
+        let revision = self.revision(of: claim)
+        let conflict = try await ClaimRevival.conflictWithSuccessor(of: claim, at: revision, self.writer.session)
+        guard let conflict else { return }
+        try await self.checkTenant(of: claim, at: revision)
+        throw conflict
+    }
+
+    private func compare(_ types: [String], in scope: Scope) async throws -> Differences {
         var session = self.writer.session
         var selectors = try SelectorOptions.parse([])
-        session.chosenNamespace = namespace
-        selectors.allNamespaces = namespace == nil
+        session.chosenNamespace = scope.namespace
+        selectors.allNamespaces = scope.namespace == nil
         let selection = ObjectSelection(arguments: types, selectors: selectors, listsByDefault: true)
         let comparison = PastComparison(
             session: session,
             selection: selection,
             includesAll: true,
-            includesLaterOnes: includesLaterOnes
+            includesLaterOnes: scope.includesLaterOnes
         )
         var differences = Differences()
         for (object, sides) in try await comparison.versions(since: self.revision) where sides[0] != .null {
@@ -118,35 +133,24 @@ struct Reviver {
             case (isGone: false, isMade: true): break
             }
         }
-        if types.isEmpty {
-            let present = try? await session.client.list(CoreV1.Service.self, namespace: namespace).items
-            let services = Self.services(in: differences.gone) + (present ?? [])
-            differences.gone += try await self.handwrittenEndpoints(
-                of: services,
-                in: namespace,
-                includesLaterOnes: includesLaterOnes
-            )
-        }
         return differences
     }
 
     /// Returns the deleted Endpoints of the Services that have no selector, since no controller makes those. A survey
     /// does not read their type, for which the server would warn that it is deprecated.
-    private func handwrittenEndpoints(
-        of services: [CoreV1.Service],
-        in namespace: String?,
-        includesLaterOnes: Bool = false
-    ) async throws -> [Manifest] {
-        var keys = Set(services.filter { $0.spec.selector.isEmpty && $0.spec.type != .externalName }.map(\.key))
+    /// - Parameters:
+    ///   - deleted: objects of any kind.
+    ///   - present: Services that still exist.
+    private func handwrittenEndpoints(of deleted: [Manifest], and present: [CoreV1.Service] = [], in scope: Scope)
+        async throws -> [Manifest]
+    {
+        let gone = deleted.filter { $0.resource.objectPrefix == "service" }.map { CoreV1.Service(viewing: $0.json) }
+        var keys = Set((gone + present).filter { $0.spec.selector.isEmpty && $0.spec.type != .externalName }.map(\.key))
         // The API server writes those of its own Service.
         keys.remove(ObjectKey(namespace: "default", name: "kubernetes"))
         guard !keys.isEmpty else { return [] }
-        let endpoints = try await self.compare(["endpoints"], in: namespace, includesLaterOnes: includesLaterOnes)
+        let endpoints = try await self.compare(["endpoints"], in: scope)
         return endpoints.gone.filter { keys.contains($0.key) }
-    }
-
-    private static func services(in objects: [Manifest]) -> [CoreV1.Service] {
-        objects.filter { $0.resource.objectPrefix == "service" }.map { CoreV1.Service(viewing: $0.json) }
     }
 
     private func warnOfSecrets(in objects: [Manifest]) {
@@ -162,8 +166,7 @@ struct Reviver {
         max(self.revision, Int64(object.metadata.resourceVersion) ?? 0)
     }
 
-    private mutating func checkTenant(of object: Manifest) async throws {
-        let revision = self.revision(of: object)
+    private mutating func checkTenant(of object: Manifest, at revision: Int64) async throws {
         guard self.checkedRevisions[object.namespace]?.contains(revision) != true else { return }
         try await self.writer.session.checkTenant(of: object, at: revision)
         self.checkedRevisions[object.namespace, default: []].insert(revision)
@@ -172,15 +175,16 @@ struct Reviver {
     private mutating func create(_ objects: [Manifest]) async throws {
         var failures = [any Error]()
         for object in objects.sorted(by: { (Revival.rank(of: $0), $0.title) < (Revival.rank(of: $1), $1.title) }) {
-            await failures.collect {
-                try await self.create(object, remark: " as of revision \(self.revision(of: object))")
-            }
+            await failures.collect { try await self.create(object) }
         }
         try failures.throwAll()
     }
 
-    private mutating func create(_ object: Manifest, remark: String) async throws {
+    /// - Parameter remark: the end of the line that reports it; by default, its revision.
+    private mutating func create(_ object: Manifest, remark: String? = nil) async throws {
         let session = self.writer.session
+        let revision = self.revision(of: object)
+        let remark = remark ?? " as of revision \(revision)"
         if Revival.mayMakePods(object),
             let claim = self.missingClaims.first(where: { $0.namespace == object.namespace })
         {
@@ -191,10 +195,10 @@ struct Reviver {
         let revival: Revival
         let made: Manifest
         do {
-            try await self.checkTenant(of: object)
+            try await self.checkTenant(of: object, at: revision)
             try await self.reviveClaims(of: object, replacing: nil)
-            revival = try await Revival(object, at: self.revision(of: object), session)
-            made = try await self.send(revival.object, asOf: self.revision(of: object))
+            revival = try await Revival(object, at: revision, session)
+            made = try await self.send(revival.object, asOf: revision)
         } catch {
             if object.isClaim { self.missingClaims.append(object) }
             throw error

@@ -225,7 +225,9 @@ struct UndoCommand: ChangingCommand {
         case "namespace":
             let command = Reviver.command(finishing: former.name, at: revision)
             session.terminal.writeError("Warning: its deleted objects come back with \(command)\n")
-        case "persistentvolumeclaim": try await ClaimRevival.checkSuccessor(of: former, at: revision, session)
+        case "persistentvolumeclaim":
+            let conflict = try await ClaimRevival.conflictWithSuccessor(of: former, at: revision, session)
+            if let conflict { throw conflict }
         default: break
         }
     }

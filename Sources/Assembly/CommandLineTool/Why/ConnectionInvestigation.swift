@@ -19,7 +19,7 @@ struct ConnectionInvestigation {
             return await self.investigation.cause(of: Manifest(self.source))
                 ?? Cause(self.source, .podEnded, message: "it has ended")
         }
-        guard target != "localhost", IPAddress(target)?.specialRange != .loopback else {
+        guard !IPAddress.isLoopback(host: target) else {
             throw CommandError("\(target) is the pod itself; name the Service or the pod that it is to reach")
         }
         if let address = IPAddress(target) { return try await self.cause(to: address) }

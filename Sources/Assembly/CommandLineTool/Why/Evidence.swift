@@ -3,7 +3,6 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import NIOCore
 internal import Wire
 
 /// The facts that `why` reads from a cluster, each list once. It belongs to one task.
@@ -211,14 +210,11 @@ final class Evidence {
     func lastLines(of container: String, in pod: CoreV1.Pod, isPrevious: Bool) async -> [String] {
         var request = APIRequest.stream("log", of: pod.key, container: container)
         request.query += [("tailLines", "5"), ("limitBytes", "4096"), ("previous", "\(isPrevious)")]
-        let bytes = try? await self.session.waiting(for: "the log of \(pod.title)", limit: .seconds(10)) {
-            [session, request] in
-            let body = try await session.client.stream(request)
-            var bytes: [UInt8] = []
-            while let chunk = try await body.next() { bytes += chunk.readableBytesView }
-            return bytes
+        let text = try? await self.session.waiting(for: "the log of \(pod.title)", limit: .seconds(10)) {
+            [client = self.session.client, request] in
+            String(decoding: try await client.bytes(request), as: UTF8.self)
         }
-        return String(decoding: bytes ?? [], as: UTF8.self).parts("\n").distinct
+        return (text ?? "").parts("\n").distinct
     }
 
     /// Returns a pod's listening TCP sockets, which `cat` reads in one of its containers; nil if none can do that.

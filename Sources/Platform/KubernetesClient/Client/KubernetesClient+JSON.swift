@@ -8,10 +8,7 @@ extension KubernetesClient {
     package func json(_ request: APIRequest) async throws -> JSONValue { try Self.value(await self.jsonText(request)) }
 
     func jsonText(_ request: APIRequest) async throws -> [UInt8] {
-        let response = try await self.transport.send(Self.speakingJSON(request))
-        let bytes = try await ResponseReader.bytes(response)
-        guard (200..<300).contains(response.status) else { throw ResponseReader.refusal(response, bytes) }
-        return bytes
+        try await self.bytes(Self.speakingJSON(request))
     }
 
     /// The events of a watch: objects with `type` and `object`.

@@ -211,9 +211,14 @@ public struct KubernetesClient: Sendable {
     package func stream(_ request: APIRequest) async throws -> APIBody {
         let response = try await self.transport.send(request)
         guard (200..<300).contains(response.status) else {
-            throw ResponseReader.refusal(response, try await ResponseReader.bytes(response))
+            throw ResponseReader.refusal(response, try await ResponseReader.bytes(response.body))
         }
         return response.body
+    }
+
+    /// Sends a request and returns the whole body of its response, which may have at most 1 GiB.
+    package func bytes(_ request: APIRequest) async throws -> [UInt8] {
+        try await ResponseReader.bytes(self.stream(request))
     }
 
     /// Upgrades a request to WebSocket with one of the subprotocols, for exec, attach and port-forward.

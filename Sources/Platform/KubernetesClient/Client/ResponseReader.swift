@@ -6,9 +6,9 @@ enum ResponseReader {
     static let bodyBytesMax = 1 << 30
 
     /// The whole body.
-    static func bytes(_ response: APIResponse) async throws -> [UInt8] {
+    static func bytes(_ body: APIBody) async throws -> [UInt8] {
         var bytes: [UInt8] = []
-        while let chunk = try await response.body.next() {
+        while let chunk = try await body.next() {
             bytes.append(contentsOf: chunk.readableBytesView)
             guard bytes.count <= Self.bodyBytesMax else {
                 throw ClientError(.malformedResponse, "read a response of more than \(Self.bodyBytesMax) bytes")
@@ -20,7 +20,7 @@ enum ResponseReader {
     /// Decodes the object in a response.
     /// - Throws: `StatusError` when the server refused.
     static func object(_ response: APIResponse, allowsStandIns: Bool) async throws -> Message {
-        let bytes = try await Self.bytes(response)
+        let bytes = try await Self.bytes(response.body)
         guard (200..<300).contains(response.status) else { throw Self.refusal(response, bytes) }
         return try Self.object(bytes, allowsStandIns: allowsStandIns)
     }
