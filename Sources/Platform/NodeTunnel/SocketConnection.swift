@@ -36,16 +36,7 @@ final class SocketConnection: ByteConnection {
 
     func write(_ bytes: ByteBuffer) async throws { try await self.channel.writeAndFlush(bytes) }
 
-    /// Ends the output, and closes once the peer has. Its input after a close, such as a ping, would cause a TCP reset,
-    /// which destroys the data that it has not read yet.
-    func finish() async {
-        let channel = self.channel
-        channel.close(mode: .output, promise: nil)
-        let timer = channel.eventLoop.scheduleTask(in: TimeAmount(TunnelProtocol.linger)) {
-            channel.close(promise: nil)
-        }
-        channel.closeFuture.whenComplete { _ in timer.cancel() }
-    }
+    func finish() async { self.channel.close(lingering: .streamLinger) }
 
     func close() { self.channel.close(promise: nil) }
 }

@@ -123,9 +123,8 @@ package struct TunnelAgent: Sendable {
                     let response = try await exchange.response()
                     guard response.status == 101 else { throw Refused(status: response.status) }
                     await relay(ClientTunnel(exchange, response), socket)
+                    await exchange.waitForClose()
                 }
-                // The connection closes by itself once the server has read all. A shutdown would not wait for that.
-                try? await self.clock.sleep(for: TunnelProtocol.linger)
             }
             self.logger.succeeded(to: "relay a connection", "\(self.endpoint)")
         } catch {

@@ -12,6 +12,4 @@ package enum TunnelProtocol {
     static let tokenHeader = "martlet-connection"
     static let upgrade: HTTPHeaders = ["connection": "Upgrade", "upgrade": "martlet-tunnel"]
     static let heartbeatInterval = Duration.seconds(1)
-    /// The time that a slow reader gets for the last bytes of a relayed connection.
-    static let linger = Duration.seconds(20)
 }

@@ -37,30 +37,32 @@ final class ClientPool: Sendable {
         Exchange(mailbox: nil, sendsResponse: false, writeBytesMax: self.options.writeBufferBytesMax)
     }
 
-    /// Sends a request over some connection.
+    /// Sends a request over some connection, and returns that.
+    @discardableResult
     func start(
         _ exchange: Exchange,
         head: HTTPRequestHead,
         body: ByteBuffer?,
         isLast: Bool,
         timeout: Duration?
-    ) async throws {
+    ) async throws -> ClientConnection {
         let begin = NIODeadline.now()
         var head = head
         if head.scheme.isEmpty { head.scheme = self.connector.scheme }
         if head.authority.isEmpty { head.authority = self.connector.endpoint.authority }
         self.connector.addressToProxy(&head)
         try exchange.prepare(request: head, body: body, isLast: isLast)
-        while true {
-            let connection = try await self.connection(timeout: timeout)
-            if exchange.start(over: connection.mailbox) { break }
+        var connection = try await self.connection(timeout: timeout)
+        while !exchange.start(over: connection.mailbox) {
             // The connection closed meanwhile; the pool knows that or soon will.
             connection.drain()
+            connection = try await self.connection(timeout: timeout)
         }
         if let timeout {
             let spent = Duration.nanoseconds((NIODeadline.now() - begin).nanoseconds)
             exchange.expire(after: max(timeout - spent, .zero))
         }
+        return connection
     }
 
     /// Closes all connections.

@@ -38,8 +38,14 @@ package final class HTTPClient: Sendable {
     /// Starts a request whose body is still to be written.
     package func open(_ head: HTTPRequestHead, timeout: Duration? = nil) async throws -> HTTPClientExchange {
         let lease = self.makeLease()
-        try await self.pool.start(lease.exchange, head: head, body: nil, isLast: false, timeout: timeout)
-        return HTTPClientExchange(lease)
+        let connection = try await self.pool.start(
+            lease.exchange,
+            head: head,
+            body: nil,
+            isLast: false,
+            timeout: timeout
+        )
+        return HTTPClientExchange(lease, over: connection.channel)
     }
 
     private func makeLease() -> ExchangeLease {

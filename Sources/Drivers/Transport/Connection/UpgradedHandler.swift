@@ -7,9 +7,6 @@ final class UpgradedHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
     typealias OutboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// The longest lingering close. The peer ends it as soon as it has read everything, which may be a lot.
-    private static var linger: TimeAmount { .seconds(20) }
-
     private let exchange: Exchange
     private let mailbox: ExchangeMailbox
     private let windowBytes: Int
@@ -113,7 +110,7 @@ final class UpgradedHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
             case .end:
                 let promise = context.eventLoop.makePromise(of: Void.self)
                 context.writeAndFlush(self.wrapOutboundOut(ByteBuffer()), promise: promise)
-                context.close(after: promise.futureResult, lingering: Self.linger)
+                context.close(after: promise.futureResult, lingering: .streamLinger)
                 promise.futureResult.assumeIsolated().whenSuccess { self.dropInput() }
             }
         }
