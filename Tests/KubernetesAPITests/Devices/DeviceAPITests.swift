@@ -69,11 +69,11 @@ struct DeviceAPITests {
             try features.apply(runtimeConfig: config)
             return ResourceRegistry.builtIn(with: features).resources.filter { $0.kind == "DeviceClass" }.map(\.version)
         }
-        #expect(try versions("apps/v1=true") == ["v1"])
+        #expect(try versions("apps/v1=true,api/alpha=false") == ["v1"])
         #expect(try versions("resource.k8s.io/v1beta2") == ["v1", "v1beta2"])
         #expect(try versions("api/beta=true,resource.k8s.io/v1beta2=false") == ["v1", "v1beta1"])
         #expect(try versions(gates: "AllBeta=true", "") == ["v1"])
-        for wrong in ["apps/v1=false", "api/all=false", "resource.k8s.io/v1alpha3", "api/beta=maybe"] {
+        for wrong in ["apps/v1=false", "api/all=false", "api/alpha", "resource.k8s.io/v1alpha3", "api/beta=maybe"] {
             #expect(throws: FeatureGates.ParsingError.self) { try versions(wrong) }
         }
     }

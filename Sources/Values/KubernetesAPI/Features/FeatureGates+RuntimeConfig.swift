@@ -11,6 +11,8 @@ extension FeatureGates {
             guard let name = parts.first, let isOn = parts.count == 2 ? GoSyntax.bool(parts[1]) : true else {
                 throw ParsingError(description: "invalid value of \(word): neither true nor false")
             }
+            // Alpha versions are off by default, also for kube-apiserver.
+            if name == "api/alpha", !isOn { continue }
             let isGroup = name == "api/beta" || (name == "api/all" && isOn)
             let versions = Self.optionalVersions.filter { isGroup || $0 == name }
             self.apiVersions = isOn ? self.apiVersions.union(versions) : self.apiVersions.subtracting(versions)
