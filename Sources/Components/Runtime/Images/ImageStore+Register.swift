@@ -33,6 +33,7 @@ extension ImageStore {
         record.blobs += indexDigest.map { [$0] } ?? []
         record.isPinned = origin == .archive || origin == .push
         record.sharedNames = origin == .privateRegistry || origin == .store ? nil : names
+        record.pushedBlobs = origin == .push ? record.blobs : nil
         try self.insert(record)
         self.layers.forget(record.layers)
         // The names of pushed images have the port of one cluster's registry.

@@ -18,12 +18,15 @@ final class BlobUploads: Sendable {
     }
 
     private static let uploadsMax = 64
+    private static let receivedMax = 4096
     private static let idleTimeout = Duration.seconds(60)
 
     private let store: ImageStore
     private let waiting = Mutex<[String: Upload]>([:])
     /// The ingest lock of each push in progress, by its repository.
     private let pushes = Mutex<[String: (lock: Descriptor, lastUse: Instant)]>([:])
+    /// The latest blobs and manifests that clients have sent, with the oldest first.
+    private let received = Mutex<[ImageDigest]>([])
 
     init(_ store: ImageStore) { self.store = store }
 
@@ -39,6 +42,13 @@ final class BlobUploads: Sendable {
     }
 
     func endPush(to repository: String) { self.pushes.withLock { $0[repository] = nil } }
+
+    /// Notes that a client has sent the content that has a digest.
+    func didReceive(_ digest: ImageDigest) {
+        self.received.withLock { $0 = $0.filter { $0 != digest }.suffix(Self.receivedMax - 1) + [digest] }
+    }
+
+    func hasReceived(_ digest: ImageDigest) -> Bool { self.received.withLock { $0.contains(digest) } }
 
     /// Begins an upload, which the caller must `finish`, `suspend` or `discard`.
     func begin() async throws -> Upload {
@@ -103,5 +113,6 @@ final class BlobUploads: Sendable {
         try await BlockingWork.run {
             _ = try self.store.content.adopt(file: self.path(upload.id), of: digest, expecting: digest)
         }
+        self.didReceive(digest)
     }
 }

@@ -72,7 +72,7 @@ package struct LocalRegistry: HTTPHandler {
         switch (request.head.method, asked.subject) {
         case ("HEAD", .blob(let digest)):
             try await self.uploads.continuePush(to: asked.reference.name)
-            let headers: HTTPHeaders = ["content-length": "\(try self.store.content.size(of: digest))"]
+            let headers: HTTPHeaders = ["content-length": "\(try self.reuse(digest))"]
             try await Self.describe(digest, status: 200, headers: headers, to: response)
         case ("GET", .blob(let digest)):
             try self.checkWasPushed(digest)
@@ -95,22 +95,28 @@ package struct LocalRegistry: HTTPHandler {
         }
     }
 
-    /// Throws unless a blob is part of one of this registry's images, and not only of another in the store. That does
-    /// not protect it from those who know its digest, since they can push an image that names it.
+    /// Throws unless a client has sent a blob, lately or as part of an image. The store's other blobs may be those of
+    /// private images, whose digests are no secret.
     private func checkWasPushed(_ digest: ImageDigest) throws {
-        let prefix = Self.name(port: self.port) + "/"
-        let own = try self.store.list().filter { $0.digests.contains { $0.hasPrefix(prefix) } }
-        guard own.contains(where: { $0.blobs.contains(digest) }) else {
-            throw RuntimeError(.notFound, "\(digest) is not part of an image that was pushed with a tag")
+        if self.uploads.hasReceived(digest) { return }
+        guard try self.store.index().images.contains(where: { $0.pushedBlobs?.contains(digest) == true }) else {
+            throw RuntimeError(.notFound, "\(digest) has not been pushed")
         }
     }
 
     // MARK: Blobs
 
+    /// Lets a push leave out a blob of an earlier one, even if that image is removed meanwhile. Returns its size.
+    private func reuse(_ digest: ImageDigest) throws -> Int64 {
+        try self.checkWasPushed(digest)
+        self.uploads.didReceive(digest)
+        return try self.store.content.size(of: digest)
+    }
+
     private func beginUpload(_ asked: RegistryRequest, body: HTTPBody, to response: HTTPResponseWriter) async throws {
         try await self.uploads.continuePush(to: asked.reference.name)
         // All repositories have the same blobs.
-        if let digest = asked.digest(in: "mount"), self.store.content.contains(digest) {
+        if let digest = asked.digest(in: "mount"), (try? self.reuse(digest)) != nil {
             return try await Self.confirm(digest, asked: asked, to: response)
         }
         try await self.add(body, to: try await self.uploads.begin(), asked: asked, response: response)
@@ -151,10 +157,14 @@ package struct LocalRegistry: HTTPHandler {
         return try await self.store.ingest { [store = self.store] in
             try await BlockingWork.run {
                 let outer = try store.content.store(document)
+                self.uploads.didReceive(outer)
                 // The manifests of an index are pushed by their digests, and most are for other machines.
                 guard reference.digest == nil, let tag = reference.tagged else { return outer }
                 let inspector = ImageInspector(store.workers)
-                let inner = try store.resolve(outer, inspector: inspector) { _ = try store.content.open($0) }
+                let inner = try store.resolve(outer, inspector: inspector) { part in
+                    try self.checkWasPushed(part)
+                    _ = try store.content.open(part)
+                }
                 let manifest = try inspector.manifest(inner, in: store.content)
                 try manifest.checkIsImage(tag)
                 _ = try store.register(

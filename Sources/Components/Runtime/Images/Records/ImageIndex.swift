@@ -57,6 +57,8 @@ struct ImageIndex: Codable, Sendable {
                 merged.sharedNames = nil
             }
             merged.dropExcessNames()
+            let pushed = Set((self.images[index].pushedBlobs ?? []) + (record.pushedBlobs ?? []))
+            merged.pushedBlobs = pushed.isEmpty ? nil : merged.blobs.filter(pushed.contains)
             self.images[index] = merged
         } else {
             self.images.append(record)

@@ -20,6 +20,8 @@ package struct ImageRecord: Codable, Sendable, Hashable {
     package var isPinned: Bool
     /// The tags and digests that other nodes may resolve; nil if the image has never had any.
     var sharedNames: [String: SharedImageName]?
+    /// The blobs that were pushed to the local registry, which gives out no others; nil if there never were any.
+    var pushedBlobs: [ImageDigest]?
 
     /// The blobs that no other node may fetch: a private image's documents, whose digests the API shows, and which
     /// lead to all the rest.
