@@ -49,13 +49,13 @@ struct TerminalRelay {
         let mark = "\(UInt64.random(in: 0 ... .max))"
         let script = #"export MARTLET_TERMINAL=\#(mark)-$$-; exec sh -c "$0""#
         let request = target.request(running: script, with: command, isInteractive: true)
+        let silence = StatusError(.timeout, "the pod's node does not answer", code: 504)
         // Once the request is sent, the command starts, so a page that leaves meanwhile must not cancel this.
-        let socket = try await Task {
-            try await SystemWallClock().withTimeout(Self.requestTimeout) {
+        let shell = try await Task {
+            try await SystemWallClock().withTimeout(Self.requestTimeout, throwing: silence) {
                 try await client.upgrade(request, subprotocols: [Self.channels.name]).socket
             }
         }.value
-        guard let shell = socket else { throw StatusError(.timeout, "the pod's node does not answer", code: 504) }
         let usedChannels = Mutex<Set<UInt8>>([])
         try? await race {
             try await Self.copy(from: self.browser, to: shell) { _ in }

@@ -151,9 +151,15 @@ final class Evidence {
 
     /// Returns the last writes of an object, the oldest first; none if the server or the user's rights do not tell.
     func history(of resource: ServedResource, _ key: ObjectKey) async -> [PastChange] {
-        let query = ObjectSelection.Query(resource, key)
+        await self.changes(ObjectSelection.Query(resource, key), count: 100) { _ in true }
+    }
+
+    /// Reads the changes at a path once, so each path must always be asked for with the same count and filter.
+    private func changes(_ query: ObjectSelection.Query, count: Int, where isWanted: (PastChange) -> Bool) async
+        -> [PastChange]
+    {
         if let known = self.histories[query.request.path] { return known }
-        let changes = (try? await self.session.changes(query, count: 100) { _ in true }) ?? []
+        let changes = (try? await self.session.changes(query, count: count, where: isWanted)) ?? []
         self.histories[query.request.path] = changes
         return changes
     }
@@ -164,12 +170,8 @@ final class Evidence {
             return []
         }
         let request = APIRequest(.list, resource.groupVersionResource, namespace: namespace)
-        if self.histories[request.path] == nil {
-            let query = ObjectSelection.Query(resource: resource, request: request)
-            self.histories[request.path] =
-                (try? await self.session.changes(query, count: 20, where: \.isDeletion)) ?? []
-        }
-        let objects = self.histories[request.path]?.reversed().map(\.subject) ?? []
+        let query = ObjectSelection.Query(resource: resource, request: request)
+        let objects = await self.changes(query, count: 20, where: \.isDeletion).reversed().map(\.subject)
         return objects.filter { object in !present.contains { $0.name == object.name } }
     }
 
