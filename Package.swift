@@ -207,6 +207,7 @@ let package = Package(
         // Layer 3: drivers
         library(.drivers, "Linux", ["CLinux", "Core"]),
         library(.drivers, "Blocking", ["Core", "Linux"]),
+        library(.drivers, "StateFiles", ["Core", "Linux", crypto]),
         library(.drivers, "Signals"),
         library(.drivers, "Logs", ["Core", "Linux", logging]),
         library(.drivers, "Systemd", ["CSystemd", "Core", "Linux"]),
@@ -534,6 +535,7 @@ let package = Package(
         tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"], exclude: ["Transcripts"]),
         tests("LinuxTests", ["CLinux", "Linux"]),
         tests("BlockingTests", ["Linux", "Blocking"]),
+        tests("StateFilesTests", ["Linux", "StateFiles"]),
         tests("LogsTests", ["Core", "Logs", logging]),
         tests("IdentityTests", ["Core", "Identity"]),
         tests(

@@ -19,8 +19,8 @@ enum ModuleMap {
         ["Core", "Documents", "Settings", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages", "Certificates"],
         [
-            "Linux", "Blocking", "Signals", "Logs", "Systemd", "Jail", "Credentials", "Identity", "Transport", "RPC",
-            "Archives", "Storage",
+            "Linux", "Blocking", "StateFiles", "Signals", "Logs", "Systemd", "Jail", "Credentials", "Identity",
+            "Transport", "RPC", "Archives", "Storage",
         ],
         ["Store", "KubernetesClient", "ControllerRuntime", "ControllerTesting", "DelegatedAccess", "NodeTunnel"],
         [

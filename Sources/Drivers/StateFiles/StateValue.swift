@@ -1,0 +1,31 @@
+internal import FoundationEssentials
+
+/// A value that a `StateFile` holds. A `Codable` type needs only a `version`, and is stored as JSON.
+package protocol StateValue: Sendable {
+    /// The version of the format. Raise it only for a change that earlier programs would misread, since they refuse a
+    /// file with a higher one.
+    static var version: Int { get }
+
+    /// Reads the bytes that `encoded()` has returned, in this or an earlier version.
+    init(decoding bytes: [UInt8]) throws
+    /// Returns the bytes to store.
+    func encoded() throws -> [UInt8]
+    /// Reads a file from before it had a version and a checksum. Returns nil if the bytes are no such file.
+    static func imported(from bytes: [UInt8]) -> Self?
+}
+
+extension StateValue {
+    package static func imported(from bytes: [UInt8]) -> Self? { nil }
+}
+
+extension StateValue where Self: Codable {
+    package init(decoding bytes: [UInt8]) throws {
+        self = try JSONDecoder().decode(Self.self, from: Data(bytes))
+    }
+
+    package func encoded() throws -> [UInt8] {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        return try Array(encoder.encode(self)) + [UInt8(ascii: "\n")]
+    }
+}
