@@ -68,7 +68,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-vm-storage test-vm-upgrade test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-tunnel bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-vm-storage test-vm-upgrade test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-tunnel bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate simulate-volumes fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -338,6 +338,12 @@ ifdef HOURS
 else
 	seed=$(SEED); $(SIMULATED)
 endif
+
+BOUNDS ?= 2,9
+
+simulate-volumes: test-build ## Play all sequences of events against the decisions about a volume's copies; BOUNDS=NODES,LENGTH.
+	VOLUME_BOUNDS=$(BOUNDS) MARTLET_TEST_HARNESS=1 .build/debug/martletPackageTests.xctest --testing-library swift-testing \
+	    --filter VolumeCopiesTests.ExhaustiveTests
 
 FUZZ_TARGETS ?= $(shell sed -n 's/^    case \([a-zA-Z0-9]*\)$$/\1/p' Tests/Fuzzing/FuzzTarget.swift)
 FUZZ_SECONDS ?= 60

@@ -123,7 +123,7 @@ let documented: Set<String> = [
     "Balancer", "LocalVolumes", "Ingress",
     "APIServer", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "ControllerRuntime", "Scheduler", "Store", "Transport",
-    "Proxy", "Dashboard", "NodeTunnel", "HelmCharts",
+    "Proxy", "Dashboard", "NodeTunnel", "HelmCharts", "VolumeCopies",
 ]
 
 let package = Package(
@@ -203,6 +203,7 @@ let package = Package(
         library(.engines, "Raft", ["Core", deque]),
         library(.engines, "MVCC", ["Core", "RPCMessages", deque, heap]),
         library(.engines, "DNSMessages", ["Core"]),
+        library(.engines, "VolumeCopies", ["Core"]),
         library(.engines, "Certificates", ["Core", asn1, crypto, cryptoExtras]),
         // Layer 3: drivers
         library(.drivers, "Linux", ["CLinux", "Core"]),
@@ -273,7 +274,7 @@ let package = Package(
             "Controllers",
             [
                 "Core", "Documents", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport", "RPC",
-                "KubernetesClient", "ControllerRuntime", logging,
+                "KubernetesClient", "ControllerRuntime", "VolumeCopies", "Blocking", logging,
             ]
         ),
         library(
@@ -282,7 +283,7 @@ let package = Package(
             [
                 "Core", "Documents", "RPCMessages", "KubernetesAPI", "APIRules", "Linux", "Identity", "Transport",
                 "RPC", "KubernetesClient", nio, nioPosix, "Logs", "Systemd", logging, "DelegatedAccess", "Blocking",
-                "NodeTunnel",
+                "NodeTunnel", "VolumeCopies",
             ]
         ),
         library(
@@ -341,8 +342,8 @@ let package = Package(
             .components,
             "LocalVolumes",
             [
-                "Core", "RPCMessages", "Linux", "Blocking", "Logs", "Archives", "Transport", "RPC", nio, nioPosix,
-                logging,
+                "Core", "RPCMessages", "VolumeCopies", "Linux", "Blocking", "StateFiles", "Logs", "Archives",
+                "Transport", "RPC", nio, nioPosix, logging,
             ]
         ),
         library(
@@ -377,7 +378,7 @@ let package = Package(
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Logs", "Systemd",
                 "Identity", "Transport", "RPC", "Store", "KubernetesClient", "ControllerRuntime", "APIServer",
                 "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Balancer", "Ingress", "LocalVolumes",
-                "Dashboard", "NodeTunnel", "HelmCharts", nio, logging,
+                "Dashboard", "NodeTunnel", "HelmCharts", "VolumeCopies", nio, logging,
             ]
         ),
         library(
@@ -419,7 +420,8 @@ let package = Package(
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Blocking", "Logs", "Systemd", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Runtime", "Proxy", "LocalVolumes", "Ingress", "NodeTunnel", crypto, nio, logging,
+                "Kubelet", "Runtime", "Proxy", "LocalVolumes", "Ingress", "NodeTunnel", "VolumeCopies", crypto, nio,
+                logging,
             ]
         ),
         library(
@@ -436,7 +438,7 @@ let package = Package(
             [
                 "Core", "Documents", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Signals", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers", "Runtime",
-                "Proxy", "LocalVolumes", nio, logging,
+                "Proxy", "LocalVolumes", "VolumeCopies", "Kubelet", nio, logging,
             ]
         ),
         library(
@@ -453,7 +455,7 @@ let package = Package(
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Logs", "Systemd", "Identity",
                 "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
-                "Proxy", "DNS", "CloudProvider", "Envtest", "LocalVolumes",
+                "Proxy", "DNS", "CloudProvider", "Envtest",
                 arguments, logging,
             ]
         ),
@@ -533,6 +535,7 @@ let package = Package(
         tests("MVCCTests", ["Core", "MVCC", "TestSupport"], exclude: ["Transcripts"]),
         tests("CertificatesTests", ["Certificates"], exclude: ["Oracle", "chains.jsonl.xz"]),
         tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"], exclude: ["Transcripts"]),
+        tests("VolumeCopiesTests", ["VolumeCopies"]),
         tests("LinuxTests", ["CLinux", "Linux"]),
         tests("BlockingTests", ["Linux", "Blocking"]),
         tests("StateFilesTests", ["Linux", "StateFiles"]),
@@ -613,7 +616,7 @@ let package = Package(
         tests("CloudProviderTests", ["Core", "Wire", "RPCMessages", "RPC", "CloudProvider"]),
         tests(
             "LocalVolumesTests",
-            ["Core", "Wire", "RPCMessages", "Linux", "RPC", "LocalVolumes", "TestSupport", logging]
+            ["Core", "Wire", "RPCMessages", "Linux", "RPC", "VolumeCopies", "LocalVolumes", "TestSupport", logging]
         ),
         tests(
             "IngressTests",

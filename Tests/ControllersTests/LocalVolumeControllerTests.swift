@@ -17,8 +17,13 @@ struct LocalVolumeControllerTests {
     private static let key = ObjectKey(namespace: "default", name: "data")
     private static let now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
 
+    /// The reconciler's decisions are those of `VolumeCopiesTests`, and its I/O needs real nodes.
+    private static var controllers: [any Controller] {
+        LocalVolumeControllers.all.filter { !($0 is LocalVolumeReconciler) }
+    }
+
     /// Two nodes with the driver, whose calls succeed, and its class.
-    private static func cluster(with controllers: [any Controller] = LocalVolumeControllers.all) -> Simulation {
+    private static func cluster(with controllers: [any Controller] = Self.controllers) -> Simulation {
         var simulation = Simulation([VolumeBinderController()] + controllers)
         simulation.create(CoreV1.Namespace { $0.metadata.name = Self.key.namespace })
         for name in ["a", "b"] {
@@ -99,6 +104,35 @@ struct LocalVolumeControllerTests {
         simulation.change(Claim.self, Self.key) { $0.metadata.annotations[VolumeAnnotation.selectedNode] = "b" }
         simulation.settle()
         #expect(Self.node(ofClaim: simulation) == "b")
+    }
+
+    /// Under another name, a backup from before the deletion would not find the volume.
+    @Test func aRevivedVolumeKeepsItsName() {
+        var simulation = Self.cluster()
+        simulation.create(
+            Self.claim(on: "b") { $0.metadata.annotations[LocalCSIDriver.formerVolumeKey] = "pvc-former" }
+        )
+        simulation.settle()
+        #expect(
+            simulation.world.list(Volume.self).map { LocalHandle($0) } == [LocalHandle(node: "b", id: "pvc-former")]
+        )
+        let claim = simulation.world.get(Claim.self, Self.key)
+        #expect(claim?.spec.volumeName == "pvc-former" && claim?.formerVolume == nil)
+    }
+
+    @Test func aClaimThatNamesAFormerVolumeLaterKeepsItsOwn() {
+        var simulation = Self.cluster()
+        simulation.create(Self.claim(on: "b"))
+        simulation.settle()
+        // The claim would keep its finalizer if the driver were asked to delete anything.
+        simulation.answer("DeleteVolume", on: "b", with: .internal)
+        simulation.change(Claim.self, Self.key) {
+            $0.metadata.annotations[LocalCSIDriver.formerVolumeKey] = "pvc-other"
+            $0.metadata.annotations[LocalVolumeProvisioner.copying] = "b"
+            $0.metadata.finalizers = [LocalVolumeProvisioner.copying]
+        }
+        simulation.settle()
+        #expect(simulation.world.get(Claim.self, Self.key)?.metadata.finalizers == [])
     }
 
     /// A volume without a tenant would give its data to any later namespace of the same name.

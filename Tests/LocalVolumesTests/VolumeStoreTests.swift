@@ -39,19 +39,6 @@ final class VolumeStoreTests {
         return "\(self.root)/\(try await self.driver.create(request).volume.volumeId)/data"
     }
 
-    @Test func theNamespaceThatKeepsMostLosesAVolumeFirstAndNoneStaysHalfErased() throws {
-        for number in 1000...2000 {
-            let item = try VolumeStoreItem(.volume, id: "v\(number)", root: "\(self.root)/.deleted")
-            let record = VolumeRecord(sizeBytes: 1, created: 0, owner: .init(claim: number == 1000 ? "a/a" : "b/b"))
-            try Files.makeDirectories(item.directory, mode: 0o700)
-            try record.text.write(toFile: item.recordPath, atomically: false, encoding: .utf8)
-        }
-        try Files.makeDirectories("\(self.root)/.deleted/interrupted/data", mode: 0o700)
-        // A disk that is nearly full displaces further volumes.
-        #expect(try DeletedVolumes(root: self.root).sweep(retention: nil).first?.id == "v1001")
-        #expect(!Files.exists("\(self.root)/.deleted/interrupted"))
-    }
-
     private func code(_ body: () async throws -> Void) async -> GRPCCode? {
         do {
             try await body()
@@ -161,7 +148,10 @@ final class VolumeStoreTests {
         #expect(await self.code { try store.delete(self.driver.item(.volume, "a")) } == .failedPrecondition)
         #expect(Files.exists(data))
         let missing = try self.driver.item(.volume, "b")
-        #expect(await self.code { try store.publish(missing, at: self.root + "/pod", flags: []) } == .notFound)
+        #expect(
+            await self.code { try store.publish(missing, generation: 1, at: self.root + "/pod", flags: []) }
+                == .notFound
+        )
         #expect(system.calls.isEmpty)
     }
 

@@ -17,7 +17,7 @@ enum ModuleMap {
             "CCommit", "CCrash", "CSystemd", "CEmbedded",
         ],
         ["Core", "Documents", "Settings", "CEL", "Wire", "RPCMessages", "KubernetesAPI", "APIRules"],
-        ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages", "Certificates"],
+        ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages", "Certificates", "VolumeCopies"],
         [
             "Linux", "Blocking", "StateFiles", "Signals", "Logs", "Systemd", "Jail", "Credentials", "Identity",
             "Transport", "RPC", "Archives", "Storage",

@@ -120,20 +120,31 @@ package struct BackupFile {
     }
 
     /// Extracts some of a node's items into a directory, which has an empty one for each.
-    /// - Returns: the first extended attribute that the file system has refused.
-    package func unpack(_ items: [String], of node: String, in directory: String) throws -> SyscallError? {
+    /// - Returns: the items that could not be written, of which nothing is left, and the first extended attribute that
+    ///   the file system has refused.
+    package func unpack(_ items: [String], of node: String, in directory: String) throws
+        -> (failures: [String: any Error], refusedAttribute: SyscallError?)
+    {
         // Nothing else of an item is taken, since the driver would follow a link that was planted beside these.
         let paths = items.flatMap { ["\($0)/\(Self.dataName)", "\($0)/\(Self.recordName)"] }
         let prefix = Self.prefix(of: node, maker: self.nodeName)
         let unpacker = try TreeUnpacker(into: directory, trees: Dictionary(paths.map { (prefix + $0, $0) }) { $1 })
-        try BackupReader.reading(self.path, key: self.key) { reader in
-            try reader.withVolumes(unpacker.unpack)
-            _ = try reader.finish()
-            for item in items where Files.kind(of: "\(directory)/\(item)/\(Self.recordName)") != .file {
-                throw BootstrapError(.file, "the record of \(item) is no regular file")
-            }
+        var failures: [String: any Error] = [:]
+        func fail(_ item: String, with error: any Error) throws {
+            failures[item] = failures[item] ?? error
+            // If it has filled the disk, the others need its room.
+            try Files.removeTree("\(directory)/\(item)")
         }
-        return unpacker.refusedAttribute
+        try BackupReader.reading(self.path, key: self.key) { reader in
+            try reader.withVolumes { archive in
+                try unpacker.unpack(archive) { try fail(Files.parent(String($0.trimmingPrefix(prefix))), with: $1) }
+            }
+            _ = try reader.finish()
+        }
+        for item in items where Files.kind(of: "\(directory)/\(item)/\(Self.recordName)") != .file {
+            try fail(item, with: BootstrapError(.file, "its record is no regular file"))
+        }
+        return (failures, unpacker.refusedAttribute)
     }
 
     private func node(of item: String) -> String {

@@ -8,7 +8,7 @@ internal import NodeTunnel
 internal import Transport
 
 /// Calls the nodes' endpoints for administrators through the API server, with bodies of any size.
-struct MaintenanceClient {
+struct MaintenanceClient: Sendable {
     fileprivate let http: HTTPClient
 
     /// Runs `body` with both clients of an administrator who has a client certificate, and then closes them.

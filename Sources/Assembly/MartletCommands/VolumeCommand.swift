@@ -1,6 +1,6 @@
 internal import ArgumentParser
+internal import Diagnostics
 internal import Lifecycle
-internal import LocalVolumes
 internal import Node
 internal import Supervision
 
@@ -8,34 +8,69 @@ internal import Supervision
 struct VolumeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "volume",
-        abstract: "Move a local volume to another node, or erase deleted ones.",
-        subcommands: [Move.self, Erase.self]
+        abstract: "List the copies of local volumes, bring one back, move one to another node, or erase one.",
+        subcommands: [List.self, Revive.self, Move.self, Erase.self]
     )
 
-    struct Erase: ParsableCommand {
+    private static let copyHelp = ArgumentHelp("A copy, as `martlet volume list` names it.", valueName: "name")
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "list",
+            abstract: "List every copy of a local volume on every node, with the command that brings it back."
+        )
+
+        @Option(name: .shortAndLong, help: "The output format.") var output = DiagnosticOutput.text
+        @OptionGroup var node: InstalledNodeFlag
+        @OptionGroup var logging: LoggingFlags
+
+        func run() async throws {
+            try await VolumeList.print(self.node.options(), output: self.output, logger: self.logging.logger())
+        }
+    }
+
+    struct Revive: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "revive",
+            abstract: "Give a claim the data of a kept, stray or older copy, and keep its present data.",
+            discussion: "Run it on a control plane. It makes the PVC and its PersistentVolume again if they are gone."
+        )
+
+        @Argument(help: "The PVC, as NAMESPACE/NAME.") var claim: String
+        @Option(help: VolumeCommand.copyHelp) var copy: String?
+        @OptionGroup var node: InstalledNodeFlag
+        @OptionGroup var confirmation: ConfirmationFlag
+        @OptionGroup var logging: LoggingFlags
+
+        func run() async throws {
+            try await VolumeRevival(claim: self.claim, copy: self.copy, confirmation: self.confirmation.value)
+                .run(self.node.options(), logger: self.logging.logger())
+        }
+    }
+
+    struct Erase: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "erase",
-            abstract: "Erase the data that this node keeps of deleted claims, which `mctl undo` could bring back."
+            abstract: "Erase the data that this node keeps of deleted claims, or one copy on any node."
         )
 
         @Argument(help: "A claim as NAMESPACE/NAME, or a namespace. By default all are erased.") var claim: String?
+        @Option(help: VolumeCommand.copyHelp) var copy: String?
         @OptionGroup var node: InstalledNodeFlag
         @OptionGroup var confirmation: ConfirmationFlag
+        @OptionGroup var logging: LoggingFlags
 
-        func run() throws {
-            let console = Console()
-            let deleted = DeletedVolumes(root: ClusterLayout(try self.node.options()).volumes)
-            let chosen = try deleted.list().filter { volume in
-                guard let claim = self.claim else { return true }
-                return claim == volume.claim || claim == volume.namespace
+        func validate() throws {
+            guard self.claim == nil || self.copy == nil else {
+                throw ValidationError("Name a claim or --copy, not both.")
             }
-            guard !chosen.isEmpty else {
-                return console.line("This node keeps no deleted volume\(self.claim.map { " of \($0)" } ?? "").")
-            }
-            console.line("This erases for good:")
-            for volume in chosen { console.line("  \(volume.claim) (\(volume.id))") }
-            try self.confirmation.value.ask(console, refusal: "nothing was erased")
-            for volume in chosen { try deleted.erase(volume.id) }
+        }
+
+        func run() async throws {
+            let options = try self.node.options()
+            let erasure = VolumeErasure(options, confirmation: self.confirmation.value, logger: self.logging.logger())
+            guard let copy else { return try erasure.eraseKept(of: self.claim) }
+            try await erasure.erase(copy: copy)
         }
     }
 
@@ -44,8 +79,8 @@ struct VolumeCommand: AsyncParsableCommand {
             commandName: "move",
             abstract: "Copy a claim's data to another node, bind it there, and delete the first copy.",
             discussion: """
-                Run it on a control plane, while no pod uses the claim. After an interruption, run it again: with the \
-                same node to go on, or with the claim's present node to cancel.
+                Run it on a control plane, while no pod uses the claim. If it is interrupted, the cluster finishes the \
+                move or gives the claim back to its pods.
                 """
         )
 
@@ -56,13 +91,11 @@ struct VolumeCommand: AsyncParsableCommand {
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
-            let options = try self.node.options()
-            guard !options.isWorker else { throw BootstrapError(.badOption, "run this on a control plane") }
             try await VolumeMove.run(
                 claim: self.claim.replacing("persistentvolumeclaim/", with: "").replacing("pvc/", with: ""),
                 in: self.namespace,
                 to: self.to,
-                kubeconfig: options.kubeconfig,
+                options: self.node.options(),
                 logger: self.logging.logger()
             )
         }

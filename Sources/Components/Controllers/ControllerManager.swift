@@ -191,6 +191,7 @@ enum ControllerAccount {
         VolumeBinderController.name: "persistent-volume-binder",
         LocalVolumeProvisioner.name: LocalVolumeControllers.account,
         LocalVolumeReclaimer.name: LocalVolumeControllers.account,
+        LocalVolumeReconciler.name: LocalVolumeControllers.account,
         LocalVolumeResizer.name: LocalVolumeControllers.account,
         SnapshotContentController.name: LocalVolumeControllers.account,
         SnapshotSourceController.name: LocalVolumeControllers.account,

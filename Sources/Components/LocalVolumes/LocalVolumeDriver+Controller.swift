@@ -1,5 +1,7 @@
 internal import Core
+internal import Linux
 internal import RPC
+internal import VolumeCopies
 
 /// CSI's Controller service, for the volumes of this node.
 extension LocalVolumeDriver {
@@ -38,9 +40,11 @@ extension LocalVolumeDriver {
         var parameters = request.parameters
         let former = parameters.removeValue(forKey: LocalCSIDriver.formerVolumeKey)
         let names = [LocalCSIDriver.claimKeys.namespace, LocalCSIDriver.claimKeys.name].compactMap { parameters[$0] }
-        // The UID comes from an annotation, and must not add lines to the volume's record.
-        let tenant = parameters[LocalCSIDriver.tenantParameter]?.cut(at: "\n").head ?? ""
-        let owner = VolumeRecord.Owner(claim: names.joined(separator: "/"), tenant: tenant)
+        let owner = VolumeRecord.Owner(
+            claim: names.joined(separator: "/"),
+            tenant: parameters[LocalCSIDriver.tenantParameter] ?? "",
+            uid: parameters[VolumeBinding.claimUIDParameter] ?? ""
+        )
         try Self.check(request.volumeCapabilities)
         try Self.check(parameters: parameters)
         let requisite = request.accessibilityRequirements.requisite
@@ -49,17 +53,60 @@ extension LocalVolumeDriver {
         }
         let source = try self.source(request.volumeContentSource)
         let size = try Self.size(request.capacityRange) ?? (source == nil ? Self.defaultBytes : nil)
+        if former == nil { try? await self.sweeper.makeRoom(toCopy: source) }
         let record = try await self.operations.run(writing: item, reading: source, isLengthy: source != nil) {
-            guard let former else { return try self.store.create(item, sizeBytes: size, from: source, owner: owner) }
-            try DeletedVolumes(self.store).revive(former, as: item, for: owner)
-            return try self.store.expand(item, toBytes: size ?? 0)
+            if let former { return try self.revive(former, as: item, for: owner, sizeBytes: size ?? 0) }
+            return try self.recordOfOtherCopy(of: item)
+                ?? self.store.create(item, sizeBytes: size, from: source, owner: owner)
         }
         return CSI.CreateVolumeResponse {
             $0.volume.volumeId = item.id
             $0.volume.capacityBytes = record.sizeBytes
+            $0.volume.volumeContext = [VolumeBinding.generationKey: "\(record.generation)"]
             $0.volume.accessibleTopology = [self.topology]
             if source != nil { $0.volume.contentSource = request.volumeContentSource }
         }
+    }
+
+    /// A restored store may ask again for a volume that has been made since its backup, and then deleted or moved. An
+    /// empty one must not take its place. The volume's reconciler finds its data, once it has a PersistentVolume.
+    private func recordOfOtherCopy(of item: VolumeStoreItem) throws -> VolumeRecord? {
+        guard !Files.exists(item.recordPath) else { return nil }
+        return try [CopyPlace.kept, .moved, .restored].lazy.compactMap {
+            try self.shelves.item(item.id, at: $0).record()
+        }.first
+    }
+
+    /// Makes the kept copy of a deleted volume live again, for a claim of the same owner.
+    private func revive(_ former: String, as item: VolumeStoreItem, for owner: VolumeRecord.Owner, sizeBytes: Int64)
+        throws
+        -> VolumeRecord
+    {
+        // The controllers of earlier versions ask for another ID, under which no backup would find the volume.
+        guard former == item.id else { throw GRPCStatus(.invalidArgument, "a volume keeps its ID, which is \(former)") }
+        if owner.uid.isEmpty || (try? item.record())?.owner.uid != owner.uid {
+            let kept = try self.shelves.item(former, at: .kept)
+            guard let formerOwner = try kept.record()?.owner, formerOwner.claim == owner.claim,
+                formerOwner.tenant.isEmpty || formerOwner.tenant == owner.tenant,
+                let copy = try VolumeShelves.copy(kept, at: .kept)
+            else { throw self.absence(of: former, for: owner) }
+            try self.shelves.edit(kept) { $0.owner = owner }
+            try self.shelves.carryOut(CopyOrder(.activate(generation: copy.nextGeneration), for: copy))
+        }
+        return try self.store.expand(item, toBytes: sizeBytes)
+    }
+
+    /// Returns the error for a deleted volume that cannot be revived, with the reason if its owner may know that.
+    private func absence(of id: String, for owner: VolumeRecord.Owner) -> GRPCStatus {
+        let displaced = DisplacedVolumes.entries(in: self.shelves.directory(of: .kept))
+        var reason = ""
+        if displaced.contains(where: { $0.volume == id && $0.claim == owner.claim }) {
+            reason = ", because their node had to make room"
+        } else if !self.configuration.keepsDeleted {
+            reason = ", because their node has --keep-deleted-volumes false"
+        }
+        let advice = "for an empty volume, remove the claim's annotation \(LocalCSIDriver.formerVolumeKey)"
+        return GRPCStatus(.notFound, "the data of the deleted volume \(id) are no longer kept\(reason): \(advice)")
     }
 
     func create(_ request: CSI.CreateSnapshotRequest) async throws -> CSI.CreateSnapshotResponse {
@@ -92,9 +139,24 @@ extension LocalVolumeDriver {
     /// - Parameter claim: a volume's last PVC; nil if that is unknown.
     func delete(_ item: VolumeStoreItem, of claim: String? = nil) async throws {
         try await self.operations.run(writing: item, isLengthy: true) {
-            try item.kind == .volume ? DeletedVolumes(self.store).add(item, of: claim) : self.store.delete(item)
+            try item.kind == .volume ? self.keep(item, of: claim) : self.store.delete(item)
         }
         self.deletions.continuation.yield()
+    }
+
+    /// Takes a volume out of use. It is erased at once if it has no claim or has been handed to another, whose data
+    /// the first one must not get, or if the disk is too full to note its deletion.
+    private func keep(_ item: VolumeStoreItem, of claim: String?) throws {
+        let copies = try self.shelves.copies(of: item.id)
+        guard copies.mayBeDeleted else { throw GRPCStatus(.aborted, "\(item.title) is moving to another node") }
+        guard let live = copies[.live], !live.claim.isEmpty, claim == nil || claim == live.claim else {
+            return try self.store.delete(item)
+        }
+        do {
+            try self.shelves.carryOut(CopyOrder(.keep, for: live), on: copies)
+        } catch let error as SyscallError where error.isForLackOfSpace {
+            try self.store.delete(item)
+        }
     }
 
     private func validate(

@@ -1,5 +1,6 @@
 internal import Linux
 internal import RPC
+internal import VolumeCopies
 
 /// CSI's Node service. Nothing is staged: a pod's directory is bound to the volume's.
 extension LocalVolumeDriver {
@@ -23,7 +24,10 @@ extension LocalVolumeDriver {
             let item = try self.item(.volume, request.volumeId)
             let target = try Self.path(request.targetPath)
             let flags = try request.volumeCapability.mountFlags().union(request.readonly ? .readOnly : [])
-            try await self.operations.run(reading: item) { try self.store.publish(item, at: target, flags: flags) }
+            let generation = VolumeBinding.generation(in: request.volumeContext)
+            try await self.operations.run(reading: item) {
+                try self.store.publish(item, generation: generation, at: target, flags: flags)
+            }
             return CSI.NodePublishVolumeResponse()
         }
         router.register(Service.nodeUnpublishVolume) { request, _ in

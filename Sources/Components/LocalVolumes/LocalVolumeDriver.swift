@@ -1,14 +1,15 @@
 internal import Blocking
 package import Core
-internal import Linux
+package import Linux
 package import Logging
 internal import Logs
 internal import RPC
 internal import Synchronization
 internal import Transport
+internal import VolumeCopies
 
 /// The CSI driver `local.martlet.io`, whose volumes are directories on their node. It serves CSI's three services and
-/// its registration with the kubelet on one unix socket, and never talks to the API server.
+/// its registration with the kubelet on one unix socket, and has no client of the API server.
 package final class LocalVolumeDriver: Sendable {
     /// The driver's configuration.
     package struct Configuration: Sendable {
@@ -20,6 +21,12 @@ package final class LocalVolumeDriver: Sendable {
         package var socket: String
         /// Returns the time for which the data of deleted volumes are kept. While it throws, they stay.
         package var retention: @Sendable () async throws -> Duration = { .zero }
+        /// False if the node is set to keep no deleted volumes, which an error then gives as the reason.
+        package var keepsDeleted = true
+        /// Asks the API whether the kept copy of a volume may be erased. If it throws, the copy stays.
+        package var mayErase: @Sendable (_ volume: String) async throws -> Bool = { _ in false }
+        /// Returns true while kept copies have to give way on a disk.
+        package var isDiskShort: @Sendable (FileSystemUsage) -> Bool = { _ in false }
 
         /// Creates a configuration.
         package init(nodeName: String, directory: String, socket: String) {
@@ -29,16 +36,13 @@ package final class LocalVolumeDriver: Sendable {
         }
     }
 
-    /// The interval at which the free space is checked while deleted volumes are kept.
-    private static let checkInterval = Duration.seconds(5)
-    /// The number of those checks after which the retention is asked for again, and the volumes' ages are read.
-    private static let checksPerExpiry = 60
-
     let configuration: Configuration
     /// Wakes the sweeper, which sleeps while no deleted volume is kept.
     let deletions = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
     let operations = VolumeOperations()
-    private let clock: any WallClock
+    let moves = MoveLeases()
+    private let sweeps = KeyedLock()
+    let clock: any WallClock
     let logger: Logger
     private let isStopping = Atomic(false)
 
@@ -54,6 +58,7 @@ package final class LocalVolumeDriver: Sendable {
         let arrivals = VolumeDirectory(forArrivalsAt: self.configuration.directory)
         // A power cut may have left half a volume. If it stays now, the next arrival reports why.
         try? await BlockingWork.run { try arrivals.discardStaged() }
+        self.deletions.continuation.yield()
         let router = GRPCRouter()
         self.serveRegistration(on: router)
         self.serveIdentity(on: router)
@@ -64,7 +69,7 @@ package final class LocalVolumeDriver: Sendable {
         let server = try HTTPServer(
             addresses: [.unix(path: socket)],
             logger: self.logger,
-            handler: VolumeTransfer(self, others: router)
+            handler: CopyEndpoint(driver: self, others: router)
         )
         try await withTaskCancellationHandler {
             try await race({ try await server.run() }, against: { try await self.sweep() })
@@ -74,38 +79,36 @@ package final class LocalVolumeDriver: Sendable {
     }
 
     private func sweep() async throws {
-        let deleted = DeletedVolumes(self.store)
-        self.deletions.continuation.yield()
-        for await _ in self.deletions.stream {
-            var retention: Duration?
-            var swept: Set<String>?
-            for round in 0... {
-                let (names, isDiskShort) = try await BlockingWork.run { (deleted.names, deleted.isDiskShort) }
-                guard let names else { break }
-                let isDue = round % Self.checksPerExpiry == 0
-                if isDue { retention = (try? await self.configuration.retention()) ?? retention }
-                if isDue || isDiskShort || names != swept {
-                    let hasSucceeded = await self.sweep(deleted, retention: retention)
-                    swept = hasSucceeded ? names : nil
-                }
-                try await self.clock.sleep(for: Self.checkInterval)
-            }
+        // This may take long, and must not keep pods from their volumes.
+        do {
+            try await BlockingWork.run { try self.shelves.removeLeftovers() }
+        } catch {
+            self.logger.failed(to: "finish erasing deleted volumes", cause: error, logAfter: .zero)
+        }
+        try await self.sweeper.run(wokenBy: self.deletions.stream)
+    }
+
+    /// Carries out an order of the volumes' reconciler, or of a move.
+    func carryOut(_ order: CopyOrder) async throws {
+        let isErasure = [.erase, .eraseData].contains(order.action)
+        try await self.operations.run(writing: self.item(.volume, order.volume), isLengthy: isErasure) {
+            let isMoving = self.isMoving(order.volume)
+            try self.shelves.carryOut(order, on: self.shelves.copies(of: order.volume).map { $0.held(isMoving) })
         }
     }
 
-    /// Returns false after a failure, which it logs.
-    private func sweep(_ deleted: DeletedVolumes, retention: Duration?) async -> Bool {
-        do {
-            let displaced = try await self.operations.run(isLengthy: true) { try deleted.sweep(retention: retention) }
-            for volume in displaced {
-                self.logger.notice("erased a deleted volume to make room", metadata: ["claim": "\(volume.claim)"])
-            }
-            self.logger.succeeded(to: "erase deleted volumes")
-            return true
-        } catch {
-            self.logger.failed(to: "erase deleted volumes", cause: error, logAfter: .seconds(60))
-            return false
-        }
+    func isMoving(_ id: String) -> Bool { self.moves.isHeld(id, now: self.clock.steady()) }
+
+    var shelves: VolumeShelves { VolumeShelves(self.store) }
+
+    var sweeper: KeptVolumeSweeper {
+        KeptVolumeSweeper(
+            shelves: self.shelves,
+            operations: self.operations,
+            configuration: self.configuration,
+            turns: self.sweeps,
+            logger: self.logger
+        )
     }
 
     var store: VolumeStore {

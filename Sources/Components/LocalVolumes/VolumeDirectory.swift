@@ -1,9 +1,11 @@
-internal import Linux
+internal import Core
+package import Linux
+package import VolumeCopies
 
-/// A node's directory of volumes and snapshots, for the commands that back it up, restore it and remove it. Every
-/// function blocks.
+/// A node's directory of volumes and snapshots, for the commands that back it up, restore it, show it and remove it.
+/// Every function blocks.
 ///
-/// An item is a volume or a snapshot, and is named by its path below the directory: `ID` or `.snapshots/ID`.
+/// An item is a live volume or a snapshot, and is named by its path below the directory: `ID` or `.snapshots/ID`.
 package struct VolumeDirectory: Sendable {
     private static let snapshots = ".snapshots"
 
@@ -12,6 +14,8 @@ package struct VolumeDirectory: Sendable {
 
     /// The place where items wait between `stage` and `adopt`. It is on their disk, so that they can be renamed.
     private let staging: String
+
+    private var shelves: VolumeShelves { VolumeShelves(root: self.root) }
 
     /// The directory at a path.
     package init(root: String) {
@@ -32,10 +36,14 @@ package struct VolumeDirectory: Sendable {
         guard let names = try? Files.names(in: directory) else { return false }
         return names.allSatisfy { name in
             let path = "\(directory)/\(name)"
-            if name == DeletedVolumes.name { return true }
-            if name == Self.snapshots { return Self.holdsOnlyEmptyItems(path) }
+            if name == VolumeShelves.name(of: .kept) { return true }
+            if [Self.snapshots, VolumeShelves.name(of: .moved)].contains(name) {
+                return Self.holdsOnlyEmptyItems(path)
+            }
             guard let parts = try? Files.names(in: path) else { return false }
-            return parts.allSatisfy { $0 == "record" || ($0 == "data" && (try? Files.names(in: "\(path)/data")) == []) }
+            return parts.allSatisfy { part in
+                ["record", "sealed"].contains(part) || (part == "data" && (try? Files.names(in: "\(path)/data")) == [])
+            }
         }
     }
 
@@ -52,9 +60,38 @@ package struct VolumeDirectory: Sendable {
     /// True if the item is a snapshot.
     package static func isSnapshot(_ item: String) -> Bool { item.hasPrefix("\(Self.snapshots)/") }
 
+    // MARK: Copies
+
+    /// Returns the copies of all volumes.
+    /// - Parameter measures: true to add the sizes of their data, which takes long.
+    package func copies(measures: Bool = false) throws -> [VolumeCopy] { try self.shelves.all(measures: measures) }
+
+    /// Erases a copy for good, unless it has changed since it was listed.
+    package func erase(_ copy: VolumeCopy) throws { try self.shelves.carryOut(CopyOrder(.erase, for: copy)) }
+
+    /// The claims whose kept copies were erased before their time, for lack of space.
+    package var displacedClaims: [String] {
+        DisplacedVolumes.entries(in: self.shelves.directory(of: .kept)).map(\.claim)
+    }
+
+    /// The usage of its disk; nil while there is no directory.
+    package var usage: FileSystemUsage? { try? self.shelves.store.usage(afterAdding: 0) }
+
+    // MARK: Restoring
+
+    /// Returns the items of which the node has data of its own, even if their volumes were deleted since.
+    package func itemsWithData() throws -> [String] {
+        let volumes = Dictionary(grouping: try self.copies(), by: \.volume).filter(\.value.hasOwnData)
+        return try volumes.keys.sorted() + self.items().filter(Self.isSnapshot)
+    }
+
     /// Has `unpack` write items below a staging directory, whose path it is given. Volumes get new project quotas
     /// where the file system has them. Nothing that exists is touched.
-    package func stage(_ names: [String], unpack: (_ directory: String) throws -> Void) throws {
+    /// - Parameter unpack: returns the items that it could not write, with their errors.
+    /// - Returns: all items that could not be staged, with their errors. Nothing is left of them.
+    package func stage(_ names: [String], unpack: (_ directory: String) throws -> [String: any Error]) throws
+        -> [String: any Error]
+    {
         let items = try names.map { try Self.item($0, in: self.staging) }
         try self.discardStaged()
         try Files.makeRestricted(self.root)
@@ -68,28 +105,67 @@ package struct VolumeDirectory: Sendable {
             try quota.assign(item.data, to: project)
             projects[item] = project
         }
-        try unpack(self.staging)
-        for item in items {
-            var record = try item.requiredRecord()
-            record.project = projects[item] ?? 0
-            if record.project != 0 { try quota?.limit(record.project, toBytes: UInt64(clamping: record.sizeBytes)) }
-            try item.save(record)
+        var failures = try unpack(self.staging)
+        for (name, item) in zip(names, items) where failures[name] == nil {
+            do {
+                var record = try item.usableRecord()
+                record.project = projects[item] ?? 0
+                if record.project != 0 { try quota?.limit(record.project, toBytes: UInt64(clamping: record.sizeBytes)) }
+                try item.save(record)
+            } catch {
+                failures[name] = error
+            }
         }
+        for name in failures.keys { try Files.removeTree("\(self.staging)/\(name)") }
         try Descriptor(path: self.staging, [.readOnly, .directory]).syncFileSystem()
+        return failures
     }
 
-    /// Moves staged items into place. No pod may use them meanwhile.
-    /// - Parameter aside: a directory on the same disk, to which existing items of the same names are moved.
-    package func adopt(_ names: [String], movingAsideTo aside: String) throws {
-        func move(_ name: String, from source: String, to target: String) throws {
-            try Files.makeDirectories(Files.parent("\(target)/\(name)"), mode: 0o700)
+    /// Takes a staged item of a backup. A volume becomes a restored copy, which its reconciler makes live.
+    /// - Parameter replaces: true if it replaces the node's data, which no pod may use meanwhile.
+    /// - Returns: the directories to which the node's data have been moved.
+    package func adopt(_ name: String, replaces: Bool) throws -> [String] {
+        let staged = try Self.item(name, in: self.staging)
+        let now = SystemWallClock().now().secondsSinceEpoch
+        guard staged.kind == .volume else { return try self.adopt(snapshot: name, now: now) }
+        let shelves = self.shelves
+        let changes = try shelves.copies(of: name).changesBeforeRestore(isChosen: replaces, now: now)
+        try shelves.edit(staged) {
+            $0.isChosen = replaces
+            $0.changed = now
+        }
+        try shelves.apply(changes, to: name)
+        try shelves.put(staged, at: .restored)
+        return changes.compactMap { change in
+            if case .rename(_, let place) = change { shelves.directory(of: place) } else { nil }
+        }
+    }
+
+    private func adopt(snapshot name: String, now: Int64) throws -> [String] {
+        func move(from source: String, to target: String) throws {
+            try Files.makeDirectories("\(target)/\(Self.snapshots)", mode: 0o700)
             try Files.rename("\(source)/\(name)", to: "\(target)/\(name)")
+            try Descriptor(path: "\(target)/\(Self.snapshots)", [.readOnly, .directory]).sync()
         }
-        for name in names {
-            if Files.kind(of: "\(self.root)/\(name)") != nil { try move(name, from: self.root, to: aside) }
-            try move(name, from: self.staging, to: self.root)
+        let places = (now...).lazy.map { self.shelves.directory(of: .replaced($0)) }
+        let aside = Files.exists("\(self.root)/\(name)") ? places.first { !Files.exists("\($0)/\(name)") } : nil
+        if let aside { try move(from: self.root, to: aside) }
+        try move(from: self.staging, to: self.root)
+        return [aside].compactMap(\.self)
+    }
+
+    /// Takes the staged volume of a move, as a copy of the next generation.
+    func adopt(arrived id: String) throws {
+        let staged = try Self.item(id, in: self.staging)
+        let shelves = self.shelves
+        let now = SystemWallClock().now().secondsSinceEpoch
+        let generation = try staged.requiredRecord().generation.plus(1)
+        try shelves.edit(staged) {
+            $0.generation = generation
+            $0.changed = now
         }
-        try Descriptor(path: self.root, [.readOnly, .directory]).syncFileSystem()
+        try shelves.apply(shelves.copies(of: id).changesBeforeArrival(of: generation, now: now), to: id)
+        try shelves.put(staged, at: .arrived)
     }
 
     /// Removes what `stage` has written and `adopt` has not taken.

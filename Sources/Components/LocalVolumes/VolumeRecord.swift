@@ -1,4 +1,7 @@
-/// The record of a volume or a snapshot: lines of `name=value` beside its data.
+internal import StateFiles
+internal import VolumeCopies
+
+/// The record of a snapshot, or of a volume's copy, beside its data.
 struct VolumeRecord: Hashable, Sendable {
     /// The one who gets the data back after a deletion.
     struct Owner: Hashable, Sendable {
@@ -6,6 +9,8 @@ struct VolumeRecord: Hashable, Sendable {
         var claim = ""
         /// The first UID of its namespace; empty if that is unknown.
         var tenant = ""
+        /// The UID of the last PVC that has asked for the volume; empty if that is unknown.
+        var uid = ""
     }
 
     var sizeBytes: Int64
@@ -16,29 +21,57 @@ struct VolumeRecord: Hashable, Sendable {
     /// Nanoseconds since the epoch.
     var created: Int64
     var owner = Owner()
-    /// The time of the volume's last deletion, in seconds since the epoch; 0 if there was none.
-    var deleted: Int64 = 0
-
-    var text: String {
-        "size=\(self.sizeBytes)\nsource=\(self.source)\nproject=\(self.project)\ncreated=\(self.created)\n"
-            + "claim=\(self.owner.claim)\ntenant=\(self.owner.tenant)\ndeleted=\(self.deleted)\n"
-    }
+    /// The time at which the copy came to its place, in seconds since the epoch; 0 if it was made there.
+    var changed: Int64 = 0
+    var generation = VolumeCopy.firstGeneration
+    /// The node to which the copy has moved away; empty if it has not.
+    var destination = ""
+    /// True for a restored copy that is to replace all others.
+    var isChosen = false
 }
 
-extension VolumeRecord {
-    /// Nil if the text is damaged. Names that a later version has added are ignored.
-    init?(text: String) {
-        var values: [Substring: String] = [:]
-        for line in text.split(separator: "\n") {
-            let parts = line.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            if parts.count == 2 { values[parts[0]] = String(parts[1]) }
-        }
+/// The content is lines of `name=value`, with the names that earlier versions expect, so that a node can go back.
+extension VolumeRecord: StateValue {
+    private struct Incomplete: Error {}
+
+    static let version = 1
+
+    /// Names that a later version has added are ignored.
+    init(decoding bytes: [UInt8]) throws {
+        let values = Self.values(in: bytes)
         guard let size = values["size"].flatMap({ Int64($0) }), let source = values["source"],
             let project = values["project"].flatMap({ UInt32($0) }),
             let created = values["created"].flatMap({ Int64($0) })
-        else { return nil }
+        else { throw Incomplete() }
         self.init(sizeBytes: size, source: source, project: project, created: created)
-        self.owner = Owner(claim: values["claim"] ?? "", tenant: values["tenant"] ?? "")
-        self.deleted = values["deleted"].flatMap { Int64($0) } ?? 0
+        self.owner = Owner(claim: values["claim"] ?? "", tenant: values["tenant"] ?? "", uid: values["uid"] ?? "")
+        self.changed = values["deleted"].flatMap { Int64($0) } ?? 0
+        self.generation = values["generation"].flatMap { Int64($0) } ?? VolumeCopy.firstGeneration
+        self.destination = values["destination"] ?? ""
+        self.isChosen = values["chosen"] == "true"
+    }
+
+    func encoded() -> [UInt8] {
+        let values: KeyValuePairs<String, any CustomStringConvertible> = [
+            "size": self.sizeBytes, "source": self.source, "project": self.project, "created": self.created,
+            "claim": self.owner.claim, "tenant": self.owner.tenant, "uid": self.owner.uid, "deleted": self.changed,
+            "generation": self.generation, "destination": self.destination, "chosen": self.isChosen,
+        ]
+        // Some values come from annotations, and must not add lines.
+        return values.flatMap { "\($0.key)=\($0.value.description.cut(at: "\n").head)\n".utf8 }
+    }
+
+    /// A record with a generation has had a checksum, too, so it is a damaged one.
+    static func imported(from bytes: [UInt8]) -> VolumeRecord? {
+        Self.values(in: bytes)["generation"] == nil ? try? VolumeRecord(decoding: bytes) : nil
+    }
+
+    private static func values(in bytes: [UInt8]) -> [String: String] {
+        var values: [String: String] = [:]
+        for line in String(decoding: bytes, as: UTF8.self).parts("\n") {
+            let (name, value) = line.cut(at: "=")
+            values[name] = value
+        }
+        return values
     }
 }

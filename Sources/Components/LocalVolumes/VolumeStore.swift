@@ -1,6 +1,7 @@
 internal import Core
 internal import Linux
 internal import RPC
+internal import VolumeCopies
 
 /// The volumes and snapshots of one node. Every function blocks, is idempotent, and may be interrupted at any point.
 /// The caller must ensure that only one operation at a time works on an item.
@@ -58,13 +59,18 @@ struct VolumeStore: Sendable {
 
     private func requireRoom(toCopy source: VolumeStoreItem?) throws {
         try Files.makeRestricted(self.root)
-        var disk = try self.system.usage(ofFileSystemAt: self.root)
-        let free = disk.availableBytes
         let needed = source.map { DirectoryUsage.of($0.data).bytes } ?? 0
-        disk.availableBytes -= min(free, UInt64(clamping: needed))
-        guard disk.isFull else { return }
+        guard try self.usage(afterAdding: needed).isFull else { return }
+        let free = try self.usage(afterAdding: 0).availableBytes
         let copy = source == nil ? "" : ", and the copy takes \(needed)"
         throw GRPCStatus(.resourceExhausted, "no space left in \(self.root): \(free) bytes are free\(copy)")
+    }
+
+    /// Returns the usage that the disk will have once so many bytes more are written.
+    func usage(afterAdding bytes: Int64) throws -> FileSystemUsage {
+        var disk = try self.system.usage(ofFileSystemAt: self.root)
+        disk.availableBytes -= min(disk.availableBytes, UInt64(clamping: bytes))
+        return disk
     }
 
     private func fill(_ item: VolumeStoreItem, _ record: VolumeRecord, from source: VolumeStoreItem?) throws
@@ -118,9 +124,18 @@ struct VolumeStore: Sendable {
 
     /// Throws if a pod has a volume mounted.
     func checkIsUnused(_ item: VolumeStoreItem) throws {
-        let mounts = try self.system.mountTable().entries
-        guard let mount = mounts.first(where: { ($0.root + "/").contains("/\(item.id)/data/") }) else { return }
-        throw GRPCStatus(.failedPrecondition, "\(item.title) is still mounted at \(mount.target)")
+        guard let target = try self.mountedVolumes()[item.id] else { return }
+        throw GRPCStatus(.failedPrecondition, "\(item.title) is still mounted at \(target)")
+    }
+
+    /// Returns a mount point for the ID of each volume of which any part is mounted.
+    func mountedVolumes() throws -> [String: String] {
+        var targets: [String: String] = [:]
+        for mount in try self.system.mountTable().entries {
+            let names = mount.root.parts("/")
+            for (id, next) in zip(names, names.dropFirst()) where next == "data" { targets[id] = mount.target }
+        }
+        return targets
     }
 
     func limit(_ project: UInt32, toBytes size: Int64) throws {
@@ -132,13 +147,20 @@ struct VolumeStore: Sendable {
 
     /// Bind-mounts a volume into a pod's directory. A missing volume is never recreated here, or a database would start
     /// empty just because its disk is not mounted.
-    func publish(_ item: VolumeStoreItem, at target: String, flags: MountFlags) throws {
-        _ = try item.requiredRecord()
-        guard !Files.exists(item.sealPath) else {
-            let remedy = "if that was interrupted, run `martlet volume move` again, to the other node or to this one"
-            throw GRPCStatus(.failedPrecondition, "\(item.title) is being moved to another node: \(remedy)")
-        }
+    /// - Parameter generation: that of its PersistentVolume. An older copy is refused.
+    func publish(_ item: VolumeStoreItem, generation: Int64, at target: String, flags: MountFlags) throws {
+        let record = try item.requiredRecord()
         guard try !self.isMounted(target) else { return }
+        var copy = VolumeCopy(volume: item.id, place: .live, generation: record.generation)
+        copy.isSealed = Files.exists(item.sealPath)
+        guard VolumeBinding.mayMount(copy, generation: generation) else {
+            let age =
+                "is of generation \(record.generation) here, but \(generation) is the newest: see `martlet status`"
+            throw GRPCStatus(
+                .failedPrecondition,
+                "\(item.title) \(copy.isSealed ? "is being moved to another node" : age)"
+            )
+        }
         try Files.makeDirectories(target, mode: 0o750)
         // A mount's own flags replace those that it would inherit from the disk, so those are repeated.
         let kept = Mount(source: "", target: "", type: "", options: try MountFlags.lockedOptions(of: item.data))

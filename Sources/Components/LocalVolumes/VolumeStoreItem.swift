@@ -1,5 +1,7 @@
 internal import Linux
 internal import RPC
+internal import StateFiles
+internal import VolumeCopies
 
 /// A volume or a snapshot on the disk, whether it exists or not. It exists from the moment its record does.
 struct VolumeStoreItem: Hashable, Sendable {
@@ -32,19 +34,25 @@ struct VolumeStoreItem: Hashable, Sendable {
     /// Its kind and ID, for messages and records.
     var title: String { "\(self.kind) \(self.id)" }
 
+    private var file: StateFile<VolumeRecord> { StateFile(path: self.recordPath) }
+
     /// Nil if it does not exist. Blocking.
     func record() throws -> VolumeRecord? {
-        let bytes: [UInt8]
         do {
-            bytes = try Files.read(self.recordPath, upTo: 4096)
-        } catch {
-            if error.isNotFound { return nil }
-            throw error
+            return try self.file.read()
+        } catch let error as StateFileError {
+            throw GRPCStatus(.internal, "\(error)")
         }
-        guard let record = VolumeRecord(text: String(decoding: bytes, as: UTF8.self)) else {
-            throw GRPCStatus(.internal, "\(self.recordPath) is damaged")
+    }
+
+    /// Returns the record, or one of an unknown generation in place of a damaged or missing one. Blocking.
+    func usableRecord() throws -> VolumeRecord {
+        let blank = VolumeRecord(sizeBytes: 0, created: 0, generation: VolumeCopy.unknownGeneration)
+        do {
+            return try self.file.read() ?? blank
+        } catch let error as StateFileError where error.code == .damaged {
+            return blank
         }
-        return record
     }
 
     /// Returns the item's record, and throws if the item does not exist. Blocking.
@@ -55,5 +63,5 @@ struct VolumeStoreItem: Hashable, Sendable {
         return record
     }
 
-    func save(_ record: VolumeRecord) throws { try Files.replace(self.recordPath, with: Array(record.text.utf8)) }
+    func save(_ record: VolumeRecord) throws { try self.file.write(record) }
 }

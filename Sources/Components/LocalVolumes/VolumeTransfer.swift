@@ -2,14 +2,14 @@ internal import Archives
 internal import Blocking
 internal import Core
 internal import Linux
-internal import Logging
 internal import NIOCore
 internal import RPC
 internal import Synchronization
 internal import Transport
+internal import VolumeCopies
 
-/// The node's part of `martlet volume move`, which the driver serves beside CSI. The README lists its requests.
-struct VolumeTransfer: HTTPHandler {
+/// The node's part of `martlet volume move`, for one volume. The README lists its requests.
+struct VolumeTransfer: Sendable {
     /// A pipe between a task and the thread that packs or unpacks. An end closes when its taker is done with it.
     private final class Pipe: Sendable {
         private let ends: Mutex<(reading: Descriptor?, writing: Descriptor?)>
@@ -28,57 +28,29 @@ struct VolumeTransfer: HTTPHandler {
     private static let reserveBytes: UInt64 = 1 << 30
     private static let parts = ["data", "record"]
 
-    private let driver: LocalVolumeDriver
-    private let others: GRPCRouter
+    let driver: LocalVolumeDriver
+    let item: VolumeStoreItem
 
-    init(_ driver: LocalVolumeDriver, others: GRPCRouter) {
-        self.driver = driver
-        self.others = others
+    /// - Parameter path: the segments after the volume's ID.
+    func answer(_ request: HTTPServerRequest, path: [String], to response: HTTPResponseWriter) async throws {
+        switch (request.head.method, path.first, path.count) {
+        case ("GET", nil, 0): return try await self.send(self.item, to: response)
+        case ("PUT", nil, 0): try await self.receive(self.item, from: request.body)
+        case ("PUT", "seal", 2):
+            self.driver.moves.renew(self.item.id, now: self.driver.clock.steady())
+            try await self.order(.seal, generation: path[1])
+        case ("PUT", "lease", 1): self.driver.moves.renew(self.item.id, now: self.driver.clock.steady())
+        case ("DELETE", "lease", 1): self.driver.moves.release(self.item.id)
+        case ("PUT", "departure", 3): try await self.order(.depart(node: path[2]), generation: path[1])
+        default: throw GRPCStatus(.unimplemented, "the driver does not know this request")
+        }
+        try await response.respond(status: 200)
     }
 
-    func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
-        let words = request.head.path.parts("/")
-        guard words.count > 1, words[0] == "volumes" else { return await self.others.handle(request, response) }
-        do {
-            let item = try self.driver.item(.volume, words[1])
-            switch (request.head.method, words.dropFirst(2).joined(separator: "/")) {
-            case ("GET", ""): return try await self.send(item, to: response)
-            case ("GET", "presence"):
-                let isPresent = try await BlockingWork.run { Files.exists(item.recordPath) }
-                return try await response.respond(status: 200, body: ByteBuffer(string: "\(isPresent)"))
-            case ("PUT", ""): try await self.receive(item, from: request.body)
-            case ("DELETE", ""): try await self.deleteIfSealed(item)
-            case ("PUT", "seal"): try await self.seal(item)
-            case ("DELETE", "seal"):
-                try await self.driver.operations.run(writing: item) { _ = try Files.remove(item.sealPath) }
-            default: throw GRPCStatus(.unimplemented, "the driver does not know this request")
-            }
-            try await response.respond(status: 200)
-        } catch {
-            let text = (error as? GRPCStatus)?.message ?? "\(error)"
-            self.driver.logger.warning("failed to move a volume", metadata: [LogKey.error: "\(text)"])
-            try? await response.respond(status: 409, body: ByteBuffer(string: text))
-        }
-    }
-
-    private func seal(_ item: VolumeStoreItem) async throws {
-        try await self.driver.operations.run(writing: item) { [store = self.driver.store] in
-            _ = try item.requiredRecord()
-            try store.checkIsUnused(item)
-            try Files.replace(item.sealPath, with: [])
-        }
-    }
-
-    private func deleteIfSealed(_ item: VolumeStoreItem) async throws {
-        try await self.driver.operations.run(writing: item, isLengthy: true) { [store = self.driver.store] in
-            // Without its record, it is what an interrupted deletion has left.
-            guard Files.exists(item.sealPath) || !Files.exists(item.recordPath), Files.exists(store.root) else {
-                return
-            }
-            try store.delete(item)
-            // Once the move has ended, nobody would delete a copy that a power cut brings back.
-            try Descriptor(path: store.root, [.readOnly, .directory]).syncFileSystem()
-        }
+    private func order(_ action: CopyOrder.Action, generation: String) async throws {
+        guard let number = Int64(generation) else { throw GRPCStatus(.invalidArgument, "the generation is no number") }
+        let live = VolumeCopy(volume: self.item.id, place: .live, generation: number)
+        try await self.driver.carryOut(CopyOrder(action, for: live))
     }
 
     /// Sends a tar archive. The record comes last, so that only a whole archive becomes a volume.
@@ -140,8 +112,7 @@ struct VolumeTransfer: HTTPHandler {
             let input = pipe.takeReading()
             let directory = VolumeDirectory(forArrivalsAt: store.root)
             defer { try? directory.discardStaged() }
-            try store.checkIsUnused(item)
-            try directory.stage([item.id]) { place in
+            let failures = try directory.stage([item.id]) { place in
                 let trees = Dictionary(uniqueKeysWithValues: Self.parts.map { ($0, "\(item.id)/\($0)") })
                 let unpacker = try TreeUnpacker(into: place, trees: trees)
                 let archive = try ArchiveReader(item.title) { buffer in
@@ -158,9 +129,10 @@ struct VolumeTransfer: HTTPHandler {
                 guard kinds == [.directory, .file] else {
                     throw GRPCStatus(.dataLoss, "\(item.title) arrived incomplete")
                 }
+                return [:]
             }
-            let aside = "\(store.root)/.replaced-\(store.clock.now().nanosecondsSinceEpoch)"
-            try directory.adopt([item.id], movingAsideTo: aside)
+            if let failure = failures[item.id] { throw failure }
+            try directory.adopt(arrived: item.id)
         }
     }
 }

@@ -56,8 +56,8 @@ package final class TreePacker {
     private let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 20, alignment: 16)
     /// Address space without memory behind it. It is large, so that a tenant's huge holes take few calls.
     private let zeros: UnsafeMutableRawBufferPointer
-    /// The first path of each file of the current tree that has several.
-    private var links: [Inode: RawPath] = [:]
+    /// The first path of each file of the current tree that has several, and the number of its other names.
+    private var links: [Inode: (first: RawPath, remaining: Int)] = [:]
     private var remarks: Set<Remark> = []
     /// The number of waits for leases that the current tree has left.
     private var leaseWaits = 0
@@ -165,8 +165,15 @@ package final class TreePacker {
     private func firstPath(of status: stat, at path: RawPath) -> RawPath? {
         guard status.st_nlink > 1, status.st_mode & S_IFMT != S_IFDIR else { return nil }
         let inode = Inode(device: UInt64(status.st_dev), number: UInt64(status.st_ino))
-        if let first = self.links[inode] { return first }
-        self.links[inode] = path
+        if let (first, remaining) = self.links[inode] {
+            // Names that are moved during the walk are seen again, and could add up to more than a file system allows.
+            guard remaining == 0 else {
+                self.links[inode] = (first, remaining - 1)
+                return first
+            }
+            self.remarks.insert(.changes)
+        }
+        self.links[inode] = (path, Int(status.st_nlink) - 1)
         return nil
     }
 

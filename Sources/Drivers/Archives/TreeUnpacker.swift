@@ -37,15 +37,34 @@ package final class TreeUnpacker {
     }
 
     /// Reads an archive to its last entry. Entries outside of the wanted trees are skipped.
-    package func unpack(_ archive: ArchiveReader) throws {
-        while let entry = try archive.next(), let header = archive.tar.header {
-            guard let parts = try self.destination(of: RawPath(terminated: archive_entry_pathname(header))) else {
-                continue
+    /// - Parameter didFail: gets the path in the archive of a tree that cannot be written, and the error. Unless it
+    ///   throws, the rest of that tree is skipped, and the other trees are unpacked.
+    package func unpack(_ archive: ArchiveReader, didFail: (String, any Error) throws -> Void = { throw $1 }) throws {
+        var failed: Set<RawPath> = []
+        var last: RawPath?
+        func attempt(_ tree: RawPath?, _ body: () throws -> Void) throws {
+            guard let tree, !failed.contains(tree) else { return }
+            do {
+                try body()
+            } catch {
+                failed.insert(tree)
+                self.directories = []
+                self.lastParent = nil
+                try didFail(tree.text, error)
             }
-            try self.move(to: parts)
-            try self.make(entry, at: parts, header: header, from: archive.tar)
         }
-        try self.move(to: [])
+        while let entry = try archive.next(), let header = archive.tar.header {
+            let path = RawPath(terminated: archive_entry_pathname(header))
+            guard let tree = self.tree(of: path) else { continue }
+            if tree != last { try attempt(last) { try self.move(to: []) } }
+            last = tree
+            try attempt(tree) {
+                guard let parts = try self.destination(of: path) else { return }
+                try self.move(to: parts)
+                try self.make(entry, at: parts, header: header, from: archive.tar)
+            }
+        }
+        try attempt(last) { try self.move(to: []) }
     }
 
     /// Finishes the directories that do not lead to the next place.
@@ -58,15 +77,19 @@ package final class TreeUnpacker {
         self.current = parts
     }
 
+    /// Returns the wanted tree to which an entry belongs; nil if there is none.
+    private func tree(of path: RawPath) -> RawPath? {
+        let parts = path.parts
+        let prefixes = (0...min(self.depthMax, parts.count)).lazy.map { RawPath(parts: parts[..<$0]) }
+        return prefixes.first { self.trees[$0] != nil }
+    }
+
     /// Returns the names that lead to an entry's place; nil if it is in none of the wanted trees.
     private func destination(of path: RawPath) throws -> [RawPath]? {
+        guard let tree = self.tree(of: path), let top = self.trees[tree] else { return nil }
         let parts = path.parts
-        for depth in 0...min(self.depthMax, parts.count) {
-            guard let top = self.trees[RawPath(parts: parts[..<depth])] else { continue }
-            guard !parts.contains(where: \.isDots) else { throw ArchiveError("the path \(path.text) has . or ..") }
-            return top + parts[depth...]
-        }
-        return nil
+        guard !parts.contains(where: \.isDots) else { throw ArchiveError("the path \(path.text) has . or ..") }
+        return top + parts.dropFirst(tree.parts.count)
     }
 
     private func make(_ entry: ArchiveEntry, at parts: [RawPath], header: OpaquePointer, from tar: TarEntries) throws {

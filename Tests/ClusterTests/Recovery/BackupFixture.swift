@@ -66,7 +66,8 @@ final class BackupFixture: Sendable {
         let volumes = try VolumeRestoration(from: file, of: "w", into: "\(self.root)/restored", replaces: replaces)
         defer { volumes.discardStaged() }
         try await volumes.stage(console: Console())
-        try volumes.adopt(console: Console())
+        volumes.adopt(console: Console())
+        try VolumeRestoration.checkAreComplete([volumes])
     }
 
     func verify(keyFile: String? = nil) async throws -> String {

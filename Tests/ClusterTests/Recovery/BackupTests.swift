@@ -7,6 +7,7 @@ import LocalVolumes
 import Logging
 import TestSupport
 import Testing
+import VolumeCopies
 import Wire
 
 @testable import Backup
@@ -96,7 +97,8 @@ final class BackupTests {
 
     @Test(arguments: [
         ("a/record", false), (".snapshots/s/record", false), ("a/data/rows", true), (".snapshots/s/data/rows", true),
-        (".replaced-1/a/data/rows", true), ("notes", true),
+        (".replaced-1/a/data/rows", true), (".moved/a/record", false), (".moved/a/data/rows", true),
+        (".restored/a/data/rows", true), ("notes", true),
     ])
     func onlyEmptyVolumesHoldNoData(path: String, holdsData: Bool) throws {
         try Files.makeDirectories("\(self.root)/empty/data")
@@ -106,7 +108,7 @@ final class BackupTests {
 
     @Test func namesInAnArchiveStayInTheirDirectory() {
         for name in ["../a", "/a", ".snapshots/..", ""] {
-            #expect(throws: (any Error).self) { try VolumeDirectory(root: self.root).stage([name]) { _ in } }
+            #expect(throws: (any Error).self) { try VolumeDirectory(root: self.root).stage([name]) { _ in [:] } }
         }
     }
 
@@ -116,18 +118,15 @@ final class BackupTests {
             givenName: given,
             ownName: own,
             saved: ["a", "b"],
-            present: ["b", "c"],
             replacesVolumes: replaces
         )
     }
 
     @Test func volumesAreRestoredOnlyUnderTheirNodesName() throws {
-        let fresh = try self.plan()
-        #expect(fresh.nodeName == "old" && fresh.unpacked == ["a"] && fresh.kept == ["b"])
-        #expect(try self.plan(own: "old", replaces: true).unpacked == ["a", "b"])
+        #expect(try self.plan().nodeName == "old")
+        #expect(try self.plan(own: "old", replaces: true).nodeName == "old")
         // Another control plane of the cluster keeps its name, to which its own volumes are bound.
-        let other = try self.plan(own: "second")
-        #expect(other.nodeName == "second" && other.unpacked.isEmpty)
+        #expect(try self.plan(own: "second").nodeName == "second")
         #expect(throws: BootstrapError.self) { try self.plan(own: "second", replaces: true) }
         #expect(throws: BootstrapError.self) { try self.plan(given: "new") }
     }
@@ -144,11 +143,12 @@ final class BackupTests {
             return try CoreV1.PersistentVolume(json: YAMLReader.value(Array(yaml.utf8)).encoded)
         }
         let volumes = try [("fine", "old"), ("lost", "old"), ("far", "worker"), ("stray", "worker")].map(volume)
+        let copies = ["fine", "stray", "later"].map { VolumeCopy(volume: $0, place: .live, generation: 1) }
         #expect(
-            try self.plan().warnings(about: volumes, present: ["fine", "stray", "later", ".snapshots/s"]) == [
+            try self.plan().warnings(about: volumes, copies: copies) == [
                 "the volume lost has no data on this machine, so its pods will not start",
-                "the volume stray is bound to the node worker: to use it, restore with --node-name worker, "
-                    + "or if it has moved here, repeat `martlet volume move`",
+                "the volume stray is bound to the node worker, but has data here: "
+                    + "unless it has moved here since the backup, restore with --node-name worker",
                 "the backup has no PersistentVolume for later; its data stay on disk",
             ]
         )

@@ -79,7 +79,7 @@ struct VolumeBackupTests {
 
     private func expectSameFiles() async throws {
         let before = try await self.fixture.shell("cd data/volumes/a/data\n" + Self.listing).split(separator: "\n")
-        let after = try await self.fixture.shell("cd restored/a/data\n" + Self.listing).split(separator: "\n")
+        let after = try await self.fixture.shell("cd restored/.restored/a/data\n" + Self.listing).split(separator: "\n")
         #expect(before.count > 30)
         #expect(before.filter { !after.contains($0) } == [])
         #expect(after.filter { !before.contains($0) } == [])
@@ -148,7 +148,7 @@ struct VolumeBackupTests {
         withExtendedLifetime(files) {}
         #expect(warnings == ["the volume a has files on which a process has kept a lease, which were left out"])
         try await self.fixture.restore()
-        #expect(try Files.names(in: "\(self.fixture.root)/restored/a/data") == ["free"])
+        #expect(try Files.names(in: "\(self.fixture.root)/restored/.restored/a/data") == ["free"])
     }
 
     /// Each entry is a path, a type of Python's tarfile, and a link's target.
@@ -190,7 +190,7 @@ struct VolumeBackupTests {
             try await self.fixture.restore()
         }
         #expect(try await self.fixture.shell(state) == before)
-        #expect(Files.exists("\(self.fixture.root)/restored/a") == !isRefused)
+        #expect(Files.exists("\(self.fixture.root)/restored/.restored/a") == !isRefused)
     }
 
     @Test func aRestoreDeletesNoData() async throws {
@@ -200,7 +200,45 @@ struct VolumeBackupTests {
         try await self.fixture.restore()
         #expect(try await self.fixture.shell("cat restored/{a,.snapshots/s}/data/f") == "newer\nsaved\n")
         for _ in 1...2 { try await self.fixture.restore(replaces: true) }
-        #expect(try await self.fixture.shell("cat restored/{a,.replaced-*/a}/data/f") == "saved\nnewer\nsaved\n")
+        #expect(
+            try await self.fixture.shell("cat restored/{.restored,.replaced-*}/a/data/f") == "saved\nnewer\nsaved\n"
+        )
+    }
+
+    @Test func aVolumeThatCannotBeWrittenHoldsUpNoOther() async throws {
+        try await self.fixture.shell(
+            """
+            for v in a b c; do volume $v; echo saved > data/volumes/$v/data/f; done
+            tar -cf volumes.tar -C data/volumes --transform "s|^b/data/f|b/data/$(printf %0300d 0)|" a b c
+            """
+        )
+        try await self.fixture.wrap(items: "a b c")
+        let error = await #expect(throws: BootstrapError.self) { try await self.fixture.restore() }
+        #expect(error?.message.contains("but not these volumes:\n  b of w: ") == true)
+        #expect(
+            try await self.fixture.shell("cd restored/.restored; grep -r . */data")
+                == "a/data/f:saved\nc/data/f:saved\n"
+        )
+        #expect(try Files.names(in: "\(self.fixture.root)/restored/.restored") == ["a", "c"])
+    }
+
+    /// With enough names, a file would otherwise get more of them than a file system allows.
+    @Test func namesThatMoveDuringABackupAreNotCountedTwice() async throws {
+        try await self.fixture.shell(
+            "mkdir -p volume/{a,z}; cd volume; touch a/1; ln a/1 a/2; ln a/1 a/3; head -c 100000 /dev/zero > m"
+        )
+        let root = self.fixture.root
+        var stream: [UInt8] = []
+        let packer = try TreePacker { bytes in
+            if bytes.count > 10_000, Files.exists("\(root)/volume/a") {
+                try Files.rename("\(root)/volume/a", to: "\(root)/volume/z/a")
+            }
+            stream += bytes
+        }
+        #expect(try packer.add("\(root)/volume", as: "v") == [.changes])
+        try packer.finish()
+        try Files.write(stream, to: "\(root)/volumes.tar")
+        #expect(try await self.fixture.shell("tar -xf volumes.tar 2> /dev/null; stat -c %h v/a/1 v/z/a/1") == "3\n3\n")
     }
 
     @Test func aWorkersBackupHasNothingButItsVolumes() async throws {

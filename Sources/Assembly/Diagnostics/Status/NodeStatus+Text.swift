@@ -51,6 +51,7 @@ extension NodeStatus {
             ("API", self.process == nil ? [] : [self.apiFailure == nil ? "ready" : "does not serve"]),
             ("store", TextColumns(rows: self.store.map(Self.row)).lines),
             ("history", self.history.map { [self.text($0)] } ?? []),
+            ("volumes", self.volumes?.lines ?? []),
             ("dashboard", self.dashboard.map { [$0] } ?? []),
             ("OCI runtime", self.ociRuntime.map { [$0] } ?? []),
             ("bundle", self.host.bundle.map { [$0] } ?? []),
@@ -98,8 +99,7 @@ extension NodeStatus {
         guard history.retentionSeconds > 0 else { return "off" }
         let reach = TextColumns.age(max(0, self.time &- history.begin))
         let limits = "\(TextColumns.age(history.retentionSeconds)) and \(history.maxBytes >> 20) MiB"
-        let volumes = history.deletedVolumes > 0 ? "; deleted volumes kept here: \(history.deletedVolumes)" : ""
-        return "reaches back \(reach) and takes \(history.bytes >> 20) MiB; its limits are \(limits)\(volumes)"
+        return "reaches back \(reach) and takes \(history.bytes >> 20) MiB; its limits are \(limits)"
     }
 
     private func text(_ record: FileRecord?) -> String {

@@ -23,8 +23,6 @@ struct NodeStatus: Codable, Sendable {
         var bytes: Int64
         var maxBytes: Int64
         var retentionSeconds: Int64
-        /// The number of deleted volumes whose data this node keeps.
-        var deletedVolumes = 0
 
         init(_ extent: JSONValue) {
             self.begin = extent["oldest"]?["time"]?.string.flatMap(TimeText.decode(_:))?.seconds ?? 0
@@ -65,6 +63,8 @@ struct NodeStatus: Codable, Sendable {
     var storeQuotaBytes: Int64?
     /// Nil if the API does not serve. The retention is zero if the history is turned off.
     var history: History?
+    /// Nil while the node is stopped, or its disk does not answer.
+    var volumes: VolumeStatus?
     /// The dashboard's URL, if the API server serves it.
     var dashboard: String?
     /// The path of the built-in runtime's OCI runtime.

@@ -7,7 +7,6 @@ internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
-internal import LocalVolumes
 package import Logging
 internal import Runtime
 internal import Store
@@ -144,6 +143,7 @@ package struct StatusSurvey: Sendable {
         async let sleeping =
             self.options.isWorker ? nil : try? self.node.askAPI { try await SleepController.sleepingWorkloads($0) }
         async let failure = self.apiFailure()
+        async let volumes = try? withTimeLimit { try await abandonable { try VolumeStatus(self.options) } }
         async let history = try? self.node.askAPI {
             do {
                 return try await NodeStatus.History($0.json(.historyExtent()))
@@ -164,14 +164,13 @@ package struct StatusSurvey: Sendable {
         if !self.options.isWorker {
             status.storeQuotaBytes = self.options.builtInStoreQuotaBytes
             status.history = await history
-            let deleted = DeletedVolumes(root: ClusterLayout(self.node.options).volumes)
-            status.history?.deletedVolumes = (try? await abandonable { try deleted.list().count }) ?? 0
             if self.options.dashboard.enabled {
                 let endpoint = HTTPEndpoint.tcp(host: self.options.nodeAddress, port: self.options.apiServer.port)
                 status.dashboard = "https://\(endpoint)\(APIServer.dashboardPath)"
             }
         }
         status.ociRuntime = await ociRuntime
+        status.volumes = await volumes
         let answer = await inventory
         if answer == nil {
             // A node that still waits for the API has not set them yet.

@@ -59,7 +59,7 @@ struct LocalRestore {
         where line.contains(" volume") || line.hasPrefix("The former") {
             console.line(String(line))
         }
-        for volumes in others { try volumes.adopt(console: console) }
+        for volumes in others { volumes.adopt(console: console) }
         for worker in self.cluster.nodes where !worker.isControlPlane { try BackupSeries.end(of: worker.options) }
         if !self.volumes, others.contains(where: { !$0.present.isEmpty }), !report.contains(RestorePlan.keptRemark) {
             console.line(RestorePlan.keptRemark)
@@ -67,6 +67,7 @@ struct LocalRestore {
         try await self.cluster.join(self.cluster.nodes.filter { $0.name != node.name }, through: node, console: console)
         try Files.remove(self.cluster.restoreMark.path)
         try self.cluster.announce(on: console)
+        try VolumeRestoration.checkAreComplete(others)
     }
 
     /// Returns the control plane that made the backup. Throws if the backup does not fit the cluster.

@@ -97,17 +97,22 @@ package struct NodeRestore {
         let diskWarning = DataDiskRecord(dataDirectory: options.dataDirectory).warning
         if let diskWarning { console.line(diskWarning) }
         if installed != nil || diskWarning != nil { try self.confirmation.ask(console, refusal: "nothing was changed") }
+        // Another control plane that keeps its name has no volumes in the backup.
+        let root = ClusterLayout(options).volumes
+        let volumes = try VolumeRestoration(from: archive.file, of: plan.nodeName, into: root, replaces: self.volumes)
         try await Restoration(
             archive: archive,
             snapshot: snapshot,
-            plan: plan,
+            volumes: volumes,
             configuration: configuration,
             installed: installed,
             console: console,
             logger: logger
         ).run(as: options)
         try await options.startInBackground(console: console, logger: logger)
+        if !self.volumes, !volumes.present.isEmpty { console.line(RestorePlan.keptRemark) }
         try await Self.report(plan, options, console: console, logger: logger)
+        try VolumeRestoration.checkAreComplete([volumes])
     }
 
     /// Says what has become of the schedule of the node that made the backup.
@@ -156,7 +161,6 @@ package struct NodeRestore {
             givenName: isNamed ? own.nodeName : nil,
             ownName: isMember ? installed?.nodeName : nil,
             saved: archive.volumes,
-            present: VolumeDirectory(root: layout.volumes).items(),
             replacesVolumes: self.volumes
         )
     }
@@ -241,13 +245,8 @@ package struct NodeRestore {
         let (volumes, nodes) = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
             (try await $0.list(CoreV1.PersistentVolume.self).items, try await $0.list(CoreV1.Node.self).items)
         }
-        if !plan.kept.isEmpty { console.line(RestorePlan.keptRemark) }
-        let root = ClusterLayout(options).volumes
-        let deleted = DeletedVolumes(root: root)
-        let handles = Set(volumes.compactMap(\.spec.persistentVolumeSource.csi?.volumeHandle))
-        for entry in try deleted.list() where handles.contains(entry.id) { try deleted.reinstate(entry.id) }
-        let present = try VolumeDirectory(root: root).items()
-        for warning in plan.warnings(about: volumes, present: present) { console.line("Warning: \(warning).") }
+        let copies = try VolumeDirectory(root: ClusterLayout(options).volumes).copies()
+        for warning in plan.warnings(about: volumes, copies: copies) { console.line("Warning: \(warning).") }
         let others = nodes.map(\.metadata.name).filter { $0 != options.nodeName }
         guard !others.isEmpty else { return }
         console.line(

@@ -11,7 +11,7 @@ struct Restoration {
     let archive: BackupArchive
     /// The path of the archive's unpacked snapshot.
     let snapshot: String
-    let plan: RestorePlan
+    let volumes: VolumeRestoration
     /// The settings of the restored node.
     let configuration: ClusterConfiguration
     /// The options of the node that is on this machine now, if there is one.
@@ -23,13 +23,12 @@ struct Restoration {
     func run(as options: ClusterOptions) async throws {
         let layout = ClusterLayout(options)
         let store = try StoreDirectory(layout)
-        let volumes = VolumeRestoration(from: self.archive.file, plan: self.plan, into: layout.volumes)
         defer {
             try? Files.removeTree(store.staging)
-            volumes.discardStaged()
+            self.volumes.discardStaged()
         }
         try await self.console.step("revision \(self.archive.revision)") { try self.stage(store, as: options) }
-        try await volumes.stage(console: self.console)
+        try await self.volumes.stage(console: self.console)
         if let installed {
             // Otherwise a pod that is not in the backup could share its volume with a restored pod.
             let plan = try ResetPlan(installed)
@@ -40,7 +39,7 @@ struct Restoration {
         try OwnedDirectory.state(options).claim(for: options.record)
         try await ProcessLock(path: layout.pidFile).holding {
             try self.replace(store, as: options, now: SystemWallClock().now())
-            try volumes.adopt(console: self.console)
+            self.volumes.adopt(console: self.console)
         }
     }
 

@@ -1,16 +1,19 @@
-internal import Core
 internal import Linux
 internal import LocalVolumes
 
-/// Puts one node's volumes back from a backup, without deleting any data that the node has. Its methods block.
-struct VolumeRestoration {
+/// Puts one node's volumes back from a backup, without deleting any data that the node has. Each volume comes back by
+/// itself, so that one that cannot be written holds up neither the others nor the store. Its methods block.
+final class VolumeRestoration {
     /// The volumes and snapshots to take from the backup.
-    let unpacked: [String]
+    private(set) var unpacked: [String]
     /// The volumes and snapshots that both the backup and the node have.
     let present: [String]
+    /// The reasons why some of them could not be restored, each with the item's name.
+    private(set) var failures: [String] = []
     private let file: BackupFile
     private let node: String
     private let directory: VolumeDirectory
+    private let replaces: Bool
 
     /// - Parameters:
     ///   - node: the name under which the backup has the volumes.
@@ -18,46 +21,59 @@ struct VolumeRestoration {
     init(from file: BackupFile, of node: String, into root: String, replaces: Bool) throws {
         let directory = VolumeDirectory(root: root)
         let saved = file.volumes(of: node)
-        let own = Set(try directory.items())
+        let own = Set(try directory.itemsWithData())
         self.unpacked = saved.filter { replaces || !own.contains($0) }
         self.present = saved.filter(own.contains)
         self.file = file
         self.node = node
         self.directory = directory
-    }
-
-    /// Takes the items that a `RestorePlan` has chosen.
-    init(from file: BackupFile, plan: RestorePlan, into root: String) {
-        self.unpacked = plan.unpacked
-        self.present = plan.kept
-        self.file = file
-        self.node = file.nodeName
-        self.directory = VolumeDirectory(root: root)
+        self.replaces = replaces
     }
 
     /// Writes the items beside those that exist, which changes nothing for the node.
     func stage(console: Console) async throws {
         guard !self.unpacked.isEmpty else { return }
-        var refusal: SyscallError?
-        try await console.step("volumes of \(self.node)") {
-            try self.directory.stage(self.unpacked) {
-                refusal = try self.file.unpack(self.unpacked, of: self.node, in: $0)
+        var refusedAttribute: SyscallError?
+        let failures = try await console.step("volumes of \(self.node)") {
+            try self.directory.stage(self.unpacked) { place in
+                let outcome = try self.file.unpack(self.unpacked, of: self.node, in: place)
+                refusedAttribute = outcome.refusedAttribute
+                return outcome.failures
             }
         }
-        if let refusal { console.line("Warning: some extended attributes in volumes were not restored: \(refusal).") }
+        for (item, error) in failures.sorted(by: { $0.key < $1.key }) { self.giveUp(item, after: error) }
+        guard let refusedAttribute else { return }
+        console.line("Warning: some extended attributes in volumes were not restored: \(refusedAttribute).")
     }
 
-    /// Moves the staged items into place, and those that they replace aside. No pod may use the latter.
-    func adopt(console: Console) throws {
-        guard !self.unpacked.isEmpty else { return }
-        let places = (SystemWallClock().now().secondsSinceEpoch...).lazy.map {
-            "\(self.directory.root)/.replaced-\($0)"
+    /// Hands the staged items to the node, and moves those that they replace aside. No pod may use the latter.
+    func adopt(console: Console) {
+        var places: Set<String> = []
+        for item in self.unpacked {
+            do {
+                places.formUnion(try self.directory.adopt(item, replaces: self.replaces))
+            } catch {
+                self.giveUp(item, after: error)
+            }
         }
-        let aside = places.first { Files.kind(of: $0) == nil } ?? "\(self.directory.root)/.replaced"
-        try self.directory.adopt(self.unpacked, movingAsideTo: aside)
-        if Files.exists(aside) { console.line("The former data of the volumes are kept in \(aside).") }
+        guard !places.isEmpty else { return }
+        console.line("The former data of the volumes are kept in \(places.sorted().joined(separator: ", ")).")
     }
 
     /// Removes what `stage` has written and `adopt` has not taken.
     func discardStaged() { try? self.directory.discardStaged() }
+
+    /// Throws if any item of some restorations could not be restored. It is called once all else has been done.
+    static func checkAreComplete(_ restorations: [VolumeRestoration]) throws {
+        let failures = restorations.flatMap(\.failures)
+        guard !failures.isEmpty else { return }
+        let advice = "Their data on this machine, if any, are as before. Remove the cause, and restore again"
+        let lines = ["all else is restored, but not these volumes:"] + failures.map { "  \($0)" } + [advice]
+        throw BootstrapError(.file, lines.joined(separator: "\n"))
+    }
+
+    private func giveUp(_ item: String, after error: any Error) {
+        self.unpacked.removeAll { $0 == item }
+        self.failures.append("\(item) of \(self.node): \(error)")
+    }
 }

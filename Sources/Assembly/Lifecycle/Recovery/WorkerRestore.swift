@@ -57,11 +57,11 @@ struct WorkerRestore {
             try await self.stop(nodeToStop)
             try await ProcessLock(path: ClusterLayout(nodeToStop).pidFile).holding {
                 try BackupSeries.end(of: nodeToStop)
-                try volumes.adopt(console: self.console)
+                volumes.adopt(console: self.console)
             }
         } else {
             if let installed, !volumes.unpacked.isEmpty { try BackupSeries.end(of: installed) }
-            try volumes.adopt(console: self.console)
+            volumes.adopt(console: self.console)
         }
         self.console.line("Restored \(volumes.unpacked.count) of the volumes and snapshots of \(name) in \(root).")
         if !self.replaces, !volumes.present.isEmpty { self.console.line(RestorePlan.keptRemark) }
@@ -71,8 +71,8 @@ struct WorkerRestore {
                     + "\(name) --print-join-command` prints on a control plane."
             )
         }
-        guard let nodeToStop, wasRunning else { return }
-        try await nodeToStop.startInBackground(console: self.console, logger: self.logger)
+        if wasRunning { try await nodeToStop?.startInBackground(console: self.console, logger: self.logger) }
+        try VolumeRestoration.checkAreComplete([volumes])
     }
 
     private static func stopWarning(for node: String) -> String {

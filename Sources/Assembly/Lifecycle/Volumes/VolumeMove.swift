@@ -5,34 +5,33 @@ internal import KubernetesClient
 package import Logging
 internal import NIOCore
 internal import Transport
+internal import VolumeCopies
 
-/// Takes a claim of the built-in class to another node (`martlet volume move`). It can be interrupted at any point, and
-/// run again. The README of `LocalVolumes` lists its steps.
-package struct VolumeMove {
-    /// The annotation by which a run claims a volume. Any later run changes it, and this one then gives up.
-    private static let movingAnnotation = "local.martlet.io/moving"
-    /// The annotation that names the node whose copy is still to be deleted.
-    private static let formerAnnotation = "local.martlet.io/moved-from"
+/// Takes a claim of the built-in class to another node (`martlet volume move`). It only copies the data, and tells
+/// their node that they have arrived. The volumes' reconciler does the rest, also if this is interrupted. The README of
+/// `LocalVolumes` lists the steps.
+package struct VolumeMove: Sendable {
     private static let progressInterval = Duration.seconds(10)
+    private static let renewalInterval = Duration.seconds(2)
 
+    private let options: ClusterOptions
     private let client: KubernetesClient
     private let nodes: MaintenanceClient
-    private let console: Console
+    private let console = Console()
 
-    /// Moves a claim's volume. If it is on that node already, an interrupted move is cancelled or finished.
+    /// Moves a claim's volume.
     /// - Throws: `BootstrapError` if a pod uses the claim, or a node cannot do its part. No data are lost then.
     package static func run(
         claim name: String,
         in namespace: String,
         to target: String,
-        kubeconfig: String,
+        options: ClusterOptions,
         logger: Logger
-    )
-        async throws
-    {
-        try await MaintenanceClient.with(kubeconfig: kubeconfig, logger: logger) { client, nodes in
+    ) async throws {
+        try VolumeReport.checkIsControlPlane(options)
+        try await MaintenanceClient.with(kubeconfig: options.kubeconfig, logger: logger) { client, nodes in
             let claim = try await client.get(CoreV1.PersistentVolumeClaim.self, namespace: namespace, name: name)
-            try await VolumeMove(client: client, nodes: nodes, console: Console()).run(claim, to: target)
+            try await VolumeMove(options: options, client: client, nodes: nodes).run(claim, to: target)
         }
     }
 
@@ -40,37 +39,51 @@ package struct VolumeMove {
         let title = "\(ObjectKey(claim.metadata))"
         let name = claim.spec.volumeName
         let volume = name.isEmpty ? CoreV1.PersistentVolume() : try await self.client.get(name: name)
-        guard volume.spec.claimRef?.uid == claim.metadata.uid, let handle = LocalHandle(volume)
-        else {
+        guard volume.spec.claimRef?.uid == claim.metadata.uid, let id = LocalHandle(volume)?.id else {
             throw BootstrapError(.badOption, "the claim \(title) is not bound to a volume of \(LocalCSIDriver.name)")
         }
         guard try await self.client.get(CoreV1.Node.self, name: target).status.isReady else {
             throw BootstrapError(.notReady, "the node \(target) is not Ready")
         }
-        if handle.node != target, let pod = try await self.users(of: claim).first {
+        let wait = VolumeWait(id: id, options: self.options, client: self.client)
+        let source = try Self.source(of: id, in: await wait.settled(), target: target)
+        guard source.node != target else { return self.console.line("The claim \(title) is on \(target).") }
+        if let pod = try await self.users(of: claim).first {
             let remedy = "scale its workload to zero, or run `kubectl drain \(pod.spec.nodeName)`"
             throw BootstrapError(.badOption, "the pod \(pod.metadata.name) uses the claim: \(remedy)")
         }
-        var claimed = try await self.deletingFormerCopy(of: volume, handle)
-        claimed.metadata.annotations[Self.movingAnnotation] = handle.node == target ? nil : RandomText.token(length: 8)
-        claimed = try await self.client.update(claimed)
-        guard handle.node != target else {
-            try await self.nodes.send("DELETE", "volumes/\(handle.id)/seal", on: target)
-            return self.console.line("The claim \(title) is on \(target).")
+        try await self.copy(source, to: target)
+        try await self.depart(source, for: target, volume: name)
+        let report = try await wait.settled()
+        guard report.finding(for: id) == nil, report.state(of: id)?.binding.node == target else {
+            let text = "the data are on \(target), but their PersistentVolume does not say so yet"
+            throw BootstrapError(.notReady, "\(text). The cluster goes on trying: see `kubectl describe pv \(name)`")
         }
-        do {
-            try await self.copy(handle, to: target)
-        } catch {
-            throw await self.cancelling(claimed, handle, after: error)
-        }
-        let moved = try await self.client.update(Self.moving(self.current(claimed), from: handle.node, to: target))
-        _ = try await self.deletingFormerCopy(of: moved, handle)
-        self.console.line("Moved the claim \(title) from \(handle.node) to \(target).")
-        for pod in try await self.users(of: claim) where pod.spec.nodeName != target {
+        self.console.line("Moved the claim \(title) from \(source.node) to \(target).")
+        for pod in try await self.users(of: claim)
+        where pod.spec.nodeName != target && pod.metadata.deletionTimestamp == nil {
             self.console.line(
                 "Delete the pod \(pod.metadata.name): it came to \(pod.spec.nodeName) during the copy, and waits there."
             )
         }
+    }
+
+    /// Returns the copy to move.
+    /// - Throws: `BootstrapError` unless it is the newest, and both nodes answer.
+    private static func source(of id: String, in report: VolumeReport, target: String) throws -> PlacedCopy {
+        if let finding = report.finding(for: id) {
+            throw BootstrapError(.notReady, "\(finding.message). Nothing was changed")
+        }
+        guard let state = report.state(of: id) else { throw BootstrapError(.notReady, "the volume has been deleted") }
+        guard state.mayMove, let live = state.live, !state.silentNodes.contains(target) else {
+            let node = state.mayMove ? target : state.binding.node
+            let reason = "it may be down, or run an earlier version"
+            throw BootstrapError(
+                .notReady,
+                "the node \(node) does not list its volumes: \(reason). Nothing was changed"
+            )
+        }
+        return PlacedCopy(live, on: state.binding.node)
     }
 
     /// Returns the pods that have a node and need the claim.
@@ -82,79 +95,52 @@ package struct VolumeMove {
         }
     }
 
-    /// Returns the volume with what others have written during the copy.
-    /// - Throws: `BootstrapError` if another run has taken it over.
-    private func current(_ claimed: CoreV1.PersistentVolume) async throws -> CoreV1.PersistentVolume {
-        let volume = try await self.client.get(CoreV1.PersistentVolume.self, name: claimed.metadata.name)
-        let claims = [volume, claimed].map { $0.metadata.annotations[Self.movingAnnotation] }
-        guard claims[0] == claims[1] else {
-            throw BootstrapError(.notReady, "another run of this command has taken the volume over")
+    /// Seals the volume for as long as this runs, and copies it.
+    private func copy(_ source: PlacedCopy, to target: String) async throws {
+        let path = "volumes/\(source.copy.volume)"
+        do {
+            try await self.nodes.send("PUT", "\(path)/seal/\(source.copy.generation)", on: source.node)
+            try await race {
+                try await self.stream(path, from: source.node, to: target)
+            } against: {
+                while true {
+                    try await SystemWallClock().sleep(for: Self.renewalInterval)
+                    // If the lease ends nevertheless, the departure is refused.
+                    _ = try? await self.nodes.send("PUT", "\(path)/lease", on: source.node)
+                }
+            }
+        } catch {
+            // Otherwise the lease runs out.
+            _ = try? await self.nodes.send("DELETE", "\(path)/lease", on: source.node)
+            let state = "Nothing has changed on \(source.node), and `martlet logs local-volumes` there may say more"
+            throw BootstrapError(.notReady, "the volume was not copied: \(error). \(state)")
         }
-        return volume
     }
 
-    private func copy(_ handle: LocalHandle, to target: String) async throws {
-        let path = "volumes/\(handle.id)"
-        // After a restore, the PersistentVolume may name a node that the data have left since the backup.
-        if try await !self.isPresent(path, on: handle.node), try await self.isPresent(path, on: target) {
-            try await self.nodes.send("DELETE", "\(path)/seal", on: target)
-            return self.console.line("The data are on \(target) already.")
-        }
+    private func stream(_ path: String, from source: String, to target: String) async throws {
         let clock = SystemWallClock()
         var lastReport = clock.steady()
-        try await self.nodes.send("PUT", "\(path)/seal", on: handle.node)
-        try await self.nodes.put(self.nodes.send("GET", path, on: handle.node), at: path, on: target) { bytes in
+        try await self.nodes.put(self.nodes.send("GET", path, on: source), at: path, on: target) { bytes in
             guard clock.steady() - lastReport >= Self.progressInterval else { return }
             lastReport = clock.steady()
             self.console.line("Copied \(bytes >> 20) MiB.")
         }
     }
 
-    private func isPresent(_ path: String, on node: String) async throws -> Bool {
-        try await String(buffer: self.nodes.send("GET", "\(path)/presence", on: node).collect(upTo: 16)) == "true"
-    }
-
-    /// Gives the volume back to its pods, unless another run has taken it over. Returns the error to report.
-    private func cancelling(_ claimed: CoreV1.PersistentVolume, _ handle: LocalHandle, after failure: any Error) async
-        -> BootstrapError
-    {
-        var state = "Nothing has changed on \(handle.node), and `martlet logs local-volumes` there may say more"
+    /// Has the source give its copy up, with which the move takes effect.
+    private func depart(_ source: PlacedCopy, for target: String, volume name: String) async throws {
         do {
-            var released = try await self.current(claimed)
-            released.metadata.annotations[Self.movingAnnotation] = nil
-            try await self.client.update(released)
-            try await self.nodes.send("DELETE", "volumes/\(handle.id)/seal", on: handle.node)
+            let path = "volumes/\(source.copy.volume)/departure/\(source.copy.generation)/\(target)"
+            try await self.nodes.send("PUT", path, on: source.node)
         } catch {
-            state = "No data are lost, but pods may not get them until this command has run again, with either node"
+            let state = "No data are lost, and `martlet volume list` shows where they are"
+            throw BootstrapError(.notReady, "the move may not have taken effect: \(error). \(state)")
         }
-        return BootstrapError(.notReady, "the volume was not copied: \(failure). \(state)")
-    }
-
-    private static func moving(_ volume: CoreV1.PersistentVolume, from source: String, to target: String)
-        -> CoreV1.PersistentVolume
-    {
-        var volume = volume
-        volume.metadata.annotations[Self.movingAnnotation] = nil
-        volume.metadata.annotations[Self.formerAnnotation] = source
-        volume.spec.nodeAffinity = LocalHandle.affinity(to: target)
-        return volume
-    }
-
-    /// Returns the volume once the node from which it has last moved has no copy, or is gone.
-    private func deletingFormerCopy(of volume: CoreV1.PersistentVolume, _ handle: LocalHandle) async throws
-        -> CoreV1.PersistentVolume
-    {
-        guard let former = volume.metadata.annotations[Self.formerAnnotation] else { return volume }
-        let exists = try await self.client.list(CoreV1.Node.self).items.contains { $0.metadata.name == former }
-        do {
-            if exists, former != LocalHandle(volume)?.node {
-                try await self.nodes.send("DELETE", "volumes/\(handle.id)", on: former)
-            }
-        } catch {
-            throw BootstrapError(.notReady, "the volume has moved, but its former copy stays: \(error). Run this again")
-        }
-        var cleaned = volume
-        cleaned.metadata.annotations[Self.formerAnnotation] = nil
-        return try await self.client.update(cleaned)
+        // The reconciler would find this out by itself, but only in its next round.
+        guard let volume = try? await self.client.get(CoreV1.PersistentVolume.self, name: name),
+            var binding = volume.localBinding
+        else { return }
+        binding.generation = max(binding.generation, source.copy.nextGeneration)
+        _ = try? await self.client.update(volume.bound(as: binding, now: 0))
     }
 }

@@ -17,7 +17,10 @@ extension Finding {
         case backupOverdue, backupFailed, backupIncomplete, backupCommandFailed
 
         // The cluster
-        case nodeNotReady, nodeUnreachable, nodePressure, podStuck, volumeMissing, manifest, imageImport, ingress
+        case nodeNotReady, nodeUnreachable, nodePressure, podStuck, manifest, imageImport, ingress
+
+        // Local volumes
+        case volumeMissing, volumeOutdated, volumeWaiting, volumeStray
 
         // `martlet check`
         case podNetwork, trialFailed

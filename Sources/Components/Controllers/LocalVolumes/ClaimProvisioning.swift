@@ -4,6 +4,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import RPC
+internal import VolumeCopies
 
 /// The provisioning of one PVC whose StorageClass uses the local driver. Pure.
 struct ClaimProvisioning: Sendable {
@@ -18,7 +19,6 @@ struct ClaimProvisioning: Sendable {
     let now: Instant
 
     private var selectedNode: String? { self.claim.metadata.annotations[VolumeAnnotation.selectedNode] }
-    private var formerVolume: String? { self.claim.metadata.annotations[LocalCSIDriver.formerVolumeKey] }
     private var isCopying: Bool { self.claim.metadata.finalizers.contains(LocalVolumeProvisioner.copying) }
 
     func reconcile() -> Reconciliation {
@@ -29,7 +29,7 @@ struct ClaimProvisioning: Sendable {
         guard self.claim.spec.volumeAttributesClassName ?? "" == "" else {
             return self.failed("CSI driver does not support VolumeAttributesClass: a directory has nothing to modify")
         }
-        if let former = self.formerVolume { return self.revive(former) }
+        if let former = self.claim.formerVolume { return self.revive(former) }
         let source = self.claim.spec.dataSource
         switch (source?.apiGroup ?? "", source?.kind) {
         case ("", nil) where self.claim.spec.dataSourceRef == nil: return self.createEmpty()
@@ -155,17 +155,22 @@ struct ClaimProvisioning: Sendable {
             $0.parameters = self.storageClass.parameters
             $0.parameters[LocalCSIDriver.claimKeys.namespace] = self.claim.metadata.namespace
             $0.parameters[LocalCSIDriver.claimKeys.name] = self.claim.metadata.name
-            $0.parameters[LocalCSIDriver.formerVolumeKey] = self.formerVolume
+            $0.parameters[LocalCSIDriver.formerVolumeKey] = self.claim.formerVolume
+            $0.parameters[VolumeBinding.claimUIDParameter] = self.claim.metadata.uid
             $0.parameters[LocalCSIDriver.tenantParameter] = self.tenant
             if let source { $0.volumeContentSource = source }
         }
         return Reconciliation(calling: CSI.ControllerService.createVolume, request, on: node) { answer in
             var result: Reconciliation
             switch answer {
-            case .success:
+            case .success(let response):
+                let volume = self.volume(
+                    on: node,
+                    generation: VolumeBinding.generation(in: response.volume.volumeContext)
+                )
                 let done = "Successfully provisioned volume \(self.claim.provisionedName)"
                 let failure = "Error creating provisioned PV object for claim \(ObjectKey(self.claim.metadata)): "
-                var write = Write.create(self.volume(on: node), onSuccess: self.note("ProvisioningSucceeded", done))
+                var write = Write.create(volume, onSuccess: self.note("ProvisioningSucceeded", done))
                 write.onFailure = EventNote(
                     object: self.claim,
                     type: .warning,
@@ -200,26 +205,20 @@ struct ClaimProvisioning: Sendable {
         }
     }
 
-    /// Builds the PV. Nothing in it comes from the node's answer, which could name another tenant's volume or node.
-    private func volume(on node: String) -> CoreV1.PersistentVolume {
-        let policy = self.storageClass.reclaimPolicy ?? .delete
-        return CoreV1.PersistentVolume {
-            $0.metadata.name = self.claim.provisionedName
-            $0.metadata.annotations = [VolumeAnnotation.provisionedBy: LocalCSIDriver.name]
-            $0.metadata.finalizers = policy == .delete ? [LocalVolumeReclaimer.finalizer] : []
-            $0.spec.capacity = self.claim.spec.resources.requests.filter { $0.key == "storage" }
-            $0.spec.accessModes = self.claim.spec.accessModes
-            $0.spec.volumeMode = self.claim.spec.volumeMode
-            $0.spec.claimRef = CoreV1.ObjectReference(to: self.claim.underlying)
-            $0.spec.storageClassName = self.storageClass.metadata.name
-            $0.spec.persistentVolumeReclaimPolicy = policy
-            $0.spec.mountOptions = self.storageClass.mountOptions
-            $0.spec.persistentVolumeSource.csi = CoreV1.CSIPersistentVolumeSource {
-                $0.driver = LocalCSIDriver.name
-                $0.volumeHandle = self.claim.provisionedName
-            }
-            $0.spec.nodeAffinity = LocalHandle.affinity(to: node)
-        }
+    /// Builds the PV. Only the generation is from the node's answer, which could name another's volume or node.
+    private func volume(on node: String, generation: Int64) -> CoreV1.PersistentVolume {
+        var volume = CoreV1.PersistentVolume(
+            local: self.claim.provisionedName,
+            binding: VolumeBinding(node: node, generation: generation),
+            policy: self.storageClass.reclaimPolicy ?? .delete
+        )
+        volume.spec.capacity = self.claim.spec.resources.requests.filter { $0.key == "storage" }
+        volume.spec.accessModes = self.claim.spec.accessModes
+        volume.spec.volumeMode = self.claim.spec.volumeMode
+        volume.spec.claimRef = CoreV1.ObjectReference(to: self.claim.underlying)
+        volume.spec.storageClassName = self.storageClass.metadata.name
+        volume.spec.mountOptions = self.storageClass.mountOptions
+        return volume
     }
 
     private func patch(_ changes: JSONObject) -> Write {

@@ -58,7 +58,7 @@ extension LocalHandle {
     }
 
     /// Returns the node affinity of a volume on a node.
-    package static func affinity(to node: String) -> CoreV1.VolumeNodeAffinity {
+    static func affinity(to node: String) -> CoreV1.VolumeNodeAffinity {
         let requirement = CoreV1.NodeSelectorRequirement {
             $0.key = LocalCSIDriver.nodeKey
             $0.operator = .in

@@ -9,8 +9,8 @@ package enum LocalVolumeControllers {
     /// The controllers.
     package static var all: [any Controller] {
         [
-            LocalVolumeProvisioner(), LocalVolumeReclaimer(), LocalVolumeResizer(), VolumeSnapshotController(),
-            SnapshotContentController(), SnapshotSourceController(),
+            LocalVolumeProvisioner(), LocalVolumeReclaimer(), LocalVolumeReconciler(), LocalVolumeResizer(),
+            VolumeSnapshotController(), SnapshotContentController(), SnapshotSourceController(),
         ]
     }
 
@@ -21,6 +21,7 @@ package enum LocalVolumeControllers {
             ("", ["persistentvolumes"], ["get", "create", "update", "patch", "delete"]),
             ("", ["persistentvolumeclaims"], ["get", "patch"]),
             ("", ["persistentvolumeclaims/status"], ["update"]),
+            ("", ["pods"], ["delete"]),
             ("", ["nodes/proxy"], ["create"]),
             ("", ["events"], ["create", "patch", "update"]),
             (snapshots, ["volumesnapshotclasses"], ["get"]),

@@ -38,10 +38,17 @@ struct LocalVolumeProvisioner: Controller {
 
     func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, key) else { return Reconciliation() }
-        let isMade = world.get(CoreV1.PersistentVolume.self, ObjectKey(name: claim.provisionedName)) != nil
-        if isMade || claim.metadata.isDeleting || !claim.spec.volumeName.isEmpty {
-            guard claim.metadata.finalizers.contains(Self.copying) else { return Reconciliation() }
-            guard !isMade, claim.spec.volumeName != claim.provisionedName else { return Self.release(claim) }
+        let made = world.get(CoreV1.PersistentVolume.self, ObjectKey(name: claim.provisionedName))
+        // The volume that a claim revives may still be that of its predecessor.
+        let isMade = made != nil && (claim.formerVolume == nil || made?.spec.claimRef?.uid == claim.metadata.uid)
+        let isWaiting = !claim.metadata.isDeleting && claim.spec.volumeName.isEmpty
+        if isMade || !isWaiting {
+            // Until it is bound, only its annotation says that a claim has a revived volume, and needs no new one.
+            guard claim.metadata.finalizers.contains(Self.copying), !isWaiting || claim.formerVolume == nil else {
+                return Reconciliation()
+            }
+            let isInUse = world.get(CoreV1.PersistentVolume.self, ObjectKey(name: claim.newVolumeName)) != nil
+            guard !isMade, !isInUse, claim.spec.volumeName != claim.newVolumeName else { return Self.release(claim) }
             return Self.abandonCopy(for: claim, world, now: now)
         }
         guard claim.metadata.annotations[VolumeAnnotation.storageProvisioner] == LocalCSIDriver.name,
@@ -90,7 +97,8 @@ struct LocalVolumeProvisioner: Controller {
         let node = claim.metadata.annotations[Self.copying] ?? ""
         let state = DriverNode(named: node, world)
         guard state == .ready else { return state == .notReady ? Reconciliation() : Self.release(claim) }
-        let request = CSI.DeleteVolumeRequest { $0.volumeId = claim.provisionedName }
+        // Never the former volume: anybody can name another's volume as that.
+        let request = CSI.DeleteVolumeRequest { $0.volumeId = claim.newVolumeName }
         return Reconciliation(calling: CSI.ControllerService.deleteVolume, request, on: node) { answer in
             guard case .failure(let status) = answer else { return Self.release(claim) }
             return status.isUnderWay ? Reconciliation(pollingAfter: now) : Reconciliation(failure: status.eventText)
@@ -112,6 +120,11 @@ struct LocalVolumeProvisioner: Controller {
 }
 
 extension CoreV1.PersistentVolumeClaim {
-    /// The name of the volume that is made for it, in the API and on the node.
-    var provisionedName: String { "pvc-\(self.metadata.uid)" }
+    /// The name of the volume that it gets, in the API and on the node. A volume keeps its name when it is revived.
+    var provisionedName: String { self.formerVolume ?? self.newVolumeName }
+
+    /// The deleted volume whose data it asks for.
+    var formerVolume: String? { self.metadata.annotations[LocalCSIDriver.formerVolumeKey] }
+
+    fileprivate var newVolumeName: String { "pvc-\(self.metadata.uid)" }
 }

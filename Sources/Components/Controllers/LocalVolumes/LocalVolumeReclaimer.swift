@@ -28,7 +28,7 @@ struct LocalVolumeReclaimer: Controller {
         else { return Reconciliation() }
         guard volume.spec.persistentVolumeReclaimPolicy == .delete else { return Self.hold(volume, false) }
         let isDeleting = volume.metadata.isDeleting
-        guard volume.status.phase == .released || (isDeleting && volume.spec.claimRef == nil) else {
+        guard volume.isReleased else {
             return isDeleting ? Reconciliation() : Self.hold(volume, true)
         }
         // Without the finalizer the data are gone, or somebody wants them to stay.

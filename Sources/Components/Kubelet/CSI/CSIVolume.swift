@@ -1,5 +1,7 @@
+internal import Core
 internal import Identity
 internal import KubernetesAPI
+internal import VolumeCopies
 
 /// A CSI volume as a pod uses it: either a PersistentVolume or an inline ephemeral volume.
 struct CSIVolume: Hashable, Sendable {
@@ -38,6 +40,10 @@ struct CSIVolume: Hashable, Sendable {
         self.isReadOnly = source.readOnly || isReadOnly
         self.isBlock = volume.spec.volumeMode == .block
         self.attributes = source.volumeAttributes
+        if source.driver == LocalCSIDriver.name {
+            // A volume's attributes are immutable, so its generation is an annotation.
+            self.attributes[VolumeBinding.generationKey] = volume.metadata.annotations[VolumeBinding.generationKey]
+        }
         self.mountOptions = volume.mountOptions
         self.accessModes = volume.spec.accessModes
         self.stageSecret = secret(source.nodeStageSecretRef)

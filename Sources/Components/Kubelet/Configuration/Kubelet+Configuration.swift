@@ -74,6 +74,10 @@ extension Kubelet {
         package var imageServer: NodeHandler?
         /// The handlers of administrators' requests, by the segment that follows `/maintenance`.
         package var maintenance: [String: PathHandler] = [:]
+        /// The handler of the control plane's `CopyRequest`s; nil if the node has no local volumes.
+        package var volumeCopies: PathHandler?
+        /// Frees disk space that others hold only while nobody needs it. It is called before pods suffer any pressure.
+        package var reclaimDisk: (@Sendable () async -> Void)?
         /// The access log of the node's ingress proxy, for `/ingressLogs`.
         package var ingressLogPath: String?
         /// Returns the metrics of the node's ingress proxy, for `/metrics/ingress`, and the process that counts them.

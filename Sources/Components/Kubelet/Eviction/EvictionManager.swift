@@ -55,7 +55,11 @@ struct EvictionManager: Sendable {
     /// Runs one check, and evicts at most one pod for node pressure.
     func look(_ state: inout State) async {
         if state.imageFS == nil { state.imageFS = await self.images.mountPoint() }
-        let usage = await self.nodeUsage(imageFS: state.imageFS)
+        var usage = await self.nodeUsage(imageFS: state.imageFS)
+        if let reclaim = self.context.configuration.reclaimDisk, self.isDiskShort(usage) {
+            await reclaim()
+            usage = await self.nodeUsage(imageFS: state.imageFS)
+        }
         let now = self.context.clock.steady()
         let shortage = state.machine.observe(usage, now: now)
         self.pressure.pressures = state.machine.pressures
@@ -80,6 +84,13 @@ struct EvictionManager: Sendable {
             imageFS: imageFS
         )
         return (try? await FileThreads.run { reader.read() }) ?? NodeUsage()
+    }
+
+    private func isDiskShort(_ usage: NodeUsage) -> Bool {
+        self.context.configuration.evictionThresholds.contains { threshold in
+            threshold.signal.pressure == .disk
+                && usage.readings[threshold.signal].map { threshold.isMet(by: $0) } == true
+        }
     }
 
     /// True until a pod's volumes are gone. Removing a large emptyDir takes longer than stopping the containers.

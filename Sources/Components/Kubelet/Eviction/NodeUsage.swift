@@ -1,3 +1,5 @@
+package import Linux
+
 /// The capacity and available amount of each node resource that may run out.
 struct NodeUsage: Hashable, Sendable {
     struct Reading: Hashable, Sendable {
@@ -16,5 +18,13 @@ extension EvictionThreshold {
         var limit = self.value.units(of: reading.capacity)
         if withReclaim { limit += self.minReclaim?.units(of: reading.capacity) ?? 0 }
         return reading.available < limit
+    }
+
+    /// True if this is a threshold of disk space or inodes, and it would be met on a file system of this usage.
+    package func isMet(on disk: FileSystemUsage) -> Bool {
+        let available = self.signal.isBytes ? disk.availableBytes : disk.inodesFree
+        let capacity = self.signal.isBytes ? disk.capacityBytes : disk.inodes
+        let reading = NodeUsage.Reading(available: Int64(clamping: available), capacity: Int64(clamping: capacity))
+        return self.signal.pressure == .disk && capacity > 0 && self.isMet(by: reading)
     }
 }

@@ -6,6 +6,7 @@ internal import Logging
 internal import NIOCore
 internal import NodeTunnel
 internal import Transport
+internal import VolumeCopies
 
 /// Answers the requests to the kubelet's server.
 struct KubeletHandler: HTTPHandler {
@@ -87,6 +88,11 @@ struct KubeletHandler: HTTPHandler {
             let endpoint = VolumeDriverEndpoint(drivers: self.provider.csi?.drivers)
             let answer = try await endpoint.answer(target.segments[1], request)
             try await Self.reply(response, status: 200, bytes: answer.encoded, type: "application/json")
+        case CopyRequest.segment? where target.segments.count == 2 && request.head.method == "POST":
+            guard let handler = self.context.configuration.volumeCopies else {
+                return try await Self.reply(response, status: 404, text: "404 page not found\n")
+            }
+            try await handler(request, target.segments[1], response)
         case NodeMaintenance.segment? where self.access.isMaintenance(request):
             let name = target.segments.dropFirst().first ?? ""
             guard let handler = self.context.configuration.maintenance[name] else { fallthrough }

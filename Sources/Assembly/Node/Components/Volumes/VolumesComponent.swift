@@ -7,6 +7,7 @@ package import KubernetesClient
 internal import LocalVolumes
 internal import Settings
 internal import Transport
+internal import VolumeCopies
 
 /// Dynamic provisioning: a CSI driver in each node's process backs PVCs with directories on that node.
 package struct VolumesComponent: NodeComponent {
@@ -20,7 +21,11 @@ package struct VolumesComponent: NodeComponent {
         "Keep the data of a deleted local volume for history.retention, for mctl undo.",
         flag: "keep-deleted-volumes"
     )
-    var keepDeleted = true
+    package var keepDeleted = true
+
+    /// The time for which the kubelet waits for kept volumes to give way, before it goes on to evict pods.
+    private static let reclaimTimeout = Duration.seconds(30)
+    private static let questionTimeout = Duration.seconds(5)
 
     package var logNames: [String] { ["local-volumes"] }
 
@@ -46,16 +51,48 @@ package struct VolumesComponent: NodeComponent {
 
     package func configure(_ kubelet: inout Kubelet.Configuration, on node: NodeContext) {
         guard self.local else { return }
-        kubelet.maintenance["volumes"] = { request, path, response in
-            let driver = try HTTPClient(endpoint: .unix(path: Self.socket(node.options)), logger: node.logger)
-            _ = try await driver.shuttingDown {
-                try await UpgradeProxy.forward(
-                    request,
-                    response,
-                    to: driver,
-                    method: request.head.method,
-                    path: "/volumes/\(path)"
+        kubelet.maintenance["volumes"] = { try await Self.forward($0, to: "/volumes/\($1)", on: node, answering: $2) }
+        kubelet.volumeCopies = {
+            try await Self.forward($0, to: "/\(CopyRequest.segment)/\($1)", on: node, answering: $2)
+        }
+        kubelet.reclaimDisk = {
+            // The driver logs its own failures.
+            _ = try? await node.clock.withTimeout(Self.reclaimTimeout) {
+                let head = HTTPRequestHead(
+                    method: "POST",
+                    path: "/\(CopyRequest.segment)/\(CopyRequest.reclaim.rawValue)"
                 )
+                let driver = try Self.driver(on: node)
+                return try await driver.shuttingDown { try await driver.execute(head).status }
+            }
+        }
+    }
+
+    private static func driver(on node: NodeContext) throws -> HTTPClient {
+        try HTTPClient(endpoint: .unix(path: Self.socket(node.options)), logger: node.logger)
+    }
+
+    private static func forward(
+        _ request: HTTPServerRequest,
+        to path: String,
+        on node: NodeContext,
+        answering response: HTTPResponseWriter
+    ) async throws {
+        let driver = try Self.driver(on: node)
+        _ = try await driver.shuttingDown {
+            try await UpgradeProxy.forward(request, response, to: driver, method: request.head.method, path: path)
+        }
+    }
+
+    /// Asks the API whether a deleted volume is still deleted. The node may not read one that is on another node.
+    private static func mayErase(_ id: String, on node: NodeContext) async throws -> Bool {
+        let silence = BootstrapError(.notReady, "the API server does not say whether \(id) is still deleted")
+        return try await node.clock.withTimeout(Self.questionTimeout, throwing: silence) {
+            do {
+                let volume = try await node.registration.client.get(CoreV1.PersistentVolume.self, name: id)
+                return VolumeBinding.mayErase(volume.localBinding)
+            } catch let error as StatusError where error.isNotFound || error.isForbidden {
+                return error.isNotFound
             }
         }
     }
@@ -76,7 +113,9 @@ package struct VolumesComponent: NodeComponent {
     }
 
     package func findings(_ options: ClusterOptions, asking client: KubernetesClient) async throws -> [Finding] {
-        try await MissingVolumes.findings(options, client: client)
+        guard self.local else { return [] }
+        guard !options.isWorker else { return try await WaitingClaims.findings(options, client: client) }
+        return try await VolumeReport(options, client: client).findings
     }
 
     private func runDriver(on node: NodeContext) async throws {
@@ -86,6 +125,10 @@ package struct VolumesComponent: NodeComponent {
             socket: Self.socket(node.options)
         )
         if self.keepDeleted { configuration.retention = { try await Self.historyRetention(node.registration.client) } }
+        let thresholds = try node.options.kubeletConfiguration().evictionThresholds
+        configuration.keepsDeleted = self.keepDeleted
+        configuration.mayErase = { try await Self.mayErase($0, on: node) }
+        configuration.isDiskShort = { disk in thresholds.contains { $0.isMet(on: disk) } }
         try await LocalVolumeDriver(configuration, clock: node.clock, logger: node.logger.of("local-volumes")).run()
     }
 }

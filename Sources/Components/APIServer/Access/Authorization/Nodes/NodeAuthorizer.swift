@@ -120,7 +120,7 @@ struct NodeAuthorizer: Authorizer {
         return request.subresource.isEmpty ? nil : .noOpinion("cannot get subresource")
     }
 
-    /// Allows a node to get the PVs that its pods' PVCs are bound to, and its own VolumeAttachments.
+    /// Allows a node to get the PVs that its pods' PVCs are bound to, and its own local PVs and VolumeAttachments.
     private func decideVolume(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
         if let refusal = Self.refusalOfAllButGet(request) { return refusal }
         if request.resource == "volumeattachments" {
@@ -135,7 +135,10 @@ struct NodeAuthorizer: Authorizer {
             )
             if found?.spec.volumeName == request.name { return .allowed() }
         }
-        return Self.unrelated(node)
+        // Before a node erases the data of a deleted local volume, it asks whether a restore has brought that back.
+        guard request.name.hasPrefix("pvc-") else { return Self.unrelated(node) }
+        let volume = try await self.stored.find(CoreV1.PersistentVolume.self, name: request.name)
+        return volume == nil || volume?.localNode == node ? .allowed() : Self.unrelated(node)
     }
 
     /// Allows a node its own ResourceSlices. A new slice names its node only in the body, so admission checks that.

@@ -1,0 +1,72 @@
+internal import Controllers
+internal import KubernetesClient
+package import Logging
+internal import VolumeCopies
+
+/// The list of all copies of local volumes (`martlet volume list`).
+package struct VolumeList: Encodable {
+    private struct Row: Encodable {
+        var claim: String
+        var name: String
+        var node: String
+        var volume: String
+        var state: String
+        var generation: Int64
+        var sizeBytes: Int64
+        var ageSeconds: Int64
+        /// The command that gives its data to the claim; nil if the claim has them, or there are none.
+        var command: String?
+    }
+
+    private let copies: [Row]
+    /// The nodes whose copies are not in the list.
+    private let silentNodes: [String]
+
+    /// Asks all nodes, and prints their copies.
+    package static func print(_ options: ClusterOptions, output: DiagnosticOutput, logger: Logger) async throws {
+        try VolumeReport.checkIsControlPlane(options)
+        let report = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
+            try await VolumeReport(options, measures: true, client: $0)
+        }
+        let list = VolumeList(report)
+        Console().line(output == .json ? try DiagnosticOutput.json(list) : list.lines.joined(separator: "\n"))
+    }
+
+    private init(_ report: VolumeReport) {
+        self.silentNodes = report.inventory.silentNodes
+        self.copies = report.copies.map { placed in
+            Row(
+                claim: report.claim(of: placed),
+                name: placed.name,
+                node: placed.node,
+                volume: placed.copy.volume,
+                state: report.word(for: placed),
+                generation: placed.copy.generation,
+                sizeBytes: placed.copy.usedBytes ?? 0,
+                ageSeconds: max(0, report.now.plus(-max(placed.copy.changed, 0))),
+                command: placed.copy.hasData && !report.isCurrent(placed) ? report.revival(of: placed).command : nil
+            )
+        }
+    }
+
+    private var lines: [String] {
+        let rows = self.copies.map { row in
+            [
+                row.claim.nonEmpty ?? "<unknown>", row.state, "\(row.generation)", Self.size(row.sizeBytes),
+                TextColumns.age(row.ageSeconds), row.name,
+            ]
+        }
+        let heading = ["CLAIM", "STATE", "GENERATION", "SIZE", "AGE", "COPY"]
+        let table =
+            rows.isEmpty ? ["No copies of local volumes were found."] : TextColumns(rows: [heading] + rows).lines
+        let commands = self.copies.compactMap(\.command).map { "  \($0)" }
+        return table + (commands.isEmpty ? [] : ["", "To give a claim the data of another copy:"] + commands)
+            + self.silentNodes.map { "Warning: \($0) does not answer, so its copies are not in this list." }
+    }
+
+    private static func size(_ bytes: Int64) -> String {
+        let units = [(40, "Ti"), (30, "Gi"), (20, "Mi"), (10, "Ki")]
+        let (shift, unit) = units.first { bytes >> $0.0 >= 10 } ?? (0, "")
+        return "\(bytes >> shift)\(unit)"
+    }
+}

@@ -1,0 +1,166 @@
+internal import Controllers
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Settings
+internal import VolumeCopies
+
+extension VolumeReport {
+    /// A new volume is on its node a moment before it has a PersistentVolume.
+    private static let provisioningSeconds: Int64 = 30
+
+    /// The findings about all volumes.
+    var findings: [Finding] {
+        var missing: [String: [String]] = [:]
+        var findings: [Finding] = []
+        for (id, volume) in self.volumes.sorted(by: { $0.key < $1.key }) {
+            guard let state = self.state(of: id), !state.binding.isReclaimed else { continue }
+            let claim = volume.spec.claimRef.map { "\(ObjectKey($0))" } ?? volume.metadata.name
+            if state.decide().condition == .missing, state.copies.isEmpty {
+                missing[state.binding.node, default: []].append(claim)
+            } else if let finding = self.finding(for: state, claim: claim) {
+                findings.append(finding)
+            }
+            guard volume.movedAt != nil else { continue }
+            findings += volume.strandedPods(among: self.pods).map {
+                Self.finding(for: $0, whoseVolumeIsOn: state.binding.node)
+            }
+        }
+        let lost = missing.sorted { $0.key < $1.key }.map { Finding(missing: $1, on: $0, seenFrom: self.options) }
+        return lost + findings + self.strays.map(self.finding(forStray:))
+    }
+
+    /// Returns the reason why pods do not get a volume, or may get the wrong rows; nil if there is none.
+    package func finding(for id: String) -> Finding? {
+        guard let state = self.state(of: id) else { return nil }
+        return self.finding(for: state, claim: self.volumes[id]?.spec.claimRef.map { "\(ObjectKey($0))" } ?? id)
+    }
+
+    private func finding(for state: LocalVolumeState, claim: String) -> Finding? {
+        let waiting = "pods cannot get the volume of the claim \(claim)"
+        switch state.decide().condition {
+        case .ready: return nil
+        case .missing where state.copies.isEmpty:
+            return Finding(missing: [claim], on: state.binding.node, seenFrom: self.options)
+        case .moving:
+            let step = RemedyStep.wait("wait for that command; if it has ended, the claim is free within 20 seconds")
+            return Finding(.volumeWaiting, waiting, cause: "`martlet volume move` is copying it", steps: [step])
+        case .settling:
+            let step = RemedyStep.wait("wait; if it lasts, the events of its PersistentVolume say why")
+            return Finding(
+                .volumeWaiting,
+                waiting,
+                cause: "it is being handed over: \(self.list(state))",
+                steps: [step]
+            )
+        case .unconfirmed(let nodes):
+            let cause =
+                "\(OwnedDirectory.list(nodes)) may have newer data than \(self.list(state)), and does not answer"
+            let revival = state.candidates.prefix(1).map { self.revival(of: $0).only(if: .machineLost) }
+            let steps = nodes.map { RemedyStep(action: .restoreMachine, node: $0) } + revival
+            return Finding(.volumeWaiting, waiting, cause: cause, steps: steps)
+        case .forked(let other):
+            let erasure = RemedyStep.martlet("volume erase --copy \(other.name)", in: self.commandDirectory)
+            let choice = "compare their data; `\(self.revival(of: other).command ?? "")` takes the other one"
+            let remedy = "\(choice), and if you do not need it, `\(erasure.command ?? "")` erases it"
+            let what = "the volume of the claim \(claim) has two copies that may each have newer data"
+            return Finding(.volumeOutdated, what, cause: "they are \(self.list(state))", remedy: remedy)
+        // A node that is down is reported by itself, unless the volume has left it.
+        case .unknown where !state.candidates.contains(where: state.isNewest): return nil
+        case .unknown:
+            let cause = "\(state.binding.node) does not answer. Elsewhere there is \(self.list(state))"
+            let revival = state.candidates.prefix(1).map { self.revival(of: $0).only(if: .machineLost) }
+            let steps = [RemedyStep(action: .restoreMachine, node: state.binding.node)] + revival
+            return Finding(.volumeWaiting, waiting, cause: cause, steps: steps)
+        case .undecided, .missing:
+            let cause =
+                "\(state.binding.node) has no live copy of generation \(state.newest). There is \(self.list(state))"
+            return Finding(.volumeOutdated, waiting, cause: cause, steps: self.steps(toChooseFor: state))
+        }
+    }
+
+    private func steps(toChooseFor state: LocalVolumeState) -> [RemedyStep] {
+        let best = state.candidates.first
+        if let best, state.isNewest(best) { return [self.revival(of: best)] }
+        // Nothing but the record is known to be wrong with such a copy.
+        if let live = state.live, live.generation == VolumeCopy.unknownGeneration {
+            return [self.revival(of: PlacedCopy(live, on: state.binding.node))]
+        }
+        let departures = state.copies.filter { $0.copy.nextGeneration == state.newest }
+        let node = departures.compactMap(\.copy.destination).first ?? state.binding.node
+        let last = best.map(self.revival(of:)) ?? .restoreOfVolumes(seenFrom: self.options)
+        return [.restoreVolumeDisk(of: node, seenFrom: self.options), last.only(if: .dataLost)]
+    }
+
+    private func list(_ state: LocalVolumeState) -> String {
+        state.copies.map(self.describe).joined(separator: " and ")
+    }
+
+    private static func finding(for pod: CoreV1.Pod, whoseVolumeIsOn node: String) -> Finding {
+        let what =
+            "the pod \(ObjectKey(pod.metadata)) waits on \(pod.spec.nodeName), but its volume has moved to \(node)"
+        return Finding(.volumeWaiting, what, remedy: "delete the pod, and make it again without naming a node")
+    }
+
+    // MARK: Strays
+
+    /// The copies that the API does not know, and whose deletion no node has seen.
+    private var strays: [PlacedCopy] {
+        self.copies.filter { placed in
+            // Without a record, it is a clone that is being made, or what is left of an erased volume.
+            self.volumes[placed.copy.volume] == nil && self.word(for: placed) == "stray"
+                && placed.copy.generation != VolumeCopy.unknownGeneration
+                && self.now.plus(-max(placed.copy.changed, 0)).magnitude > Self.provisioningSeconds
+        }
+    }
+
+    private func finding(forStray placed: PlacedCopy) -> Finding {
+        let claim = placed.copy.claim.nonEmpty.map { " of the claim \($0)" } ?? ""
+        let erasure = RemedyStep.martlet("volume erase --copy \(placed.name)", in: self.commandDirectory)
+        var revival = self.revival(of: placed)
+        revival.text =
+            "`\(revival.command ?? "")` brings them back; if you do not need them, `\(erasure.command ?? "")`"
+        let isReplaced = self.volumes.values.contains {
+            $0.spec.claimRef.map { "\(ObjectKey($0))" } == placed.copy.claim
+        }
+        let cause = "they were made after the backup that was restored, or their PersistentVolume was deleted"
+        return Finding(
+            .volumeStray,
+            "\(placed.node) has data\(claim) that no PersistentVolume names",
+            cause: cause + (isReplaced ? ". The claim now has another volume, which lacks them" : ""),
+            steps: [isReplaced || claim.isEmpty ? .manual(revival.text ?? "") : revival]
+        )
+    }
+}
+
+extension Finding {
+    /// Makes the finding about claims whose node has no copy of their volumes.
+    init(missing claims: [String], on node: String, seenFrom options: ClusterOptions) {
+        let subject = node == options.nodeName ? "this node" : "the node \(node)"
+        self.init(
+            .volumeMissing,
+            "\(subject) has no data for the claim\(claims.count == 1 ? "" : "s") \(OwnedDirectory.list(claims))",
+            cause: "their disk is not mounted, or their files were removed",
+            steps: [
+                .restoreVolumeDisk(of: node, seenFrom: options),
+                RemedyStep.restoreOfVolumes(seenFrom: options).only(if: .dataLost),
+            ]
+        )
+    }
+}
+
+extension RemedyStep {
+    /// Another node's data directory is unknown, and is taken to be the default one.
+    fileprivate static func restoreVolumeDisk(of node: String, seenFrom options: ClusterOptions) -> RemedyStep {
+        let isOwn = node == options.nodeName
+        let path = ClusterLayout.volumes(in: isOwn ? options.dataDirectory : NodeSettings.defaults.dataDirectory)
+        return RemedyStep(action: .restoreDisk, node: isOwn ? nil : node, path: path)
+    }
+
+    fileprivate static func restoreOfVolumes(seenFrom options: ClusterOptions) -> RemedyStep {
+        let command = RemedyStep.martlet("restore BACKUP", in: options.dataDirectory).command ?? ""
+        return .manual(
+            "run `\(command)` on their node, with the last backup that has them; `martlet backup verify` says what a "
+                + "backup holds"
+        )
+    }
+}

@@ -1,0 +1,103 @@
+package import Controllers
+internal import Core
+package import KubernetesAPI
+package import KubernetesClient
+package import VolumeCopies
+
+/// The local volumes of a cluster with their copies on all nodes, for `martlet status` and `martlet volume`. Only
+/// its initializer does I/O.
+package struct VolumeReport: Sendable {
+    /// The options of the control plane that has asked.
+    package let options: ClusterOptions
+    package let inventory: VolumeInventory
+    /// The PersistentVolumes, by their volumes' IDs.
+    package let volumes: [String: CoreV1.PersistentVolume]
+    /// The pods of the namespaces that have a volume which has moved.
+    let pods: [CoreV1.Pod]
+    /// Seconds since the epoch.
+    package let now: Int64
+
+    /// Asks the API and the nodes.
+    /// - Parameter measures: true to get the sizes of the copies' data, too.
+    /// - Throws: `BootstrapError` on a worker, which may not ask the other nodes.
+    package init(_ options: ClusterOptions, measures: Bool = false, client: KubernetesClient) async throws {
+        try Self.checkIsControlPlane(options)
+        let nodes = try await client.list(CoreV1.Node.self).items
+        let listed = try await client.list(CoreV1.PersistentVolume.self).items
+        self.inventory = await VolumeInventory(of: nodes, measures: measures, client: client)
+        var pods: [CoreV1.Pod] = []
+        for namespace in Set(listed.compactMap { $0.movedAt == nil ? nil : $0.spec.claimRef?.namespace }) {
+            pods += try await client.list(CoreV1.Pod.self, namespace: namespace).items
+        }
+        self.options = options
+        self.volumes = Dictionary(listed.compactMap { volume in LocalHandle(volume).map { ($0.id, volume) } }) { $1 }
+        self.pods = pods
+        self.now = SystemWallClock().now().secondsSinceEpoch
+    }
+
+    /// Throws a `BootstrapError` on a worker.
+    package static func checkIsControlPlane(_ options: ClusterOptions) throws {
+        guard !options.isWorker else { throw BootstrapError(.badOption, "run this on a control plane") }
+    }
+
+    /// All copies, in the order of their claims.
+    package var copies: [PlacedCopy] {
+        self.inventory.copies.values.flatMap(\.self).sorted {
+            (self.claim(of: $0), $0.name) < (self.claim(of: $1), $1.name)
+        }
+    }
+
+    /// Returns the copy of a name.
+    /// - Throws: `BootstrapError` if no node that answers has it.
+    package func copy(named name: String) throws -> PlacedCopy {
+        guard let copy = self.copies.first(where: { $0.name == name }) else {
+            throw BootstrapError(.badOption, "there is no copy \(name): `martlet volume list` shows their names")
+        }
+        return copy
+    }
+
+    /// Returns all that is known of a volume; nil if it has no PersistentVolume.
+    package func state(of id: String) -> LocalVolumeState? { self.volumes[id].flatMap(self.inventory.state(of:)) }
+
+    /// Returns the claim of a copy's volume, as `NAMESPACE/NAME`; empty if that is unknown.
+    package func claim(of placed: PlacedCopy) -> String {
+        self.volumes[placed.copy.volume]?.spec.claimRef.map { "\(ObjectKey($0))" } ?? placed.copy.claim
+    }
+
+    /// True for the copy that the volume's pods get, or that is being moved.
+    package func isCurrent(_ placed: PlacedCopy) -> Bool {
+        guard let state = self.state(of: placed.copy.volume) else { return false }
+        return placed.node == state.binding.node && placed.copy.place == .live && placed.copy.generation == state.newest
+    }
+
+    /// Returns a copy's state in a word or two.
+    package func word(for placed: PlacedCopy) -> String {
+        let isKnown = self.volumes[placed.copy.volume] != nil
+        return switch placed.copy.place {
+        case .live where self.isCurrent(placed): placed.copy.isSealed ? "moving" : "live"
+        case .live where self.state(of: placed.copy.volume)?.binding.node == placed.node: "outdated"
+        case .live: "stray"
+        case .kept: "kept"
+        case .moved: "moved away"
+        case .arrived: isKnown ? "arriving" : "stray"
+        case .restored: isKnown ? "restored" : "stray"
+        case .replaced: "replaced"
+        }
+    }
+
+    /// Returns the command that gives a copy's data to its claim.
+    package func revival(of placed: PlacedCopy) -> RemedyStep {
+        let claim = self.claim(of: placed).nonEmpty ?? "NAMESPACE/NAME"
+        return .martlet("volume revive \(claim) --copy \(placed.name)", in: self.commandDirectory)
+    }
+
+    /// The data directory for commands. Those of a local node are run on its host.
+    var commandDirectory: String { self.options.hostDirectory ?? self.options.dataDirectory }
+
+    /// Returns a copy's name with its state and generation.
+    package func describe(_ placed: PlacedCopy) -> String {
+        let generation = placed.copy.generation
+        let number = generation == VolumeCopy.unknownGeneration ? "its record is damaged" : "generation \(generation)"
+        return "\(placed.name) (\(self.word(for: placed)), \(number))"
+    }
+}

@@ -1,0 +1,84 @@
+internal import Blocking
+internal import Core
+package import KubernetesAPI
+package import KubernetesClient
+internal import NIOCore
+package import VolumeCopies
+
+/// The copies of local volumes on all nodes, as the nodes have just reported them.
+package struct VolumeInventory: Sendable {
+    /// The time that a node gets for its list, so that one that hangs holds up no other's volumes for long.
+    private static let timeout = Duration.seconds(3)
+    private static let measuringTimeout = Duration.seconds(60)
+    /// Enough for some 30,000 copies on a node.
+    private static let listBytesMax = 8 << 20
+
+    /// The copies by their volumes' IDs, in the order of their nodes.
+    package private(set) var copies: [String: [PlacedCopy]] = [:]
+    /// The nodes with the driver that are not Ready, or have not answered.
+    package private(set) var silentNodes: [String] = []
+    private var answeringNodes: Set<String> = []
+
+    /// Asks those of some nodes that run the driver, all at once.
+    /// - Parameter measures: true to get the sizes of the copies' data, too.
+    package init(of nodes: [CoreV1.Node], measures: Bool = false, client: KubernetesClient) async {
+        let drivers = nodes.filter { $0.metadata.labels[LocalCSIDriver.nodeKey] != nil }
+        let answers = await drivers.mapAtOnce { node in
+            node.status.isReady ? try? await Self.ask(node.metadata.name, measures: measures, client: client) : nil
+        }
+        for (node, copies) in zip(drivers.map(\.metadata.name), answers) {
+            guard let copies else {
+                self.silentNodes.append(node)
+                continue
+            }
+            self.answeringNodes.insert(node)
+            for copy in copies { self.copies[copy.volume, default: []].append(PlacedCopy(copy, on: node)) }
+        }
+    }
+
+    /// Returns all that is known of a local volume; nil for a volume of another driver.
+    package func state(of volume: CoreV1.PersistentVolume) -> LocalVolumeState? {
+        guard let handle = LocalHandle(volume), let binding = volume.localBinding else { return nil }
+        return self.state(of: handle.id, binding: binding)
+    }
+
+    /// Returns all that is known of a volume, with a state that it has or is to get.
+    package func state(of id: String, binding: VolumeBinding) -> LocalVolumeState {
+        // Its own node may be deleted, or not have registered its driver yet.
+        let isUnknown = !self.answeringNodes.contains(binding.node) && !self.silentNodes.contains(binding.node)
+        let silent = self.silentNodes + (isUnknown ? [binding.node] : [])
+        return LocalVolumeState(binding: binding, copies: self.copies[id] ?? [], silentNodes: silent)
+    }
+
+    /// Has a node carry out an order.
+    package static func send(_ order: CopyOrder, to node: String, client: KubernetesClient) async throws {
+        var request = Self.request(.order, on: node)
+        request.body = ByteBuffer(bytes: try CopyRequest.encode(order))
+        _ = try await client.bytes(request)
+    }
+
+    private static func ask(_ node: String, measures: Bool, client: KubernetesClient) async throws -> [VolumeCopy]? {
+        try await SystemWallClock().withTimeout(measures ? Self.measuringTimeout : Self.timeout) {
+            let body = try await client.stream(Self.request(measures ? .measure : .list, on: node))
+            var bytes: [UInt8] = []
+            // A list that is cut off does not decode, and its node counts as silent.
+            while bytes.count < Self.listBytesMax, let chunk = try await body.next() {
+                bytes += chunk.readableBytesView
+            }
+            return try CopyRequest.decode([VolumeCopy].self, from: bytes).filter(Self.isPlain)
+        }
+    }
+
+    /// A node's words become parts of paths, and of commands that are suggested to an administrator.
+    private static func isPlain(_ copy: VolumeCopy) -> Bool {
+        let text = [copy.volume, copy.claim.replacing("/", with: ""), copy.destination ?? ""].joined()
+        return text.utf8.allSatisfy { byte in
+            (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20) || "0123456789._-".utf8.contains(byte)
+        }
+    }
+
+    private static func request(_ name: CopyRequest, on node: String) -> APIRequest {
+        let path = "proxy/\(CopyRequest.segment)/\(name.rawValue)"
+        return APIRequest(.create, CoreV1.Node.resource, name: node, subresource: path)
+    }
+}

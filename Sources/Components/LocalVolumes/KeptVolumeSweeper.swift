@@ -1,0 +1,126 @@
+internal import Blocking
+internal import Core
+internal import Linux
+internal import Logging
+internal import Logs
+internal import VolumeCopies
+
+/// Erases the kept copies of deleted volumes when their time is up, and earlier while the disk is short of space.
+///
+/// It asks the API before each erasure, since a restored cluster may have the volume again. Without an answer, the copy
+/// stays. One sweep runs at a time.
+struct KeptVolumeSweeper: Sendable {
+    private static let countMax = 1000
+    /// The interval at which the free space is checked while copies are kept.
+    private static let checkInterval = Duration.seconds(5)
+    /// The number of those checks after which the retention is asked for again, and the copies' ages are read.
+    private static let checksPerExpiry = 12
+
+    let shelves: VolumeShelves
+    let operations: VolumeOperations
+    let configuration: LocalVolumeDriver.Configuration
+    let turns: KeyedLock
+    let logger: Logger
+
+    private var path: String { self.shelves.directory(of: .kept) }
+    private var clock: any WallClock { self.shelves.store.clock }
+
+    /// Sweeps until cancelled. It sleeps while nothing is kept, and `deletions` wakes it.
+    func run(wokenBy deletions: AsyncStream<Void>) async throws {
+        for await _ in deletions {
+            var retention: Duration?
+            var swept: [String]?
+            for round in 0... {
+                let names = try await BlockingWork.run { try? Files.names(in: self.path) }
+                guard let names else { break }
+                let isDue = round % Self.checksPerExpiry == 0
+                if isDue { retention = (try? await self.configuration.retention()) ?? retention }
+                do {
+                    // The names cost less to read than the records.
+                    if isDue || names != swept { try await self.expire(retention: retention) }
+                    swept = names
+                    try await self.makeRoom()
+                    self.logger.succeeded(to: "erase deleted volumes")
+                } catch {
+                    self.logger.failed(to: "erase deleted volumes", cause: error, logAfter: .seconds(60))
+                }
+                try await self.clock.sleep(for: Self.checkInterval)
+            }
+        }
+    }
+
+    /// Erases the copies that are too old or too many.
+    /// - Parameter retention: nil while it is unknown.
+    func expire(retention: Duration?) async throws {
+        let oldest = retention.map { self.clock.now().secondsSinceEpoch.plus(-$0.components.seconds) } ?? .min
+        try await self.turns.with("") {
+            var remaining: [VolumeCopy] = []
+            for copy in try await self.kept() {
+                guard copy.changed <= oldest, try await self.erase(copy) else {
+                    remaining.append(copy)
+                    continue
+                }
+            }
+            try await self.displace(remaining, weight: { _ in 1 }, while: { $0 > Self.countMax })
+            try await BlockingWork.run {
+                try DisplacedVolumes.forget(before: oldest, in: self.path)
+                self.shelves.removeIfEmpty(.kept)
+            }
+        }
+    }
+
+    /// Erases copies until the disk is no longer short of space.
+    /// - Parameter source: a volume or snapshot of which there must be room for one more copy.
+    func makeRoom(toCopy source: VolumeStoreItem? = nil) async throws {
+        let needed = try await BlockingWork.run { () -> Int64? in
+            Files.exists(self.path) ? source.map { DirectoryUsage.of($0.data).bytes } ?? 0 : nil
+        }
+        guard let needed else { return }
+        let isShort: (Int) async throws -> Bool = { _ in
+            let disk = try await BlockingWork.run { try self.shelves.store.usage(afterAdding: needed) }
+            return disk.isFull || self.configuration.isDiskShort(disk)
+        }
+        guard try await isShort(0) else { return }
+        try await self.turns.with("") {
+            try await self.displace(self.kept(), weight: self.shelves.usedBytes(of:), while: isShort)
+        }
+    }
+
+    /// Returns the kept copies, the oldest first. One whose record is damaged is left to a person.
+    private func kept() async throws -> [VolumeCopy] {
+        let copies = try await BlockingWork.run { try self.shelves.copies(at: .kept) }
+        return copies.filter { $0.generation != VolumeCopy.unknownGeneration }
+            .sorted { ($0.changed, $0.volume) < ($1.changed, $1.volume) }
+    }
+
+    /// Erases the oldest copy of the namespace that keeps the most, so that one tenant cannot displace the others'.
+    /// - Parameter isNeeded: gets the number of copies, and returns true while another has to go.
+    private func displace(
+        _ copies: [VolumeCopy],
+        weight: @escaping @Sendable (VolumeCopy) throws -> Int64,
+        while isNeeded: (Int) async throws -> Bool
+    ) async throws {
+        guard try await isNeeded(copies.count) else { return }
+        var weighed = try await BlockingWork.run { try copies.map { (copy: $0, weight: try weight($0)) } }
+        repeat {
+            let totals = Dictionary(weighed.map { ($0.copy.namespace, $0.weight) }) { $0.plus($1) }
+            let most = totals.values.max()
+            guard let index = weighed.firstIndex(where: { totals[$0.copy.namespace] == most }) else { return }
+            let copy = weighed.remove(at: index).copy
+            guard try await self.erase(copy) else { continue }
+            self.logger.notice("erased a deleted volume to make room", metadata: ["claim": "\(copy.claim)"])
+            let now = self.clock.now().secondsSinceEpoch
+            // The disk may still be too full for this note.
+            try? await BlockingWork.run { try DisplacedVolumes.add(copy, at: now, in: self.path) }
+        } while try await isNeeded(weighed.count)
+    }
+
+    /// Returns false if the API still wants the copy's data.
+    private func erase(_ copy: VolumeCopy) async throws -> Bool {
+        guard try await self.configuration.mayErase(copy.volume) else { return false }
+        try await self.operations.run(writing: self.shelves.item(copy.volume, at: .live), isLengthy: true) {
+            try self.shelves.carryOut(CopyOrder(.erase, for: copy))
+        }
+        return true
+    }
+}
