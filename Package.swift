@@ -378,7 +378,7 @@ let package = Package(
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Logs", "Systemd",
                 "Identity", "Transport", "RPC", "Store", "KubernetesClient", "ControllerRuntime", "APIServer",
                 "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Balancer", "Ingress", "LocalVolumes",
-                "Dashboard", "NodeTunnel", "HelmCharts", "VolumeCopies", nio, logging,
+                "Dashboard", "NodeTunnel", "HelmCharts", "VolumeCopies", "StateFiles", nio, logging,
             ]
         ),
         library(

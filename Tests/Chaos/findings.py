@@ -21,7 +21,7 @@ FITTING_KINDS = {
     "jump-clock": {"clockWrong", "certificateExpiring"},
     "fail-backup-command": {"backupCommandFailed"},
     "left-behind": LEFT_BEHIND | {"startRefused"},
-    "unfinished": NO_START | LEFT_BEHIND | {"storeMissing", "memberSilent"},
+    "unfinished": NO_START | LEFT_BEHIND | {"storeMissing", "memberSilent", "operationRunning", "operationUnfinished"},
 }
 PHYSICAL_ACTIONS = {"freeSpace", "restoreDisk", "restoreMachine", "setClock", "deleteObjects"}
 

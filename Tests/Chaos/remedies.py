@@ -73,7 +73,8 @@ class Operator:
             # A machine that has left the cluster will not come back either, and one without a store gives no quorum.
             gone = [machine.is_lost or not (machine.is_member or machine.has_node) for machine in machines]
             return all(gone) or remedy.kind == "quorumLost" and self.without_store.issuperset(machines)
-        if remedy.condition == "noTrial":
+        # An unfinished operation is resumed, and abandoned if that does not help.
+        if remedy.condition in ("noTrial", "stillWanted", "noLongerWanted"):
             return True
         if remedy.condition == "clockRight":
             return not any(machine.clock_offset for machine in machines)

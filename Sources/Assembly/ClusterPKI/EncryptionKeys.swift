@@ -92,6 +92,10 @@ package enum EncryptionKeys {
         }
         // Where there may be other control planes, all must know the key before any uses it.
         let rotation = try installed.flatMap { $0.isMultiNode ? try KeyRotation($0) : nil }
-        return try await rotation?.rotateEncryptionKey() ?? Self.rotate(path)
+        return try await NodeOperation.run(.encryptionKeyRotation, in: dataDirectory) { operation in
+            if let rotation { return try await rotation.rotateEncryptionKey(as: operation) }
+            try await operation.begin("add the new key", leaving: .settled)
+            return try Self.rotate(path)
+        }
     }
 }

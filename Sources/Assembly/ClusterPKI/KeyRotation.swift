@@ -37,6 +37,15 @@ package struct KeyRotation: Sendable {
         case storeAuthority = "store-ca"
         case serviceAccountKey = "sa-key"
 
+        /// The kind of operation that rotates it.
+        package var operation: OperationEntry.Kind {
+            switch self {
+            case .clusterAuthority: .caRotation
+            case .storeAuthority: .storeCARotation
+            case .serviceAccountKey: .accountKeyRotation
+            }
+        }
+
         /// The annotation that marks a stage from its publication until it is reported, as `STAGE GENERATION`.
         fileprivate var annotation: String { "martlet.io/unfinished-\(self.rawValue)" }
     }
@@ -68,7 +77,7 @@ package struct KeyRotation: Sendable {
     }
 
     /// Adds a key for secrets that only decrypts, and then makes it the primary one; returns the new keys' names.
-    func rotateEncryptionKey() async throws -> [String] {
+    func rotateEncryptionKey(as operation: NodeOperation) async throws -> [String] {
         var keys = try await self.settledKeys()
         let yaml = keys.files[ClusterLayout.encryptionName] ?? ""
         let secret = EncryptionKeys.secret()
@@ -77,6 +86,7 @@ package struct KeyRotation: Sendable {
             let rotated = try EncryptionFile.rotated(yaml, isPrimary: isPrimary) { secret }
             var files = keys.files
             (files[ClusterLayout.encryptionName], names) = rotated
+            try await operation.begin(isPrimary ? "make the new key primary" : "add the new key")
             keys = try await self.publish(files, after: keys)
         }
         return names
@@ -85,16 +95,20 @@ package struct KeyRotation: Sendable {
     /// Carries out the next stage of a rotation, or finishes one that was interrupted, and calls `report` with it.
     ///
     /// The operator has work to do between the stages, so none begins before the last one has been reported.
-    package func advance(_ subject: Subject, now: Instant, report: (Stage) -> Void) async throws {
+    package func advance(_ subject: Subject, as operation: NodeOperation, now: Instant, report: (Stage) -> Void)
+        async throws
+    {
         let stage: Stage
         if let unfinished = try await self.unfinishedStage(of: subject) {
             stage = unfinished.stage
+            try await operation.begin("stage \(stage.rawValue)")
             _ = try await self.settledKeys(from: unfinished.generation, otherwise: Self.afterPublishing)
         } else {
             var keys = try await self.settledKeys()
             let current = keys
             stage = try await Self.advance(subject, in: &keys.files, now: now)
             let note = [subject.annotation: "\(stage.rawValue) \(current.generation + 1)"]
+            try await operation.begin("stage \(stage.rawValue)")
             try await self.publish(keys.files, after: current, annotations: note)
         }
         report(stage)

@@ -60,11 +60,14 @@ struct CertsCommand: AsyncParsableCommand {
         of options: ClusterOptions,
         text: (KeyRotation.Stage) -> String
     ) async throws {
-        try await KeyRotation(options).advance(subject, now: SystemWallClock().now()) { stage in
-            let again =
-                stage == .retire
-                ? " Make a new backup now: older ones have the old key." : " Then run this command again."
-            Console().line("Stage \(stage.rawValue) of \(KeyRotation.Stage.allCases.count): \(text(stage))\(again)")
+        let rotation = try KeyRotation(options)
+        try await NodeOperation.run(subject.operation, in: options.dataDirectory) { operation in
+            try await rotation.advance(subject, as: operation, now: SystemWallClock().now()) { stage in
+                let again =
+                    stage == .retire
+                    ? " Make a new backup now: older ones have the old key." : " Then run this command again."
+                Console().line("Stage \(stage.rawValue) of \(KeyRotation.Stage.allCases.count): \(text(stage))\(again)")
+            }
         }
     }
 

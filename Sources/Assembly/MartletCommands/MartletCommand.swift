@@ -45,7 +45,7 @@ package struct MartletCommand: AsyncParsableCommand {
                 subcommands: [
                     UpgradeCommand.self, BackupCommand.self, RestoreCommand.self, RecoverCommand.self,
                     MigrateCommand.self, CertsCommand.self, SecretsCommand.self, SnapshotCommand.self,
-                    VolumeCommand.self, MoveStoreCommand.self,
+                    VolumeCommand.self, MoveStoreCommand.self, AbandonCommand.self,
                 ]
             ),
             CommandGroup(
@@ -144,7 +144,7 @@ package struct MartletCommand: AsyncParsableCommand {
             .use: [
                 ConfigCommand.self, KubeconfigCommand.self, ImageCommand.self, StatusCommand.self, CheckCommand.self,
                 NodeLogsCommand.self, SupportBundleCommand.self, UpgradeCommand.self, BackupCommand.self,
-                CertsCommand.self, SecretsCommand.self, NodeCommand.self, VolumeCommand.self,
+                CertsCommand.self, SecretsCommand.self, NodeCommand.self, VolumeCommand.self, AbandonCommand.self,
             ],
         ]
         return commands.first { $0.value.contains { $0.configuration.commandName == words.first } }?.key

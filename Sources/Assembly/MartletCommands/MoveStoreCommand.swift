@@ -30,7 +30,10 @@ struct MoveStoreCommand: AsyncParsableCommand {
             try given.add(flag: flag, text: text, directory: CurrentProcess.directory ?? "/")
         }
         let configuration = try ClusterConfiguration(commandLine: given)
-        try await StoreMove(from: source, to: configuration, toBuiltIn: self.builtIn, logger: self.logging.logger())
-            .run(self.confirmation.value)
+        let logger = self.logging.logger()
+        try await NodeOperation.run(.storeMove, in: source.dataDirectory) { operation in
+            try await StoreMove(from: source, to: configuration, toBuiltIn: self.builtIn, as: operation, logger: logger)
+                .run(self.confirmation.value)
+        }
     }
 }

@@ -23,8 +23,12 @@ struct ResetCommand: AsyncParsableCommand {
 
     func run() async throws {
         let options = try self.cluster.options()
-        let console = Console()
         try HostRequirements.check()
+        try await NodeOperation.run(.reset, in: options.dataDirectory) { try await self.reset(options, as: $0) }
+    }
+
+    private func reset(_ options: ClusterOptions, as operation: NodeOperation) async throws {
+        let console = Console()
         let plan = try ResetPlan(options)
         if plan.isEmpty, options.dataDirectory == SettingsFile.dataDirectory { try SettingsFile.checkDefault() }
         if let directory = IsolatedCluster.directory {
@@ -35,7 +39,8 @@ struct ResetCommand: AsyncParsableCommand {
             heading: "This removes for good:",
             console: console
         )
-        let teardown = ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger())
+        let logger = self.logging.logger()
+        let teardown = ClusterTeardown(options: options, plan: plan, as: operation, console: console, logger: logger)
         try await teardown.leaveStore(force: self.removal.confirmation.force)
         try await teardown.reset(deletingVolumes: deletesVolumes)
     }

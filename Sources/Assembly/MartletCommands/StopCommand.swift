@@ -33,8 +33,17 @@ struct StopCommand: AsyncParsableCommand {
         let console = Console()
         if plan.isEmpty, isFromFile { try SettingsFile.checkDefault() }
         guard !plan.isEmpty else { return console.line("There is no cluster in \(options.dataDirectory).") }
-        let teardown = ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger())
-        if self.shutdown { return try await teardown.shutDown() }
-        try await teardown.stop(includingPods: self.all)
+        let logger = self.logging.logger()
+        try await NodeOperation.run(.stop, in: options.dataDirectory) { operation in
+            let teardown = ClusterTeardown(
+                options: options,
+                plan: plan,
+                as: operation,
+                console: console,
+                logger: logger
+            )
+            if self.shutdown { return try await teardown.shutDown() }
+            try await teardown.stop(includingPods: self.all)
+        }
     }
 }

@@ -24,8 +24,10 @@ struct UninstallCommand: AsyncParsableCommand {
         try HostRequirements.check(otherwise: "`martlet reset` removes your own cluster; then delete the program")
         let options = try ClusterOptions(dataDirectory: SettingsFile.dataDirectory)
         try await Installer.using(options, logger: self.logging.logger()) { installer in
-            if self.keepCluster { return try await installer.uninstallKeepingCluster() }
-            try await installer.uninstall(self.removal.value)
+            try await NodeOperation.run(self.keepCluster ? .stop : .reset, in: options.dataDirectory) { operation in
+                if self.keepCluster { return try await installer.uninstallKeepingCluster(as: operation) }
+                try await installer.uninstall(self.removal.value, as: operation)
+            }
         }
     }
 }

@@ -75,12 +75,15 @@ extension UpCommand {
             try ForkedProcess.run { try await ProcessLock.endHolder(path: layout.pidFile) }
         }
         let holder = lock == nil ? ProcessLock.holder(path: layout.pidFile) : nil
+        // An operation starts its node in the background, or has systemd do it.
+        let isByOperator = report == nil && !ServiceNotifier.isExpected
         let prepare: @Sendable () async throws -> Void = { [options, detach] in
             let running = holder.map { RunningCluster(options: options, process: $0, logger: logger) }
             if let running, try await running.becomesReady(changed: configuration.changed) {
                 console.line(running.summary)
                 if UserKubeconfig.isOffered(by: options) { console.line(UserKubeconfig.offer(options)) }
             } else {
+                if isByOperator { try OperationJournal(dataDirectory: options.dataDirectory).checkIsIdle() }
                 try await BootstrapError.advising { try await Preflight(options: options).checkAndClaim() }
                 guard detach else { return }
                 let arguments = CommandLine.arguments.dropFirst().filter { !["--detach", "--sample"].contains($0) }

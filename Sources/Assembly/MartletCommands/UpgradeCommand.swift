@@ -62,9 +62,9 @@ struct UpgradeCommand: AsyncParsableCommand {
             return upgrade
         }
 
-        func run(_ request: ClusterUpgrade.Request, onlyPlans: Bool) async throws {
+        func run(_ request: ClusterUpgrade.Request, as operation: NodeOperation?) async throws {
             let logger = self.logging.logger()
-            try await ClusterUpgrade.run(request, from: self.node.options(), onlyPlans: onlyPlans, logger: logger)
+            try await ClusterUpgrade.run(request, from: self.node.options(), as: operation, logger: logger)
         }
     }
 
@@ -78,7 +78,7 @@ struct UpgradeCommand: AsyncParsableCommand {
 
         func run() async throws {
             if let local = try await self.target.local() { return try await local.plan(console: Console()) }
-            if self.target.allNodes { return try await self.target.run(self.target.request, onlyPlans: true) }
+            if self.target.allNodes { return try await self.target.run(self.target.request, as: nil) }
             let upgrade = try await self.target.checked(Console())
             guard try await !upgrade.keepsVersion() else {
                 let effect = "`martlet upgrade apply` would only restart it with \(upgrade.program)"
@@ -116,16 +116,24 @@ struct UpgradeCommand: AsyncParsableCommand {
             var request = self.target.request
             request.timeout = try Self.duration(self.timeout, of: "--timeout")
             if let observe { request.observation = try Self.duration(observe, of: "--observe") }
+            let options = try self.target.node.options()
+            let isOfMachines = self.target.allNodes && LocalCluster(options) == nil
+            try await NodeOperation.run(isOfMachines ? .clusterUpgrade : .upgrade, in: options.dataDirectory) {
+                try await self.apply(request, as: $0)
+            }
+        }
+
+        private func apply(_ request: ClusterUpgrade.Request, as operation: NodeOperation) async throws {
             let console = Console()
             let program: String
             if let local = try await self.target.local() {
-                try await local.apply(timeout: self.timeout, console: console)
+                try await local.apply(timeout: self.timeout, as: operation, console: console)
                 program = local.program
             } else if self.target.allNodes {
-                return try await self.target.run(request, onlyPlans: false)
+                return try await self.target.run(request, as: operation)
             } else {
                 let upgrade = try await self.target.checked(console)
-                try await upgrade.apply(timeout: request.timeout, console: console)
+                try await upgrade.apply(timeout: request.timeout, as: operation, console: console)
                 program = upgrade.program
             }
             console.line("Upgraded. After a reboot, \(program) is the program to run `martlet up` with.")

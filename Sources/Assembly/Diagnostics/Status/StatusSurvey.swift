@@ -40,6 +40,17 @@ package struct StatusSurvey: Sendable {
     }
 
     func status() async -> NodeStatus {
+        var status = await self.survey()
+        let operations = OperationJournal(dataDirectory: self.options.dataDirectory).findings
+        // The operation on a cluster of --nodes stands for those that it runs on the nodes.
+        var effects: [Finding.Kind] = operations.isEmpty ? [] : [.operationRunning, .operationUnfinished]
+        // A start would be refused, and the operation does that itself.
+        if operations.first?.kind == .operationRunning { effects.append(.stopped) }
+        status.attention = operations + status.attention.filter { !effects.contains($0.kind) }
+        return status
+    }
+
+    private func survey() async -> NodeStatus {
         if let cluster = LocalCluster(self.options) { return await self.status(of: cluster) }
         var status = self.blankStatus
         status.process = self.node.process

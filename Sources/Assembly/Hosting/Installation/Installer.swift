@@ -50,6 +50,8 @@ package struct Installer {
     /// Installs the files, and starts the node with them. After a failure, the machine is as it was.
     /// - Parameter flags: those for `martlet up`; nil to start nothing.
     package func install(startingWith flags: [String]?) async throws {
+        // The step of an upgrade installs the files without a start.
+        if flags != nil { try OperationJournal(dataDirectory: self.options.dataDirectory).checkIsIdle() }
         BundledFiles.prefersHostPrograms = self.options.preferHostPrograms
         let former = self.runningProgram
         let hadCluster = OwnedDirectory.all(self.options).contains { Files.exists($0.path) }
@@ -147,25 +149,25 @@ package struct Installer {
     }
 
     /// Stops the node, and removes the installation. The pods keep running, for a package to take them over.
-    package func uninstallKeepingCluster() async throws {
+    package func uninstallKeepingCluster(as operation: NodeOperation) async throws {
         try Self.checkIsInstalled()
         try await self.unit?.disable(console: self.console)
         try await OpenRCService(self.options)?.disable()
-        try await self.teardown(ResetPlan(self.options)).stop(includingPods: false)
+        try await self.teardown(ResetPlan(self.options), as: operation).stop(includingPods: false)
         _ = try await self.removeFiles()
         self.console.line("Martlet is uninstalled. Its cluster stays in \(self.options.dataDirectory).")
     }
 
     /// Removes the machine's cluster as `martlet reset` does, and then the installation.
-    package func uninstall(_ removal: Removal) async throws {
+    package func uninstall(_ removal: Removal, as operation: NodeOperation) async throws {
         try Self.checkIsInstalled()
         let named = try ClusterHome()
         try named.checkIsUnused()
         let plan = try ResetPlan(self.options)
         if plan.isEmpty { try SettingsFile.checkDefault() }
         let deletesVolumes = try removal.ask(about: plan, heading: "This removes for good:", console: self.console)
-        try await self.teardown(plan).leaveStore(force: removal.confirmation.force)
-        try await self.reset(plan, deletingVolumes: deletesVolumes)
+        try await self.teardown(plan, as: operation).leaveStore(force: removal.confirmation.force)
+        try await self.reset(plan, deletingVolumes: deletesVolumes, as: operation)
         // The user may have taken a long time to answer.
         try named.checkIsUnused()
         try Files.removeTree(named.directory)
@@ -187,12 +189,12 @@ package struct Installer {
         }
     }
 
-    private func teardown(_ plan: ResetPlan) -> ClusterTeardown {
-        ClusterTeardown(options: self.options, plan: plan, console: self.console, logger: self.logger)
+    private func teardown(_ plan: ResetPlan, as operation: NodeOperation?) -> ClusterTeardown {
+        ClusterTeardown(options: self.options, plan: plan, as: operation, console: self.console, logger: self.logger)
     }
 
-    private func reset(_ plan: ResetPlan, deletingVolumes: Bool) async throws {
+    private func reset(_ plan: ResetPlan, deletingVolumes: Bool, as operation: NodeOperation? = nil) async throws {
         try await self.unit?.disable(console: self.console)
-        try await self.teardown(plan).reset(deletingVolumes: deletingVolumes, keepsProgram: false)
+        try await self.teardown(plan, as: operation).reset(deletingVolumes: deletingVolumes, keepsProgram: false)
     }
 }

@@ -27,6 +27,17 @@ package struct ProgramTrial {
     ///   - timeout: the time that a program has to become ready.
     ///   - confirmationTimeout: the time that the cluster then has to confirm it.
     package func take(_ step: UpgradeStep, timeout: Duration, confirmationTimeout: Duration) async throws {
+        try await NodeOperation.run(.upgradeStep, in: self.options.dataDirectory) { operation in
+            try await self.take(step, timeout: timeout, confirmationTimeout: confirmationTimeout, as: operation)
+        }
+    }
+
+    private func take(
+        _ step: UpgradeStep,
+        timeout: Duration,
+        confirmationTimeout: Duration,
+        as operation: NodeOperation
+    ) async throws {
         guard Files.exists(self.program) else {
             throw BootstrapError(.file, "the node has restarted since it got the program, and has deleted it")
         }
@@ -36,14 +47,15 @@ package struct ProgramTrial {
             let upgrade = try NodeUpgrade(self.options, to: self.program, logger: self.logger)
             let objections = try await upgrade.plan().objections
             guard objections.isEmpty else { throw BootstrapError(.badOption, objections.joined(separator: "; ")) }
-            try await upgrade.prepare(console: self.console)
-            try await upgrade.restart(timeout: timeout, console: self.console) {
+            try await upgrade.prepare(as: operation, console: self.console)
+            try await upgrade.restart(timeout: timeout, as: operation, console: self.console) {
                 try await self.awaitConfirmation(within: confirmationTimeout)
             }
         case .undo:
             try await NodeUpgrade(self.options, to: installed, logger: self.logger)
-                .restart(timeout: timeout, console: self.console)
+                .restart(timeout: timeout, as: operation, console: self.console)
         case .keep:
+            try await operation.begin("install the new program")
             if InstalledFiles.areThere, installed == Files.realPath(InstalledFiles.program) {
                 try await Program(path: self.program).run(["install", "--no-start"])
             } else {

@@ -131,6 +131,7 @@ package struct NamedCluster {
 
     /// Stops the pods with their grace periods, and then all processes. The data stay.
     package func stop() throws {
+        try OperationJournal(dataDirectory: self.files.layout.dataDirectory).checkIsIdle()
         do {
             if try self.files.findFirstProcess() != nil { try self.martlet(["stop", "--all"]) }
         } catch {

@@ -40,6 +40,20 @@ package struct NodeJoin {
         token: BootstrapToken,
         hashes: [String]
     ) async throws {
+        func join(as operation: NodeOperation?) async throws {
+            try await self.join(configuration, at: endpoint, token: token, hashes: hashes, as: operation)
+        }
+        guard !self.dryRun else { return try await join(as: nil) }
+        try await NodeOperation.run(.join, in: configuration.dataDirectory) { try await join(as: $0) }
+    }
+
+    private func join(
+        _ configuration: ClusterConfiguration,
+        at endpoint: ControlPlaneEndpoint,
+        token: BootstrapToken,
+        hashes: [String],
+        as operation: NodeOperation?
+    ) async throws {
         let key = self.key
         let console = Console()
         let logger = self.logger
@@ -80,7 +94,8 @@ package struct NodeJoin {
         if let advice = try? HostFirewall.examine(options).advice { console.line(advice) }
         if let warning = DataDiskRecord(dataDirectory: options.dataDirectory).warning { console.line(warning) }
         let layout = ClusterLayout(options)
-        try await ProcessLock(path: layout.pidFile).holding {
+        try await operation?.begin("get the credentials")
+        try await ProcessLock(reserving: layout.pidFile).holding {
             // From here on `martlet up` makes no new cluster on this machine.
             try configuration.save()
             try DataDiskRecord.beginAnew(options)
@@ -95,6 +110,7 @@ package struct NodeJoin {
                     .bootstrap(at: endpoint, token: token, authorityPEM: info.authorityPEM)
             }
         }
+        try await operation?.finish()
         try await options.startInBackground(console: console, logger: logger)
         guard options.isWorker else { return }
         console.line("To let this worker serve ingress and load balancers and supply images, run on a control plane:")

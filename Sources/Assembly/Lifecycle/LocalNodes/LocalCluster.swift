@@ -60,8 +60,7 @@ package struct LocalCluster: Sendable {
     var bridge: String { "mnodes" + self.options.suffix }
     var virtualIP: String? { self.shape.controlPlanes > 1 ? self.shape.address(2) : nil }
 
-    /// The path of the backup whose `LocalRestore` has not ended.
-    var restoreMark: SavedLines { SavedLines(path: "\(self.options.dataDirectory)/nodes.restoring") }
+    private var journal: OperationJournal { OperationJournal(dataDirectory: self.options.dataDirectory) }
 
     /// The keys of the settings that have been saved, but that not all nodes may have been started with.
     private var pendingKeys: SavedLines { SavedLines(path: "\(self.options.dataDirectory)/nodes.pending") }
@@ -100,6 +99,7 @@ package struct LocalCluster: Sendable {
     /// Starts the nodes that are off, and sets up those that are new.
     /// - Parameter configuration: the settings that the options were made from.
     package func start(_ configuration: ClusterConfiguration, console: Console, withSample: Bool) async throws {
+        try self.journal.checkMayStartLocalNodes()
         var configuration = configuration
         try await self.stopSingleNode(changing: configuration.changed, console: console)
         // From now on, the store is that of the first node.
@@ -184,7 +184,7 @@ package struct LocalCluster: Sendable {
 
     /// Starts one node again.
     package func start(_ node: LocalNode, console: Console) async throws {
-        try self.checkIsNotBeingRestored()
+        try self.journal.checkMayStartLocalNodes()
         try await self.makeNetwork(console: console)
         try await self.powerOn(node)
         try await Self.run(node)
@@ -214,6 +214,7 @@ package struct LocalCluster: Sendable {
 
     /// Adds a worker, or finishes one whose addition was interrupted. The other nodes stay as they are.
     private func addNode(console: Console) async throws {
+        try self.journal.checkMayStartLocalNodes()
         let sponsor = try self.servingControlPlane()
         let last = self.node(self.shape.count)
         let isUnfinished = !last.isSetUp && !last.isControlPlane && self.nodes.last?.number == last.number
@@ -238,7 +239,7 @@ package struct LocalCluster: Sendable {
         let sponsor = try self.servingControlPlane()
         let removed = self.options.localNodes.removed.union([node.number])
         let (shrunk, configuration) = try Self.changing(self.options) { $0[\.localNodes.$removed] = removed }
-        try shrunk.checkIsNotBeingRestored()
+        try self.journal.checkMayStartLocalNodes()
         try shrunk.checkFitsWhatIsThere(changed: configuration.changed)
         func checkVolumes() throws {
             guard !deletingVolumes, !ResetPlan.volumes(of: node.options).isEmpty else { return }
@@ -275,19 +276,12 @@ package struct LocalCluster: Sendable {
 
     /// Checks the settings and the host, and saves the settings.
     private func claim(_ configuration: ClusterConfiguration) async throws {
-        try self.checkIsNotBeingRestored()
         try self.checkFitsWhatIsThere(changed: configuration.changed)
         try await Preflight(options: self.options).checkAndClaim()
         if !self.isBlank {
             try self.pendingKeys.write((self.pendingKeys.lines + configuration.changed.sorted().map(\.key)).distinct)
         }
         try configuration.save()
-    }
-
-    /// Throws if a restore was interrupted, since the control planes may then have the stores of two clusters.
-    func checkIsNotBeingRestored() throws {
-        guard let path = self.restoreMark.lines.first else { return }
-        throw BootstrapError(.notReady, "the restore of \(path) has not ended: run `martlet restore` again")
     }
 
     /// Powers a node's machine on, with the host's manifests and image archives.

@@ -17,6 +17,7 @@ struct LocalRestore {
     /// True if the backup also replaces the volumes that the nodes still have.
     let volumes: Bool
     let confirmation: Confirmation
+    let operation: NodeOperation
 
     /// Restores the cluster and starts it. Nothing is stopped before the archive has been verified.
     func run(_ configuration: ClusterConfiguration, console: Console) async throws {
@@ -45,8 +46,10 @@ struct LocalRestore {
         }
         console.line("This stops all nodes with their pods, and takes all objects back to the backup.")
         try self.confirmation.ask(console, refusal: "nothing was changed")
+        try await self.operation.begin("unpack the backup", leaving: .settled)
         defer { for volumes in others { volumes.discardStaged() } }
         for volumes in others { try await volumes.stage(console: console) }
+        try await self.operation.begin("stop the nodes")
         try await console.step("pods of the nodes") { try await self.cluster.stopPods() }
         try await console.step("nodes") { try await self.cluster.stop() }
         try await console.step("network") { try await self.cluster.makeNetwork(console: console) }
@@ -64,8 +67,9 @@ struct LocalRestore {
         if !self.volumes, others.contains(where: { !$0.present.isEmpty }), !report.contains(RestorePlan.keptRemark) {
             console.line(RestorePlan.keptRemark)
         }
+        try await self.operation.begin("join the other nodes", leaving: .unstartable)
         try await self.cluster.join(self.cluster.nodes.filter { $0.name != node.name }, through: node, console: console)
-        try Files.remove(self.cluster.restoreMark.path)
+        try await self.operation.finish()
         try self.cluster.announce(on: console)
         try VolumeRestoration.checkAreComplete(others)
     }
@@ -101,7 +105,7 @@ struct LocalRestore {
     }
 
     /// Runs `martlet restore` on the node, and returns what it printed. From the moment that its store is replaced
-    /// until the others have joined, their stores are another cluster's, so a mark keeps them from being started.
+    /// until the others have joined, their stores are another cluster's, so they must not be started.
     private func restore(_ node: LocalNode, replacesVolumes: Bool) async throws -> String {
         let endpoint =
             self.cluster.virtualIP.map { "--control-plane-vip=\($0)" }
@@ -109,15 +113,13 @@ struct LocalRestore {
         let arguments =
             ["restore", Files.absolute(self.path), "--force", endpoint] + node.ownArguments
             + (self.keyFile.map { ["--key-file", Files.absolute($0)] } ?? []) + (replacesVolumes ? ["--volumes"] : [])
-        let mark = self.cluster.restoreMark
         let identity = "\(ClusterLayout(node.options).store)/identity"
-        let wasMarked = !mark.lines.isEmpty
         let store = Files.identity(of: identity)?.inode
-        try mark.write([Files.absolute(self.path)])
+        try await self.operation.begin("restore \(node.name)", leaving: .unstartable)
         do {
             return try await node.martlet(arguments)
-        } catch  where !wasMarked && Files.identity(of: identity)?.inode == store {
-            try Files.remove(mark.path)
+        } catch  where !self.operation.followsUnstartable && Files.identity(of: identity)?.inode == store {
+            self.operation.withdraw()
             throw BootstrapError(.process, "\(error)\nNothing was restored. `martlet up` starts the cluster as it was")
         }
     }

@@ -11,7 +11,6 @@ package struct LocalUpgrade {
 
     /// Prepares the upgrade to a program, or to this one for nil. Throws unless all nodes run.
     package init(_ cluster: LocalCluster, to program: String?) async throws {
-        try cluster.checkIsNotBeingRestored()
         let nodes = cluster.nodes.filter(\.isSetUp)
         let links = try? HostLinks()
         if let node = nodes.first(where: { !$0.isServing(links) }) {
@@ -35,13 +34,18 @@ package struct LocalUpgrade {
 
     /// Upgrades all nodes, and ends at the first that fails, which goes back to its program.
     /// - Parameter timeout: the value of `--timeout` for each node.
-    package func apply(timeout: String, console: Console) async throws {
+    package func apply(timeout: String, as operation: NodeOperation, console: Console) async throws {
         for (index, node) in self.nodes.enumerated() {
+            try await operation.begin(node.name)
             do {
                 _ = try await console.step(node.name) {
                     try await node.martlet(self.arguments("apply", on: node) + ["--timeout", timeout])
                 }
-            } catch  where index > 0 {
+            } catch {
+                guard index > 0 else {
+                    operation.withdraw()
+                    throw error
+                }
                 let done = OwnedDirectory.list(self.nodes[..<index].map(\.name))
                 throw BootstrapError(
                     .process,
@@ -49,6 +53,7 @@ package struct LocalUpgrade {
                 )
             }
         }
+        try await operation.begin("published ports")
         try await console.step("published ports") {
             try await ProcessLock.endHolder(path: ClusterLayout(self.cluster.options).pidFile)
             do {

@@ -76,8 +76,11 @@ package struct Migration {
         try await Preflight(options: options, isJoining: true).checkAndClaim()
         configuration.adopt(options.record, insteadOf: options.document)
         configuration.record.hasStore = true
-        try await self.install(snapshot, keys: shared, report: report, configuration: configuration, as: options)
-        try await options.startInBackground(console: self.console, logger: self.logger)
+        try await NodeOperation.run(.migration, in: options.dataDirectory) { operation in
+            try await operation.begin("import the store")
+            try await self.install(snapshot, keys: shared, report: report, configuration: configuration, as: options)
+            try await options.startInBackground(console: self.console, logger: self.logger)
+        }
         if let advice = try? HostFirewall.examine(options).advice { self.console.line("\n\(advice)") }
     }
 
@@ -227,7 +230,7 @@ package struct Migration {
     ) async throws {
         let layout = ClusterLayout(options)
         let store = try StoreDirectory(layout)
-        try await ProcessLock(path: layout.pidFile).holding {
+        try await ProcessLock(reserving: layout.pidFile).holding {
             // Another command may have made a cluster while this one waited for its confirmation.
             guard !layout.hasStore else { throw BootstrapError(.badOption, "\(layout.store) holds a store by now") }
             defer { try? Files.removeTree(store.staging) }

@@ -29,24 +29,37 @@ package struct NodeRestore {
     /// The backup of a worker only brings its volumes back.
     /// - Throws: `BootstrapError` if the archive is unusable, contradicts the settings, or the store has a quorum.
     package func run(_ configuration: ClusterConfiguration) async throws {
+        let isOfWorker = try BackupFile.isOfWorker(self.path, key: self.keyFile.map(BackupKey.init))
+        try await NodeOperation.run(isOfWorker ? .volumeRestore : .restore, in: configuration.dataDirectory) {
+            try await self.restore(configuration, isOfWorker: isOfWorker, as: $0)
+        }
+    }
+
+    private func restore(_ configuration: ClusterConfiguration, isOfWorker: Bool, as operation: NodeOperation)
+        async throws
+    {
         let console = Console()
         let logger = self.logger
-        if try BackupFile.isOfWorker(self.path, key: self.keyFile.map(BackupKey.init)) {
+        if isOfWorker {
             return try await WorkerRestore(
                 path: self.path,
                 keyFile: self.keyFile,
                 replaces: self.volumes,
                 confirmation: self.confirmation,
+                operation: operation,
                 console: console,
                 logger: logger
             ).run(configuration)
         }
-        try await self.restoreControlPlane(configuration, console: console, logger: logger)
+        try await self.restoreControlPlane(configuration, as: operation, console: console, logger: logger)
     }
 
-    private func restoreControlPlane(_ configuration: ClusterConfiguration, console: Console, logger: Logger)
-        async throws
-    {
+    private func restoreControlPlane(
+        _ configuration: ClusterConfiguration,
+        as operation: NodeOperation,
+        console: Console,
+        logger: Logger
+    ) async throws {
         var configuration = configuration
         let own = try Self.ownOptions(&configuration)
         if let cluster = (try? InstalledNode.options(in: own.dataDirectory)).flatMap(LocalCluster.init) {
@@ -55,7 +68,8 @@ package struct NodeRestore {
                 path: self.path,
                 keyFile: self.keyFile,
                 volumes: self.volumes,
-                confirmation: self.confirmation
+                confirmation: self.confirmation,
+                operation: operation
             ).run(configuration, console: console)
         }
         guard own.localShape == nil else {
@@ -64,6 +78,7 @@ package struct NodeRestore {
             )
         }
         let installed = try await self.installedNode(own)
+        try await operation.takeNode()
         let snapshot = "\(ClusterLayout(own).store).db"
         defer { try? Files.remove(snapshot) }
         let archive = try await console.step("archive") {
@@ -106,9 +121,11 @@ package struct NodeRestore {
             volumes: volumes,
             configuration: configuration,
             installed: installed,
+            operation: operation,
             console: console,
             logger: logger
         ).run(as: options)
+        try await operation.finish()
         try await options.startInBackground(console: console, logger: logger)
         if !self.volumes, !volumes.present.isEmpty { console.line(RestorePlan.keptRemark) }
         try await Self.report(plan, options, console: console, logger: logger)

@@ -14,6 +14,10 @@ package struct QuorumRecovery {
     /// Says what will be lost, asks for confirmation, and restarts the node with a store of one member.
     /// - Throws: `BootstrapError` if the store has a quorum, is external, or has no other members.
     package func run(_ options: ClusterOptions) async throws {
+        try await NodeOperation.run(.recovery, in: options.dataDirectory) { try await self.recover(options, as: $0) }
+    }
+
+    private func recover(_ options: ClusterOptions, as operation: NodeOperation) async throws {
         if let external = options.externalStore {
             throw BootstrapError(.badOption, "the store is \(external.name): recover it with etcd's own tools")
         }
@@ -63,7 +67,9 @@ package struct QuorumRecovery {
             """
         )
         try self.confirmation.ask(console, refusal: "nothing was changed")
+        try await operation.begin("stop the node")
         try await ProcessLock.endHolder(path: layout.pidFile)
+        try await operation.begin("start as the only member")
         try await BackgroundProcess(layout: layout, console: console).start(
             options.upArguments + ["--force-new-cluster"]
         )

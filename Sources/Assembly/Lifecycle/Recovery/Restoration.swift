@@ -16,6 +16,7 @@ struct Restoration {
     let configuration: ClusterConfiguration
     /// The options of the node that is on this machine now, if there is one.
     let installed: ClusterOptions?
+    let operation: NodeOperation
     let console: Console
     let logger: Logger
 
@@ -27,9 +28,11 @@ struct Restoration {
             try? Files.removeTree(store.staging)
             self.volumes.discardStaged()
         }
+        try await self.operation.begin("unpack the backup", leaving: .settled)
         try await self.console.step("revision \(self.archive.revision)") { try self.stage(store, as: options) }
         try await self.volumes.stage(console: self.console)
         if let installed {
+            try await self.operation.begin("stop the node")
             // Otherwise a pod that is not in the backup could share its volume with a restored pod.
             let plan = try ResetPlan(installed)
             try await ClusterTeardown(options: installed, plan: plan, console: self.console, logger: self.logger)
@@ -37,7 +40,8 @@ struct Restoration {
         }
         try await Preflight(options: options, replacesCluster: true).check()
         try OwnedDirectory.state(options).claim(for: options.record)
-        try await ProcessLock(path: layout.pidFile).holding {
+        try await self.operation.begin("replace the store and volumes")
+        try await ProcessLock(reserving: layout.pidFile).holding {
             try self.replace(store, as: options, now: SystemWallClock().now())
             self.volumes.adopt(console: self.console)
         }

@@ -13,6 +13,7 @@ struct WorkerRestore {
     /// True if the backup also replaces the volumes that the machine still has.
     let replaces: Bool
     let confirmation: Confirmation
+    let operation: NodeOperation
     let console: Console
     let logger: Logger
 
@@ -50,12 +51,14 @@ struct WorkerRestore {
         let nodeToStop = self.replaces && !volumes.present.isEmpty ? installed : nil
         let stopWarning = nodeToStop == nil ? nil : Self.stopWarning(for: name)
         try self.confirm([DataDiskRecord(dataDirectory: directory).warning, stopWarning].compactMap(\.self))
+        try await self.operation.begin("unpack the backup", leaving: .settled)
         defer { volumes.discardStaged() }
         try await volumes.stage(console: self.console)
+        try await self.operation.begin("put the volumes back")
         let wasRunning = nodeToStop.flatMap { ProcessLock.holder(path: ClusterLayout($0).pidFile) } != nil
         if let nodeToStop {
             try await self.stop(nodeToStop)
-            try await ProcessLock(path: ClusterLayout(nodeToStop).pidFile).holding {
+            try await ProcessLock(reserving: ClusterLayout(nodeToStop).pidFile).holding {
                 try BackupSeries.end(of: nodeToStop)
                 volumes.adopt(console: self.console)
             }
@@ -71,6 +74,7 @@ struct WorkerRestore {
                     + "\(name) --print-join-command` prints on a control plane."
             )
         }
+        try await self.operation.finish()
         if wasRunning { try await nodeToStop?.startInBackground(console: self.console, logger: self.logger) }
         try VolumeRestoration.checkAreComplete([volumes])
     }
@@ -95,6 +99,8 @@ struct WorkerRestore {
     /// Runs the command on a local node.
     private func run(on node: LocalNode) async throws {
         if self.replaces { try self.confirm([Self.stopWarning(for: node.name)]) }
+        // The node's own journal has the steps.
+        try await self.operation.begin(node.name, leaving: .settled)
         let arguments =
             ["restore", Files.absolute(self.path), "--force", "--data-dir", node.options.dataDirectory]
             + (self.keyFile.map { ["--key-file", Files.absolute($0)] } ?? [])

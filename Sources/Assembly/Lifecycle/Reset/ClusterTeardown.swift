@@ -14,11 +14,20 @@ package struct ClusterTeardown {
     let plan: ResetPlan
     let console: Console
     let logger: Logger
+    /// The stop or reset whose steps these are; nil if the teardown is one step of something else.
+    private let operation: NodeOperation?
     /// The options of the last start, if they can still be read.
     private let installed: ClusterOptions?
 
     /// Prepares to stop or remove what the plan has found. Nothing is changed yet.
-    package init(options: ClusterOptions, plan: ResetPlan, console: Console, logger: Logger) {
+    package init(
+        options: ClusterOptions,
+        plan: ResetPlan,
+        as operation: NodeOperation? = nil,
+        console: Console,
+        logger: Logger
+    ) {
+        self.operation = operation
         self.options = options
         self.plan = plan
         self.console = console
@@ -29,6 +38,7 @@ package struct ClusterTeardown {
 
     /// Stops the node's processes, and its pods if asked to, and keeps all data (`martlet stop`).
     package func stop(includingPods: Bool) async throws {
+        try await self.operation?.begin("service")
         try await ServiceUnit(self.options)?.stop()
         guard includingPods || self.localCluster != nil else {
             try await self.endProcesses(ClusterLayout(self.options))
@@ -45,7 +55,7 @@ package struct ClusterTeardown {
         let announcement = try? UnixSocket.connectAtOnce(to: ClusterLayout(self.options).shutdownSocket)
         defer { withExtendedLifetime(announcement) {} }
         if let announcement, let delay = try? self.installed?.kubeletConfiguration().shutdownDelay {
-            _ = try await self.console.step("graceful shutdown") {
+            _ = try await self.step("graceful shutdown") {
                 try await becomesTrue(within: delay, every: .milliseconds(20)) { announcement.isReadable }
             }
         } else if self.localCluster == nil {
@@ -58,11 +68,11 @@ package struct ClusterTeardown {
     func stopWithPods() async throws {
         let layout = ClusterLayout(self.options)
         if let cluster = self.localCluster {
-            try await self.console.step("pods of the nodes") { try await cluster.stopPods() }
+            try await self.step("pods of the nodes") { try await cluster.stopPods() }
         }
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
-        try await self.console.step("pods") {
+        try await self.step("pods") {
             try await self.options.stopPods(logger: self.logger)
         }
         try await self.restoreHost(layout)
@@ -73,11 +83,12 @@ package struct ClusterTeardown {
     /// - Parameter keepsProgram: false if `martlet` is removed next, so that no advice may need it.
     package func reset(deletingVolumes: Bool, keepsProgram: Bool = true) async throws {
         let layout = ClusterLayout(self.options)
+        try await self.operation?.begin("service")
         try await ServiceUnit(self.options)?.disable(console: self.console)
         try await OpenRCService(self.options)?.disable()
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
-        try await self.console.step("containers") {
+        try await self.step("containers") {
             // A failed start saves no flags, and the external runtime's pods then belong to somebody else.
             if SavedSettings(dataDirectory: self.options.dataDirectory).record.settings[\.runtime.$endpoint] != nil {
                 try await self.installed?.externalRuntime?.stopPods(removes: true, logger: self.logger)
@@ -88,7 +99,7 @@ package struct ClusterTeardown {
         let etcd = self.installed?.externalStore.map { ["The cluster's objects stay in \($0.name)."] } ?? []
         // Pods may have written their first data since the plan was made.
         let kept = deletingVolumes ? [] : ResetPlan.volumes(of: self.options)
-        let files = try await self.console.step("files") { try self.removeFiles(keeping: kept) }
+        let files = try await self.step("files") { try self.removeFiles(keeping: kept) }
         let flags = "--data-dir \(self.options.dataDirectory) --state-dir \(self.options.stateDirectory)"
         let advice = keepsProgram ? " To delete them: martlet reset --delete-volumes \(flags)" : ""
         let left = files + kept.map { "\($0) stays, because it holds data.\(advice)" } + etcd
@@ -97,22 +108,27 @@ package struct ClusterTeardown {
         withExtendedLifetime(lock) {}
     }
 
+    private func step<Result>(_ name: String, _ body: () async throws -> Result) async throws -> Result {
+        try await self.operation?.begin(name)
+        return try await self.console.step(name, body)
+    }
+
     /// Keeps `martlet up` from starting a cluster that is being taken down.
     private static func lock(_ layout: ClusterLayout) -> ProcessLock? {
         guard Files.exists(layout.pidFile) else { return nil }
         // A full disk is no reason to leave the pods running.
-        return try? ProcessLock(path: layout.pidFile)
+        return try? ProcessLock(reserving: layout.pidFile)
     }
 
     private func restoreHost(_ layout: ClusterLayout) async throws {
-        try await self.console.step("rules") {
+        try await self.step("rules") {
             try await NftClient().remove(table: self.options.tableName, family: .inet)
             try await NftClient().remove(table: self.options.policyTableName, family: .inet)
             try await HostPortRules.remove()
         }
-        try await self.console.step("links") { try await self.removeLinks() }
-        try await self.console.step("mounts") { try self.unmountPods() }
-        try await self.console.step("control groups") {
+        try await self.step("links") { try await self.removeLinks() }
+        try await self.step("mounts") { try self.unmountPods() }
+        try await self.step("control groups") {
             for component in self.options.components { try await component.removeFromHost(self.options) }
             try await ControlGroups.remove(self.options.cgroupName)
             try await ControlGroups.removeSlice(self.options.cgroupName)
@@ -124,15 +140,15 @@ package struct ClusterTeardown {
                 try await ControlGroups.remove(self.options.systemCgroupName)
             }
         }
-        try await self.console.step("kernel settings") {
+        try await self.step("kernel settings") {
             try await KernelSettingsRecord(path: layout.kernelSettings).restore()
         }
     }
 
     private func endProcesses(_ layout: ClusterLayout) async throws {
-        try await self.console.step("process") { try await ProcessLock.endHolder(path: layout.pidFile) }
+        try await self.step("process") { try await ProcessLock.endHolder(path: layout.pidFile) }
         guard let cluster = self.localCluster else { return }
-        try await self.console.step("nodes") { try await cluster.stop() }
+        try await self.step("nodes") { try await cluster.stop() }
     }
 
     private var localCluster: LocalCluster? { self.installed.flatMap(LocalCluster.init) }
@@ -143,6 +159,7 @@ package struct ClusterTeardown {
         guard let options = self.installed, let membership = try? StoreMembership(options, logger: self.logger),
             !membership.others.isEmpty
         else { return }
+        try await self.operation?.begin("store member")
         do {
             try await membership.leave()
             // A reset that is repeated then does not depend on the others any more.
@@ -151,6 +168,7 @@ package struct ClusterTeardown {
         } catch {
             let problem = "this control plane cannot be removed from the store's members (\(error))"
             guard force else {
+                self.operation?.withdraw()
                 throw BootstrapError(
                     .notReady,
                     "\(problem), and the others may need it for their quorum: start it and them, and try again. "
@@ -215,7 +233,8 @@ extension ResetPlan.Part {
         let place = self.directory.place
         let mounts = try LinuxSystemCalls().mountTable().entries(below: place).map(\.target)
         let removal = TreeRemoval(mountPoints: Set(mounts), kept: Set(volumes))
-        let own = try Files.names(in: place).filter { self.directory.isOwn($0) && $0 != DirectoryMarker.fileName }
+        let last = [OperationJournal.fileName, DirectoryMarker.fileName]
+        let own = try Files.names(in: place).filter { self.directory.isOwn($0) && !last.contains($0) }
         var left: [String] = []
         for path in own.map({ "\(place)/\($0)" }) {
             guard !removal.holdsKept(path) else {
@@ -227,14 +246,14 @@ extension ResetPlan.Part {
             if removal.holdsMount(path) { left.append("\(path) is a mount point: it is empty, and stays mounted") }
         }
         left += self.foreign.map { "\(place)/\($0) stays: it is not Martlet's" }
-        // The marker is handled last, so that the reset can be repeated after a failure.
+        // The journal and the marker are handled last, so that the reset can be resumed after a failure.
         guard !removal.holdsKept(place) else {
             var marker = self.marker
             marker.hasOnlyVolumes = true
             try marker.write(in: place)
             return left
         }
-        try Files.remove("\(place)/\(DirectoryMarker.fileName)")
+        for name in last { try Files.remove("\(place)/\(name)") }
         if removal.mountPoints.contains(place) {
             left.append("\(place) is a mount point: nothing of the cluster is left in it, and it stays mounted")
         } else if self.marker.wasMade, try Files.names(in: place).isEmpty {

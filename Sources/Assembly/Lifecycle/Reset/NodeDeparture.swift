@@ -18,6 +18,10 @@ package struct NodeDeparture {
     /// Deletes the Node and its member of the store, and then resets the machine.
     /// - Throws: `BootstrapError` if this is the last control plane, or if the cluster does not let the node go.
     package func run(_ options: ClusterOptions) async throws {
+        try await NodeOperation.run(.reset, in: options.dataDirectory) { try await self.depart(options, as: $0) }
+    }
+
+    private func depart(_ options: ClusterOptions, as operation: NodeOperation) async throws {
         let console = Console()
         let logger = self.logger
         let remedy = "run `martlet reset` here and `kubectl delete node \(options.nodeName)` on a control plane"
@@ -31,6 +35,7 @@ package struct NodeDeparture {
         let plan = try ResetPlan(options)
         let heading = "This removes the Node \(options.nodeName) from its cluster, and for good:"
         let deletesVolumes = try self.removal.ask(about: plan, heading: heading, console: console)
+        try await operation.begin("leave the cluster")
         do {
             if !options.isWorker {
                 try await Self.leave(others, options, console: console, logger: logger)
@@ -38,10 +43,11 @@ package struct NodeDeparture {
                 try await console.step("Node") { try await Self.askForDeletion(options, logger: logger) }
             }
         } catch {
+            if options.isWorker { operation.withdraw() }
             let next = options.isWorker ? "try again, or \(remedy)" : "start all control planes, and try again"
             throw BootstrapError(.notReady, "the cluster did not let this node go (\(error)): \(next)")
         }
-        try await ClusterTeardown(options: options, plan: plan, console: console, logger: logger)
+        try await ClusterTeardown(options: options, plan: plan, as: operation, console: console, logger: logger)
             .reset(deletingVolumes: deletesVolumes)
     }
 

@@ -30,7 +30,9 @@ package struct BackgroundProcess {
     }
 
     /// - Parameter arguments: those of `martlet up`, without the program's name.
-    package func start(_ arguments: [String]) async throws {
+    /// - Returns: the PID of the new process.
+    @discardableResult
+    package func start(_ arguments: [String]) async throws -> Int32 {
         try NodeProxies(self.layout).save()
         var follower = LogFollower(path: self.layout.logFile, skipsPast: true)
         let (reading, writing) = try Descriptor.pipe()
@@ -67,6 +69,7 @@ package struct BackgroundProcess {
             try await clock.sleep(for: Self.pollInterval)
         }
         self.show(&follower)
+        return child
     }
 
     /// Prints the log's new lines, and those of the console as they would appear in the foreground.

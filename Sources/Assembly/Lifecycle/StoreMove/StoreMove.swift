@@ -15,6 +15,7 @@ package struct StoreMove {
     private let source: ClusterOptions
     private let target: ClusterOptions
     private let configuration: ClusterConfiguration
+    private let operation: NodeOperation
     private let console = Console()
     private let clock = SystemWallClock()
     private let logger: Logger
@@ -23,9 +24,13 @@ package struct StoreMove {
 
     /// - Parameter configuration: the node's settings, with those of the etcd unless `toBuiltIn`.
     /// - Throws: `BootstrapError` if the node is no control plane, or the settings name no target.
-    package init(from source: ClusterOptions, to configuration: ClusterConfiguration, toBuiltIn: Bool, logger: Logger)
-        throws
-    {
+    package init(
+        from source: ClusterOptions,
+        to configuration: ClusterConfiguration,
+        toBuiltIn: Bool,
+        as operation: NodeOperation,
+        logger: Logger
+    ) throws {
         guard !source.isWorker else { throw BootstrapError(.badOption, "run this on a control plane") }
         guard source.hostDirectory == nil else {
             throw BootstrapError(.badOption, "a cluster that was made with --nodes always uses the built-in store")
@@ -51,6 +56,7 @@ package struct StoreMove {
         try self.target.checkCanRestart()
         self.source = source
         self.configuration = configuration
+        self.operation = operation
         self.logger = logger
     }
 
@@ -95,6 +101,7 @@ package struct StoreMove {
             self.console.line("The etcd must not run in a pod of this cluster, which could then never start again.")
             let warning = "\(OwnedDirectory.list(others)) are removed from the store first, and must join anew."
             try self.announce(external.name, warning: others.isEmpty ? nil : warning, confirmation)
+            try await self.operation.begin("prepare the stores")
             try await StoreOwner(identity.clusterID, .filling).write(to: etcd)
             if !others.isEmpty { try await self.console.step("other members") { try await self.removeOthers() } }
             try await self.whileStopped {
@@ -103,6 +110,7 @@ package struct StoreMove {
                 try self.configuration.save()
             }
         }
+        try await self.operation.begin("set the former store aside")
         let store = try StoreDirectory(self.layout)
         if let aside = try store.retire(keys: self.layout.pki, record: self.source.record, now: self.clock.now()) {
             self.console.line("The former store and its keys are kept in \(aside).")
@@ -175,6 +183,7 @@ package struct StoreMove {
             try await self.checkIsOnlyServer(of: etcd)
             let warning = "Other control planes must be stopped, also those that cannot reach the etcd at the moment."
             try self.announce("the built-in store", warning: self.source.isMultiNode ? warning : nil, confirmation)
+            try await self.operation.begin("prepare the settings")
             try self.detachEtcdFromFile()
             try await self.whileStopped {
                 do {
@@ -249,12 +258,15 @@ package struct StoreMove {
         // A terminal that closes now must not leave the node without a process.
         Signal.ignore([Signal.hangUp, Signal.pipe])
         let saved = self.configuration.saved.record
+        try await self.operation.begin("stop the node and copy")
         try await self.console.step("stop") { try await ProcessLock.endHolder(path: self.layout.pidFile) }
         do {
-            try await ProcessLock(path: self.layout.pidFile).holding(body)
+            try await ProcessLock(reserving: self.layout.pidFile).holding(body)
         } catch {
             self.console.line("The move has failed: \(error). Going on with the former store.")
             try self.configuration.saved.write(saved)
+            // A journal that cannot be written is no reason to leave the node stopped.
+            try? await self.operation.finish()
             try await self.source.startInBackground(console: self.console, logger: self.logger)
             if self.source.externalStore == nil { self.adviseJoining() }
             throw BootstrapError(.process, "the objects were not moved")
@@ -264,6 +276,7 @@ package struct StoreMove {
     private func start(on place: String) async throws {
         try self.layout.otherMembers.write([])
         try OwnedDirectory.data(self.target).claim(for: self.target.record)
+        try await self.operation.finish()
         try await self.target.startInBackground(console: self.console, logger: self.logger)
         self.console.line("The objects are now in \(place).")
         self.adviseJoining()

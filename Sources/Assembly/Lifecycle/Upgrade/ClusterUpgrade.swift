@@ -47,22 +47,27 @@ package struct ClusterUpgrade {
     /// The time that a node waits for the confirmation of a program that is ready.
     private var confirmationTimeout: Duration { self.request.timeout + self.request.observation }
 
-    /// Prints the plan, and carries it out unless `onlyPlans`.
+    /// Prints the plan, and carries it out as an operation on this node; without one, it only plans.
     /// - Throws: `BootstrapError` if the plan is refused or a node fails. Its text says what the nodes run then.
-    package static func run(_ request: Request, from options: ClusterOptions, onlyPlans: Bool, logger: Logger)
-        async throws
-    {
+    package static func run(
+        _ request: Request,
+        from options: ClusterOptions,
+        as operation: NodeOperation?,
+        logger: Logger
+    ) async throws {
         guard !options.isWorker else { throw BootstrapError(.badOption, "run this on a control plane") }
         try await MaintenanceClient.with(kubeconfig: options.kubeconfig, logger: logger) { client, nodes in
             let upgrade = ClusterUpgrade(request: request, client: client, nodes: nodes)
             let targets = try await upgrade.plan(from: options, logger: logger)
             guard !targets.isEmpty else { return upgrade.console.line("No node changes.") }
-            guard !onlyPlans else {
+            guard let operation else {
                 return upgrade.console.line(
                     "The upgrade is possible: `martlet upgrade apply --all-nodes` carries it out."
                 )
             }
-            try await withCleanup({ await upgrade.tidy(targets) }) { try await upgrade.apply(to: targets) }
+            try await withCleanup({ await upgrade.tidy(targets) }) {
+                try await upgrade.apply(to: targets, as: operation)
+            }
         }
     }
 
@@ -100,22 +105,25 @@ package struct ClusterUpgrade {
         return known
     }
 
-    private func apply(to targets: [Target]) async throws {
+    private func apply(to targets: [Target], as operation: NodeOperation) async throws {
         let changing = targets.filter { !$0.runsProgram }
         for target in changing {
+            try await operation.begin("copy to \(target.name)", leaving: .settled)
             try await self.console.step("copy to \(target.name)") { try await self.send(to: target) }
         }
         for (index, target) in changing.enumerated() {
+            try await operation.begin("trial on \(target.name)")
             do {
                 let title = "\(target.name) (\(index + 1) of \(changing.count))"
                 try await self.console.step(title) { try await self.try(target) }
             } catch {
                 let untouched = changing[(index + 1)...].map(\.name)
-                throw await self.rollBack(targets.filter { !untouched.contains($0.name) })
+                throw await self.rollBack(targets.filter { !untouched.contains($0.name) }, as: operation)
             }
         }
         var unfinished: [String] = []
         for target in targets {
+            try await operation.begin("install on \(target.name)")
             do {
                 try await self.console.step("install on \(target.name)") { try await self.keep(target) }
             } catch {
@@ -164,9 +172,11 @@ package struct ClusterUpgrade {
     }
 
     /// Takes nodes back to their former programs, the last one first. Returns the error to report.
-    private func rollBack(_ targets: [Target]) async -> BootstrapError {
+    private func rollBack(_ targets: [Target], as operation: NodeOperation) async -> BootstrapError {
         var left: [String] = []
         for target in targets.reversed() {
+            // A journal that cannot be written is no reason to leave a node on trial.
+            try? await operation.begin("roll back \(target.name)")
             do {
                 try await self.console.step("roll back \(target.name)") {
                     let settled = try await self.poll(until: [.idle]) { try await self.ask(target.name) }
@@ -179,6 +189,7 @@ package struct ClusterUpgrade {
             }
         }
         guard !left.isEmpty else {
+            try? await operation.finish()
             return BootstrapError(.process, "the upgrade was rolled back, and the nodes run their installed programs")
         }
         let remedy = "no file was replaced there, so a reboot brings back the former program"

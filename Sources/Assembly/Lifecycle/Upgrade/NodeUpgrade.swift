@@ -86,19 +86,20 @@ package struct NodeUpgrade {
     }
 
     /// Ends the running process and starts the new program; starts the old one again unless that is ready in time.
-    package func apply(timeout: Duration, console: Console) async throws {
+    package func apply(timeout: Duration, as operation: NodeOperation, console: Console) async throws {
         guard self.unit == nil else {
             let isPackaged = UpgradeDirectory.isPackaged(Files.linkTarget(self.running) ?? "")
             let remedy = isPackaged ? "install the new package" : "run the new program's `martlet install`"
             throw BootstrapError(.badOption, "systemd runs this node: \(remedy), which restarts it")
         }
-        try await self.prepare(console: console)
-        try await self.restart(timeout: timeout, console: console)
+        try await self.prepare(as: operation, console: console)
+        try await self.restart(timeout: timeout, as: operation, console: console)
     }
 
     /// Checks that the new program accepts the node's settings, and backs a control plane up.
-    package func prepare(console: Console) async throws {
+    package func prepare(as operation: NodeOperation, console: Console) async throws {
         try await self.options.checkSuits(program: self.program)
+        try await operation.begin("backup", leaving: .settled)
         try Files.makeRestricted(self.layout.beforeUpgrade)
         guard !self.options.isWorker else { return }
         _ = try await console.step("backup") {
@@ -109,33 +110,44 @@ package struct NodeUpgrade {
 
     /// Restarts the node with the new program until the next boot.
     /// - Parameter check: called when that is ready. If it throws, the old program starts again, too.
-    package func restart(timeout: Duration, console: Console, check: () async throws -> Void = {}) async throws {
+    package func restart(
+        timeout: Duration,
+        as operation: NodeOperation,
+        console: Console,
+        check: () async throws -> Void = {}
+    ) async throws {
         let unit = self.unit
         let former = try self.keepRunningProgram()
         let arguments = self.options.upArguments(asVerboseAs: NodeLaunch.arguments(of: self.process))
         var next = BackgroundProcess(layout: self.layout, console: console, program: self.program)
         next.timeout = timeout
         next.listener = unit == nil ? try self.listener() : nil
+        try await operation.begin("restart with the new program")
         // A terminal that closes now must not leave the node without a process.
         Signal.ignore([Signal.hangUp, Signal.interrupt, Signal.pipe])
-        try await console.step("process \(self.process)") { try await self.stop(unit) }
+        try await console.step("process \(self.process)") { try await self.stop(self.process, unit) }
+        // A start that fails has killed its process.
+        var started: Int32?
         do {
             if let unit {
                 try await self.start(self.program, in: unit, timeout: timeout)
             } else {
-                try await next.start(arguments)
+                started = try await next.start(arguments)
             }
             next.listener = nil
             try await check()
         } catch {
             next.listener = nil
             console.line("The new program failed: \(error). Going back to \(former).")
-            try await self.stop(unit)
+            // A journal that cannot be written is no reason to stay with that program.
+            try? await operation.begin("go back to the former program")
+            try await self.stop(started, unit)
             if let unit {
                 try await self.start(former, in: unit, timeout: ServiceUnit.startTimeout)
             } else {
                 try await BackgroundProcess(layout: self.layout, console: console, program: former).start(arguments)
             }
+            operation.withdraw()
             throw BootstrapError(.process, "the upgrade was rolled back; the log is \(self.layout.logFile)")
         }
     }
@@ -148,9 +160,12 @@ package struct NodeUpgrade {
         }.first
     }
 
-    private func stop(_ unit: ServiceUnit?) async throws {
+    /// Ends that process or the unit's, and no other: a command of a version that knows no lock may have the node now.
+    private func stop(_ process: Int32?, _ unit: ServiceUnit?) async throws {
         try await unit?.stop()
-        try await ProcessLock.endHolder(path: self.layout.pidFile)
+        try await ProcessLock.endHolder(path: self.layout.pidFile) { holder in
+            holder == process || unit != nil && NodeLaunch(of: holder, self.options) == .service
+        }
     }
 
     private func start(_ program: String, in unit: ServiceUnit, timeout: Duration) async throws {

@@ -40,7 +40,10 @@ package struct OwnedDirectory: Sendable {
         guard kind == .directory || kind == .link else {
             throw BootstrapError(.badOption, "\(self.flag) \(self.path) is not a directory")
         }
-        let names = try Files.names(in: self.path).filter { $0 != TreeRemoval.lostAndFound }
+        // An operation writes its journal before it knows whose directory this is.
+        let names = try Files.names(in: self.path).filter {
+            $0 != TreeRemoval.lostAndFound && !$0.hasPrefix(OperationJournal.fileName)
+        }
         if let marker = DirectoryMarker.read(in: self.path) {
             return .cluster(marker, foreign: names.filter { !self.isOwn($0) })
         }

@@ -33,6 +33,10 @@ package struct RemedyStep: Codable, Hashable, Sendable {
         case clockRight
         /// The restore on this machine is to replace the cluster, and is not only a trial of a backup.
         case noTrial
+        /// The operation that the finding is about is to be finished.
+        case stillWanted
+        /// That operation is to be given up.
+        case noLongerWanted
     }
 
     var action: Action
@@ -103,6 +107,8 @@ package struct RemedyStep: Codable, Hashable, Sendable {
         case .machineLost: "if that is not possible, "
         case .clockRight: "if the clock is right, "
         case .noTrial: "unless this is only a trial of a backup, "
+        case .stillWanted: "to resume it, "
+        case .noLongerWanted: "to abandon it, "
         case .dataLost: "if the data cannot be got back, "
         }
     }

@@ -6,7 +6,8 @@ package import Linux
 /// stale file never prevents a start. Only the file's owner may open it, because anyone who can open it can lock it.
 ///
 /// A command takes the lock before it starts the node's process and hands it on, so that the node counts as running
-/// from its first moment, also when the command is killed.
+/// from its first moment, also when the command is killed. A command that only keeps the node from starting leaves the
+/// file empty, so that nobody takes it for the node, and signals it.
 package struct ProcessLock {
     /// The grace period for a holder to exit on its own: longer than its servers wait for their clients.
     package static let endTime = Duration.seconds(15)
@@ -14,8 +15,20 @@ package struct ProcessLock {
     /// The open file. The lock lasts as long as any process has it.
     package let descriptor: Descriptor
 
-    /// Takes the lock for this process; throws when another holds it.
+    /// Takes the lock for this process, which runs or starts the node; throws when another holds it.
     package init(path: String) throws {
+        try self.init(inherited: Self.take(path))
+    }
+
+    /// Keeps the node from starting while this process works on its files; throws when another holds the lock.
+    package init(reserving path: String) throws {
+        self.descriptor = try Self.take(path)
+        guard ftruncate(self.descriptor.number, 0) == 0 else {
+            throw SyscallError(call: "ftruncate", object: path, errno: errno)
+        }
+    }
+
+    private static func take(_ path: String) throws -> Descriptor {
         let number = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard number >= 0 else { throw SyscallError(call: "open", object: path, errno: errno) }
         let descriptor = Descriptor(takingOwnership: number)
@@ -31,7 +44,7 @@ package struct ProcessLock {
             flock(number, LOCK_UN)
             sched_yield()
         }
-        try self.init(inherited: descriptor)
+        return descriptor
     }
 
     /// Takes over the lock that the parent process has handed on.
@@ -56,15 +69,24 @@ package struct ProcessLock {
     }
 
     /// Ends the lock holder, if there is one, and returns once it has let go.
-    /// - Throws: `BootstrapError` if even SIGKILL does not end it.
-    package static func endHolder(path: String) async throws {
+    /// - Parameter mayEnd: false for a holder that is not the caller's to signal, and is only waited for.
+    /// - Throws: `BootstrapError` if even SIGKILL does not end it, or if such a holder stays.
+    package static func endHolder(path: String, where mayEnd: (Int32) -> Bool = { _ in true }) async throws {
         let clock = SystemWallClock()
         let deadline = clock.steady() + Self.endTime
         var asked: Int32?
         while let process = Self.holder(path: path) {
-            if process != asked { kill(process, SIGTERM) }
-            asked = process
-            if clock.steady() > deadline { kill(process, SIGKILL) }
+            if process != asked, mayEnd(process) {
+                kill(process, SIGTERM)
+                asked = process
+            }
+            if clock.steady() > deadline {
+                guard process == asked else {
+                    let state = "the node belongs to process \(process), which this command has not started"
+                    throw BootstrapError(.process, "\(state), and so was left alone: see `martlet status`")
+                }
+                kill(process, SIGKILL)
+            }
             guard clock.steady() < deadline + Self.endTime else {
                 let remedy = "bring back the disk that `martlet status` names, and run this command again"
                 throw BootstrapError(.process, "a process of the node waits for a disk, and cannot be ended: \(remedy)")
@@ -73,7 +95,7 @@ package struct ProcessLock {
         }
     }
 
-    /// The PID of the lock holder; nil when there is none.
+    /// The PID of the lock holder; nil when there is none, or the lock is only reserved.
     package static func holder(path: String) -> Int32? {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return nil }

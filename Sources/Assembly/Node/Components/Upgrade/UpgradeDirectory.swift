@@ -17,6 +17,7 @@ package struct UpgradeDirectory: Sendable {
     }
 
     private var programs: String { "\(self.path)/programs" }
+    private var lockFile: String { "\(self.path)/lock" }
     /// The output of the last step.
     package var log: String { "\(self.path)/log" }
     /// A file that exists while a step waits for the confirmation. Whoever removes it has decided.
@@ -47,8 +48,18 @@ package struct UpgradeDirectory: Sendable {
     /// Returns the lock that each step and each transfer holds; nil if one is at work.
     func lock() throws -> Descriptor? {
         try Files.makeDirectories(self.programs, mode: 0o700)
-        let lock = try Descriptor(path: "\(self.path)/lock", [.readOnly, .create], mode: 0o600)
+        let lock = try Descriptor(path: self.lockFile, [.readOnly, .create], mode: 0o600)
         return try lock.lock() ? lock : nil
+    }
+
+    /// The processes of a step, which in every version have the lock as their standard input.
+    var stepProcesses: [Int32] {
+        guard let lock = Files.identity(of: self.lockFile) else { return [] }
+        return ProcessTree.all.map(\.pid).filter { pid in
+            let input = "/proc/\(pid)/fd/0"
+            // The path comes first, since another process's input may be on a share that hangs.
+            return Files.linkTarget(input) == self.lockFile && Files.identity(of: input).map { $0 == lock } == true
+        }
     }
 
     /// Makes the directory of a program that is about to arrive, and returns the path of its file.
