@@ -68,7 +68,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-vm-storage test-vm-upgrade test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-tunnel bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate simulate-volumes fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-vm-storage test-vm-upgrade test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-bindings compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-tunnel bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate simulate-volumes fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -289,6 +289,11 @@ test-cluster-run: build ## Run RUNS commands in clusters of their own, eight at 
 compare-x509: test-build ## Compare the verdicts on COUNT new certificate chains, and on the x509-limbo vectors in LIMBO, with those of Go.
 	cd Tests/CertificatesTests/Oracle && { go run . chains $$$$ $(or $(COUNT),5000) $(if $(LIMBO),&& go run . limbo '$(abspath $(LIMBO))'); } > $(CURDIR)/.build/x509.jsonl
 	MARTLET_X509_CASES=$(CURDIR)/.build/x509.jsonl Tests/run.py CertificatesTests
+
+compare-bindings: test-deps test-build ## Compare the binding of generated volumes and claims with that of the controller manager in KUBERNETES=directory; SEEDS=2000-2999.
+	$(SUDO) Tests/StorageComparison/bindings.py --martlet $(CURRENT_PROGRAM) --kubernetes '$(KUBERNETES)' \
+	    $(if $(filter command,$(origin SEEDS)),$(SEEDS),2000-2999) > .build/bindings.jsonl
+	MARTLET_BINDING_CASES=$(CURDIR)/.build/bindings.jsonl Tests/run.py ControllersTests.BindingOracleTests
 
 compare-node: test-deps build ## Disturb generated pods on Martlet and on the kubelet in KUBERNETES=directory, and print the differences; SEEDS=0-149.
 	$(SUDO) Tests/NodeComparison/compare.py --martlet $(CURRENT_PROGRAM) $(if $(KUBERNETES),--kubernetes '$(KUBERNETES)') \

@@ -137,6 +137,36 @@ struct VolumeTests {
         #expect(self.claim(simulation)?.status.phase == "Pending")
     }
 
+    /// A provisioner deletes a released volume, so a cache that is behind must not be enough for a release.
+    @Test func volumeIsReleasedOnlyIfTheServerHasNoSuchClaim() throws {
+        var world = World()
+        world.insert(
+            Self.volume("v", "5Gi") {
+                $0.spec.claimRef = CoreV1.ObjectReference(to: Self.claim { $0.metadata.uid = "new" }.underlying)
+            }
+        )
+        let now = Instant(nanosecondsSinceEpoch: 0)
+        let writes = VolumeBinderController().reconcile(.volume(ObjectKey(name: "v")), world, now: now).writes
+        guard case .requireGone(Claim.resource, Self.key, uid: "new") = try #require(writes.first).action else {
+            Issue.record("the first write is \(writes[0].action)")
+            return
+        }
+        #expect(writes.count == 2)
+    }
+
+    /// This differs from Kubernetes, and is how `mctl undo` brings a deleted volume back.
+    @Test func lostClaimTakesAVolumeThatIsReservedForItAgain() {
+        var simulation = Simulation([VolumeBinderController()])
+        simulation.create(Self.volume("v", "5Gi"))
+        simulation.create(Self.claim())
+        simulation.run()
+        simulation.delete(Volume.resource, ObjectKey(name: "v"))
+        simulation.run()
+        simulation.create(Self.volume("v", "5Gi") { $0.spec.claimRef = .init(to: Self.claim().underlying) })
+        simulation.run()
+        #expect(self.claim(simulation)?.status.phase == "Bound")
+    }
+
     @Test func volumeNobodyCanDeleteFails() {
         var simulation = Simulation([VolumeBinderController()])
         simulation.create(Self.volume("v", "5Gi") { $0.spec.persistentVolumeReclaimPolicy = "Delete" })
@@ -163,35 +193,10 @@ struct VolumeTests {
         )
     }
 
-    @Test func claimOfAWaitingClassIsBoundOnceItsPodHasANode() {
+    @Test func claimOfAWaitingClassIsBoundOnceTheSchedulerHasReservedAVolume() throws {
         var simulation = Simulation([VolumeBinderController()])
-        for name in ["n1", "n2"] {
-            simulation.create(
-                CoreV1.Node {
-                    $0.metadata.name = name
-                    $0.metadata.labels = ["kubernetes.io/hostname": name]
-                }
-            )
-            simulation.create(
-                Self.volume("local-\(name)", "5Gi") { volume in
-                    volume.spec.storageClassName = "local"
-                    volume.spec.nodeAffinity = CoreV1.VolumeNodeAffinity {
-                        $0.required = CoreV1.NodeSelector {
-                            $0.nodeSelectorTerms = [
-                                CoreV1.NodeSelectorTerm {
-                                    $0.matchExpressions = [
-                                        CoreV1.NodeSelectorRequirement {
-                                            $0.key = "kubernetes.io/hostname"
-                                            $0.operator = "In"
-                                            $0.values = [name]
-                                        }
-                                    ]
-                                }
-                            ]
-                        }
-                    }
-                }
-            )
+        for name in ["local-n1", "local-n2"] {
+            simulation.create(Self.volume(name, "5Gi") { $0.spec.storageClassName = "local" })
         }
         simulation.create(
             StorageV1.StorageClass {
@@ -206,9 +211,8 @@ struct VolumeTests {
         #expect(
             simulation.events.contains("WaitForFirstConsumer: waiting for first consumer to be created before binding")
         )
-        simulation.change(Claim.self, Self.key) {
-            $0.metadata.annotations["volume.kubernetes.io/selected-node"] = "n2"
-        }
+        let reference = CoreV1.ObjectReference(to: try #require(self.claim(simulation)).underlying)
+        simulation.change(Volume.self, ObjectKey(name: "local-n2")) { $0.spec.claimRef = reference }
         simulation.run()
         #expect(self.claim(simulation)?.spec.volumeName == "local-n2")
         #expect(self.claim(simulation)?.status.phase == "Bound")

@@ -4,7 +4,6 @@
 It needs root, and changes nothing outside of namespaces of its own. README.md explains the steps and the report.
 """
 import argparse
-import contextlib
 import gzip
 import itertools
 import json
@@ -17,7 +16,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "Tests/Harness"))
 
 from differences import RightAnswers
-from machine import PATIENCE_SECONDS, MachineError
+from machine import PATIENCE_SECONDS
 from node import Node, path_of
 from observation import Snapshot
 from scenario import STEPS, Scenario, batch_of, outage_of, wait_for
@@ -147,23 +146,10 @@ class Answers:
         self.file(scenario).write_bytes(gzip.compress(text.encode(), mtime=0))
 
 
-@contextlib.contextmanager
-def running_node(side, programs=""):
-    node = Node(side)
-    try:
-        node.submit(node.start, programs).result()
-        yield node
-    except MachineError:
-        print(*node.machine.init.run("tail $D/*.log; node_logs").lines, sep="\n", file=sys.stderr)
-        raise
-    finally:
-        node.machine.remove()
-
-
 def record(scenarios, answers, programs):
     if not programs:
         sys.exit(f"{answers.directory} has no answers for {scenarios[0]}: name Kubernetes' programs with --kubernetes.")
-    with running_node("kubernetes", programs) as node:
+    with Node("kubernetes").running(programs) as node:
         for scenario, life in node.submit(ask_kubernetes, node, scenarios).result().items():
             answers.add(scenario, life)
 
@@ -183,7 +169,7 @@ def compare(scenarios, answers, options):
         return RightAnswers(str(scenario), answers.load(scenario), options.from_elsewhere)
 
     right = {scenario: load(scenario) for scenario in scenarios}
-    with running_node("martlet") as node:
+    with Node("martlet").running() as node:
         lives = node.submit(ask_martlet, node, scenarios, right).result()
     # Kubernetes has races too, so it gets a second try at what differs.
     doubtful = [each for each in scenarios if len(right[each].lives) == 1 and faults(right[each], lives[each])]

@@ -7,6 +7,7 @@ import http.client
 import json
 import pathlib
 import ssl
+import sys
 import typing
 
 from machine import Machine, MachineError
@@ -17,6 +18,7 @@ PATHS = {
     "Namespace": "/api/v1/namespaces",
     "PersistentVolume": "/api/v1/persistentvolumes",
     "CSIDriver": "/apis/storage.k8s.io/v1/csidrivers",
+    "StorageClass": "/apis/storage.k8s.io/v1/storageclasses",
 }
 
 
@@ -39,10 +41,25 @@ class Node:
         self.submit = concurrent.futures.ThreadPoolExecutor(1).submit
         self.is_api_away = False
 
-    def start(self, programs):
+    @contextlib.contextmanager
+    def running(self, programs=""):
+        """Starts the node, and removes its machine afterwards. This method is for the caller's thread."""
+        try:
+            self.submit(self.start, programs).result()
+            yield self
+        except MachineError:
+            print(*self.machine.init.run("tail $D/*.log; node_logs").lines, sep="\n", file=sys.stderr)
+            raise
+        finally:
+            self.machine.remove()
+
+    def enter(self):
         with open(f"/proc/{self.machine.pid}/ns/net") as namespace:
             if ctypes.CDLL(None).setns(namespace.fileno(), CLONE_NEWNET):
                 raise MachineError("cannot enter the machine's network namespace")
+
+    def start(self, programs):
+        self.enter()
         self.run(f"side={self.side} peers='{programs}' && . '{HERE}/node.sh' && start_node")
         self.kubelet_root = self.machine.init.run("echo $kubelet_root").lines[0].replace("$D", str(self.machine.directory))
         self.connection = self.connect()

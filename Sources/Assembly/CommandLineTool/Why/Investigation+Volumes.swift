@@ -82,7 +82,7 @@ extension Investigation {
         if claim.spec.selector?.selects(volume.metadata.labels) == false {
             return "lacks the labels of the PVC's selector"
         }
-        return VolumeMatch(claim: claim, node: nil).mismatch(volume).map { "does not suit it: \($0)" }
+        return VolumeMatch(claim: claim).mismatch(volume).map { "does not suit it: \($0)" }
     }
 
     /// Returns the cause if no working node can mount the volume of a bound claim.

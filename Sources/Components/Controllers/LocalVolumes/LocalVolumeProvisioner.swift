@@ -75,7 +75,7 @@ struct LocalVolumeProvisioner: Controller {
     /// PVC under the name that it gives.
     private static func evadedQuota(of claim: CoreV1.PersistentVolumeClaim, _ world: borrowing World) -> String? {
         let local = StorageV1.StorageClass.localName
-        let alias = claim.spec.storageClassName ?? ""
+        let alias = claim.className
         guard world.get(StorageV1.StorageClass.self, ObjectKey(name: alias)) == nil else { return nil }
         let limits = world.list(CoreV1.ResourceQuota.self, namespace: claim.metadata.namespace).flatMap {
             $0.spec.hard.keys

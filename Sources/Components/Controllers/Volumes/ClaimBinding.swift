@@ -27,26 +27,18 @@ struct ClaimBinding {
     // MARK: A claim without a volume
 
     private func search(_ world: borrowing World) -> Reconciliation {
-        let name = self.claim.spec.storageClassName ?? ""
+        let name = self.claim.className
         let storageClass = world.storageClass(of: self.claim)
-        let selected = self.claim.metadata.annotations[VolumeAnnotation.selectedNode]
-        let isWaiting = (storageClass?.waitsForConsumer ?? false) && selected == nil
-        let node = selected.flatMap { world.get(CoreV1.Node.self, ObjectKey(name: $0)) }.map {
-            (name: $0.metadata.name, labels: $0.metadata.labels)
-        }
-        let volumes = world.list(CoreV1.PersistentVolume.self)
-        if isWaiting {
-            // A volume that is reserved for this PVC is bound without waiting.
-            let reserved = volumes.filter { $0.spec.claimRef?.isReserved(for: self.claim) ?? false }
-            if let volume = VolumeMatch(claim: self.claim, node: nil).best(of: reserved) {
-                return self.bind(to: volume)
-            }
+        let waitsForConsumer = storageClass?.waitsForConsumer ?? false
+        // For such a class it is the scheduler that chooses among the available volumes, and reserves one.
+        let volumes = world.list(CoreV1.PersistentVolume.self).filter { !waitsForConsumer || $0.spec.claimRef != nil }
+        if let volume = self.best(of: volumes) { return self.bind(to: volume) }
+        if waitsForConsumer, self.claim.metadata.annotations[VolumeAnnotation.selectedNode] == nil {
             let text = "waiting for first consumer to be created before binding"
             return self.pending(
                 EventNote(object: self.claim, type: .normal, reason: "WaitForFirstConsumer", message: text)
             )
         }
-        if let volume = VolumeMatch(claim: self.claim, node: node).best(of: volumes) { return self.bind(to: volume) }
         guard !name.isEmpty else {
             if let write = self.assignDefaultClass(world) { return Reconciliation([write]) }
             let text = "no persistent volumes available for this claim and no storage class is set"
@@ -58,8 +50,21 @@ struct ClaimBinding {
                 EventNote(object: self.claim, type: .warning, reason: "ProvisioningFailed", message: text)
             )
         }
-        guard storageClass.hasProvisioner else { return self.pending() }
+        guard storageClass.hasProvisioner else {
+            let text = "no volume plugin matched name: \(storageClass.provisioner)"
+            return self.pending(
+                EventNote(object: self.claim, type: .warning, reason: "ProvisioningFailed", message: text)
+            )
+        }
         return self.provision(storageClass.provisioner)
+    }
+
+    /// Chooses as Kubernetes does: the fewest access modes count first, then a reservation, then the smallest size.
+    private func best(of volumes: [CoreV1.PersistentVolume]) -> CoreV1.PersistentVolume? {
+        func rank(_ volume: CoreV1.PersistentVolume) -> (Int, Int, Quantity, String) {
+            (Set(volume.spec.accessModes).count, volume.spec.claimRef == nil ? 1 : 0, volume.size, volume.metadata.name)
+        }
+        return volumes.filter(VolumeMatch(claim: self.claim).accepts).min { rank($0) < rank($1) }
     }
 
     /// Returns the event for a PVC whose StorageClass is missing and has a stand-in.
@@ -118,7 +123,7 @@ struct ClaimBinding {
     // MARK: Binding
 
     private func bind(toNamed volume: CoreV1.PersistentVolume) -> Reconciliation {
-        guard let cause = VolumeMatch(claim: self.claim, node: nil).mismatch(volume) else {
+        guard let cause = VolumeMatch(claim: self.claim).mismatch(volume) else {
             return self.bind(to: volume)
         }
         let text = "Cannot bind to requested volume \"\(volume.metadata.name)\": \(cause)"
@@ -145,6 +150,10 @@ struct ClaimBinding {
 
     /// Reconciles a PVC that was bound before: it is either still bound or has lost its volume.
     private func keep(_ world: borrowing World) -> Reconciliation {
+        guard !self.claim.spec.volumeName.isEmpty else {
+            let text = "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!"
+            return self.lost("ClaimLost", text)
+        }
         guard let volume = self.volume(world) else {
             return self.lost("ClaimLost", "Bound claim has lost its PersistentVolume. Data on the volume is lost!")
         }
@@ -152,6 +161,7 @@ struct ClaimBinding {
         guard reference.isReserved(for: self.claim) else {
             return self.lost("ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly")
         }
+        // Kubernetes calls this claim lost. Binding it again is what lets a deleted volume be brought back.
         if reference.uid.isEmpty { return self.bind(to: volume) }
         var claim = self.claim
         claim.status.phase = .bound
@@ -170,6 +180,7 @@ struct ClaimBinding {
         claim.status.phase = .lost
         claim.status.accessModes = []
         claim.status.capacity = [:]
+        claim.status.currentVolumeAttributesClassName = nil
         var result = Reconciliation([.updateStatus(claim)])
         result.events = [EventNote(object: self.claim, type: .warning, reason: reason, message: text)]
         return result

@@ -10,6 +10,11 @@ package import KubernetesClient
 package struct VolumeBinderController: Controller {
     package static let name = "persistentvolume-controller"
 
+    private static let byClaim = ObjectIndex("claimRef") { message in
+        guard message.schema == CoreV1.PersistentVolume.schema else { return [] }
+        return CoreV1.PersistentVolume(underlying: message).spec.claimRef.map { ["\(ObjectKey($0))"] } ?? []
+    }
+
     /// Makes the controller.
     package init() {}
 
@@ -17,15 +22,10 @@ package struct VolumeBinderController: Controller {
         [
             Watch(CoreV1.PersistentVolumeClaim.resource) { change, world in
                 let key = ObjectKey(change.metadata)
-                var work: [Key] = [.claim(key)]
-                // A claim that changed or went matters to its volume.
-                for object in [change.old, change.new].compactMap({ $0 }) {
-                    let name = CoreV1.PersistentVolumeClaim(underlying: object).spec.volumeName
-                    if !name.isEmpty { work.append(.volume(ObjectKey(name: name))) }
-                }
-                return work
+                let volumes = world.list(CoreV1.PersistentVolume.self, by: Self.byClaim, "\(key)")
+                return [.claim(key)] + volumes.map { .volume(ObjectKey(name: $0.metadata.name)) }
             },
-            Watch(CoreV1.PersistentVolume.resource) { change, world in
+            Watch(CoreV1.PersistentVolume.resource, indexes: [Self.byClaim]) { change, world in
                 var work: [Key] = [.volume(ObjectKey(name: change.metadata.name))]
                 for claim in world.list(CoreV1.PersistentVolumeClaim.self) {
                     let isWaiting = claim.spec.volumeName.isEmpty || claim.status.phase != .bound
@@ -35,13 +35,10 @@ package struct VolumeBinderController: Controller {
                 return work
             },
             Watch(StorageV1.StorageClass.resource) { change, world in
-                world.list(CoreV1.PersistentVolumeClaim.self).filter {
-                    $0.spec.storageClassName ?? change.metadata.name == change.metadata.name
-                        || $0.spec.storageClassName == StorageV1.StorageClass.localAlias
-                }
-                .map { .claim(ObjectKey($0.metadata)) }
+                let names = ["", change.metadata.name, StorageV1.StorageClass.localAlias]
+                let claims = world.list(CoreV1.PersistentVolumeClaim.self).filter { names.contains($0.className) }
+                return claims.map { .claim(ObjectKey($0.metadata)) }
             },
-            Watch(CoreV1.Node.resource) { _, _ in [] },
         ]
     }
 

@@ -119,13 +119,10 @@ struct WaitingClaim {
         _ volumes: [CoreV1.PersistentVolume],
         for claim: CoreV1.PersistentVolumeClaim
     ) -> [CoreV1.PersistentVolume] {
-        let match = VolumeMatch(claim: claim, node: nil)
-        let sufficient = volumes.filter { match.best(of: [$0]) != nil }
+        let sufficient = volumes.filter(VolumeMatch(claim: claim).accepts)
         if let reserved = sufficient.first(where: { $0.spec.claimRef != nil }) { return [reserved] }
-        return sufficient.map {
-            (size: $0.spec.capacity["storage"]?.amount ?? .zero, name: $0.metadata.name, volume: $0)
-        }
-        .sorted { ($0.size, $0.name) < ($1.size, $1.name) }.map(\.volume)
+        return sufficient.map { (size: $0.size, name: $0.metadata.name, volume: $0) }
+            .sorted { ($0.size, $0.name) < ($1.size, $1.name) }.map(\.volume)
     }
 
     /// True if every node is as good for it as any other.

@@ -35,9 +35,9 @@ struct VolumeState {
     /// Sets a PV, or removes it if `volume` is nil.
     mutating func set(_ volume: CoreV1.PersistentVolume?, named name: String) {
         let old = self.volumes[name]
-        if let old { self.unbound[old.spec.storageClassName]?.remove(name) }
+        if let old { self.unbound[old.className]?.remove(name) }
         if let volume, volume.status.phase != .bound {
-            self.unbound[volume.spec.storageClassName, default: []].insert(name)
+            self.unbound[volume.className, default: []].insert(name)
         }
         self.volumes[name] = volume
         for reference in [old?.spec.claimRef, volume?.spec.claimRef].compactMap(\.self) {
@@ -61,13 +61,13 @@ struct VolumeState {
     }
 
     func storageClass(of claim: CoreV1.PersistentVolumeClaim) -> StorageV1.StorageClass? {
-        let name = claim.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? claim.spec.storageClassName ?? ""
+        let name = claim.className
         return self.classes[name] ?? self.classes[StorageV1.StorageClass.localName]?.standingIn(for: name)
     }
 
     /// Returns the volumes of a PVC's class that are not bound, including reserved ones.
     func unboundVolumes(for claim: CoreV1.PersistentVolumeClaim) -> [CoreV1.PersistentVolume] {
-        self.unbound[claim.spec.storageClassName ?? "", default: []].compactMap { self.volumes[$0] }
+        self.unbound[claim.className, default: []].compactMap { self.volumes[$0] }
     }
 
     func handle(ofClaim key: ObjectKey) -> Handle? {

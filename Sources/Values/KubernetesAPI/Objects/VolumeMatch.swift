@@ -1,61 +1,56 @@
-/// Finds the PV for a PVC. It has no side effects.
+/// The rules by which a PV suits a PVC, for both the binder and the scheduler. It has no side effects.
 package struct VolumeMatch: Sendable {
     private let claim: CoreV1.PersistentVolumeClaim
-    private let node: (name: String, labels: [String: String])?
 
-    /// Creates a search for `claim`. The PV must be reachable from `node`, unless that is nil.
-    package init(claim: CoreV1.PersistentVolumeClaim, node: (name: String, labels: [String: String])?) {
+    package init(claim: CoreV1.PersistentVolumeClaim) {
         self.claim = claim
-        self.node = node
     }
 
-    /// Returns the PV that is reserved for the PVC, or else the smallest suitable one; nil if there is none.
-    package func best(of volumes: [CoreV1.PersistentVolume]) -> CoreV1.PersistentVolume? {
-        let reserved = volumes.first { volume in
-            volume.spec.claimRef.map { $0.isReserved(for: self.claim) } ?? false && self.isClassRight(volume)
+    /// Returns true if the PVC can have a PV that it does not name: one that is reserved for it, or an available one.
+    package func accepts(_ volume: CoreV1.PersistentVolume) -> Bool {
+        if let reference = volume.spec.claimRef {
+            // A reservation overrides the PVC's class and selector.
+            return reference.isReserved(for: self.claim) && self.mismatch(volume, ignoringClass: true) == nil
         }
-        if let reserved { return reserved }
-        return volumes.filter(self.suffices).min { left, right in
-            let small = Self.capacity(left)
-            let large = Self.capacity(right)
-            return small != large ? small < large : left.metadata.name < right.metadata.name
-        }
-    }
-
-    /// Returns the reason why the PVC cannot have a PV even if it names it, in Kubernetes' words; nil if it can.
-    package func mismatch(_ volume: CoreV1.PersistentVolume) -> String? {
-        let wanted = self.claim.spec
-        if volume.metadata.deletionTimestamp != nil {
-            return "the volume is marked for deletion \"\(volume.metadata.name)\""
-        }
-        let size = wanted.resources.requests["storage"]?.amount ?? .zero
-        if Self.capacity(volume) < size { return "requested PV is too small" }
-        if volume.spec.storageClassName != (wanted.storageClassName ?? "") { return "storageClassName does not match" }
-        if !self.isClassRight(volume) { return "volumeAttributesClassName does not match" }
-        if (volume.spec.volumeMode ?? .filesystem) != (wanted.volumeMode ?? .filesystem) {
-            return "incompatible volumeMode"
-        }
-        return Set(wanted.accessModes).isSubset(of: volume.spec.accessModes) ? nil : "incompatible accessMode"
-    }
-
-    private func suffices(_ volume: CoreV1.PersistentVolume) -> Bool {
-        guard volume.spec.claimRef == nil, volume.status.phase == .available else { return false }
-        guard self.mismatch(volume) == nil, self.isReachable(volume) else { return false }
+        guard volume.status.phase == .available, self.mismatch(volume) == nil else { return false }
         guard let selector = self.claim.spec.selector else { return true }
         return (try? LabelSelector(selector))?.matches(volume.metadata.labels) ?? false
     }
 
-    private func isClassRight(_ volume: CoreV1.PersistentVolume) -> Bool {
-        volume.spec.storageClassName == (self.claim.spec.storageClassName ?? "")
-            && volume.spec.volumeAttributesClassName ?? "" == self.claim.spec.volumeAttributesClassName ?? ""
+    /// Returns the reason why the PVC cannot have a PV even if it names it, in Kubernetes' words; nil if it can.
+    package func mismatch(_ volume: CoreV1.PersistentVolume, ignoringClass: Bool = false) -> String? {
+        let wanted = self.claim.spec
+        if volume.metadata.deletionTimestamp != nil {
+            return "the volume is marked for deletion \"\(volume.metadata.name)\""
+        }
+        if volume.size < wanted.resources.requests["storage"]?.amount ?? .zero { return "requested PV is too small" }
+        if !ignoringClass, volume.className != self.claim.className { return "storageClassName does not match" }
+        if volume.spec.volumeAttributesClassName ?? "" != wanted.volumeAttributesClassName ?? "" {
+            return "volumeAttributesClassName does not match"
+        }
+        if !self.hasVolumeMode(of: volume) { return "incompatible volumeMode" }
+        return Set(wanted.accessModes).isSubset(of: volume.spec.accessModes) ? nil : "incompatible accessMode"
     }
 
-    private func isReachable(_ volume: CoreV1.PersistentVolume) -> Bool {
-        guard let node = self.node else { return true }
-        return volume.isReachable(fromNode: node.name, labels: node.labels)
+    /// Returns true if the PVC and the PV are both file systems, or both block devices.
+    package func hasVolumeMode(of volume: CoreV1.PersistentVolume) -> Bool {
+        (volume.spec.volumeMode ?? .filesystem) == (self.claim.spec.volumeMode ?? .filesystem)
+    }
+}
+
+extension CoreV1.PersistentVolume {
+    /// The name of the StorageClass, from the beta annotation or else the spec; empty if there is none.
+    package var className: String {
+        self.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? self.spec.storageClassName
     }
 
-    private static func capacity(_ volume: CoreV1.PersistentVolume) -> Quantity {
-        volume.spec.capacity["storage"]?.amount ?? .zero
+    /// The storage capacity.
+    package var size: Quantity { self.spec.capacity["storage"]?.amount ?? .zero }
+}
+
+extension CoreV1.PersistentVolumeClaim {
+    /// The name of the StorageClass, from the beta annotation or else the spec; empty if there is none.
+    package var className: String {
+        self.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? self.spec.storageClassName ?? ""
     }
 }
