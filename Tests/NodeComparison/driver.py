@@ -13,7 +13,10 @@ from google.protobuf import descriptor_pb2, descriptor_pool, json_format, messag
 
 NAME = "compare.martlet.io"
 PROTOS = pathlib.Path(__file__).resolve().parents[2] / "Protos"
-SOCKET = pathlib.Path(sys.argv[1], "plugins_registry", "compare.sock")
+
+
+class DriverError(Exception):
+    """The failure of a call. Its arguments are a `grpc.StatusCode` and a message."""
 
 
 def publish(request):
@@ -33,17 +36,11 @@ def unpublish(request):
         target.rmdir()
 
 
-METHODS = {
-    "pluginregistration.Registration": {
-        "GetInfo": lambda _: {"type": "CSIPlugin", "name": NAME, "supportedVersions": ["1.0.0"]},
-        "NotifyRegistrationStatus": lambda _: {},
-    },
-    "csi.v1.Node": {
-        "NodeGetInfo": lambda _: {"nodeId": "node"},
-        "NodeGetCapabilities": lambda _: {},
-        "NodePublishVolume": publish,
-        "NodeUnpublishVolume": unpublish,
-    },
+NODE_METHODS = {
+    "NodeGetInfo": lambda _: {"nodeId": "node"},
+    "NodeGetCapabilities": lambda _: {},
+    "NodePublishVolume": publish,
+    "NodeUnpublishVolume": unpublish,
 }
 
 
@@ -59,25 +56,34 @@ def load_protos():
 def handler(factory, method, function):
     request_type, response_type = factory.GetPrototype(method.input_type), factory.GetPrototype(method.output_type)
 
-    def answer(request, _):
-        response = function(json_format.MessageToDict(request_type.FromString(request)))
+    def answer(request, context):
+        try:
+            response = function(json_format.MessageToDict(request_type.FromString(request)))
+        except DriverError as error:
+            context.abort(*error.args)
         return json_format.ParseDict(response or {}, response_type()).SerializeToString()
 
     return grpc.unary_unary_rpc_method_handler(answer)
 
 
-def serve():
+def serve(driver_name, node_methods):
+    registration = {
+        "GetInfo": lambda _: {"type": "CSIPlugin", "name": driver_name, "supportedVersions": ["1.0.0"]},
+        "NotifyRegistrationStatus": lambda _: {},
+    }
+    socket = pathlib.Path(sys.argv[1], "plugins_registry", f"{driver_name.partition('.')[0]}.sock")
     pool = load_protos()
     factory = message_factory.MessageFactory(pool)
     server = grpc.server(concurrent.futures.ThreadPoolExecutor())
-    for service, functions in METHODS.items():
+    for service, functions in {"pluginregistration.Registration": registration, "csi.v1.Node": node_methods}.items():
         methods = pool.FindServiceByName(service).methods_by_name
         handlers = {name: handler(factory, methods[name], function) for name, function in functions.items()}
         server.add_generic_rpc_handlers([grpc.method_handlers_generic_handler(service, handlers)])
-    SOCKET.unlink(missing_ok=True)
-    server.add_insecure_port(f"unix://{SOCKET}")
+    socket.unlink(missing_ok=True)
+    server.add_insecure_port(f"unix://{socket}")
     server.start()
     server.wait_for_termination()
 
 
-serve()
+if __name__ == "__main__":
+    serve(NAME, NODE_METHODS)

@@ -62,9 +62,11 @@ import Wire
                 try await eventually { driver.state.withLock { $0.registered } != nil }
                 #expect(driver.state.withLock { $0.registered } == "")
                 #expect(announced.withLock { $0 } == ["\(TestCSIDriver.name) node-of-driver"])
+                group.addTask { await csi.staging.run(clock: SystemWallClock(), logger: RuntimeFixture.logger) {} }
                 try await KubeletFixture.run(runtime, cluster, csi: csi) { kubelet in
                     try await body(runtime, kubelet, driver, cluster)
                 }
+                try await eventually { try StagedVolume.all(in: CSIPaths(root: root)).isEmpty }
                 group.cancelAll()
                 while let result = await group.nextResult() { _ = result }
             }
@@ -125,7 +127,7 @@ import Wire
             let log = try await kubelet.log(pods[0])
             #expect(log.hasPrefix("old\n"))
             #expect(log.contains("2000-rw-rw-r--"))
-            #expect(driver.calls.filter { $0 == "publish v1" }.count == 2)
+            #expect(driver.calls == ["stage v1", "publish v1", "publish v1"])
             let attributes = driver.state.withLock { $0.attributes }
             #expect(attributes["tier"] == "slow")
             #expect(attributes["csi.storage.k8s.io/pod.name"] == "b")
@@ -133,7 +135,7 @@ import Wire
             try await kubelet.delete(pods[0])
             #expect(!driver.calls.contains("unstage v1"))
             try await kubelet.delete(pods[1])
-            #expect(driver.calls.suffix(2) == ["unpublish v1", "unstage v1"])
+            try await eventually { driver.calls.suffix(2) == ["unpublish v1", "unstage v1"] }
             // What was written is still there: only the mounts are gone.
             #expect(try Files.read("\(driver.directory)/v1/log").count == 16)
             #expect(try Files.names(in: kubelet.configuration.rootDirectory + "/pods").isEmpty)
@@ -154,7 +156,7 @@ import Wire
                 // What is mounted is not asked for again.
                 #expect(driver.calls.count == count)
                 try await next.delete(known)
-                #expect(driver.calls.suffix(2) == ["unpublish v1", "unstage v1"])
+                try await eventually { driver.calls.suffix(2) == ["unpublish v1", "unstage v1"] }
             }
         }
     }
@@ -194,7 +196,7 @@ import Wire
             _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
             try await eventually { try await kubelet.log(pod) == "5\n" }
             try await kubelet.delete(pod)
-            #expect(driver.calls == ["stage v1", "publish v1", "unpublish v1", "unstage v1"])
+            try await eventually { driver.calls == ["stage v1", "publish v1", "unpublish v1", "unstage v1"] }
         }
     }
 
@@ -258,7 +260,115 @@ import Wire
                 driver.state.withLock { $0.failures = [:] }
             }
             try await kubelet.delete(pod)
+            try await eventually { driver.calls.last == "unstage v1" }
+        }
+    }
+
+    @Test(arguments: [GRPCCode.notFound, .deadlineExceeded])
+    func onlyAVolumeThatMayBeStagedIsUnstaged(code: GRPCCode) async throws {
+        try await Self.run { _, kubelet, driver, cluster in
+            driver.state.withLock { $0.failures = ["stage v1": code] }
+            let pod = kubelet.pod("a", "sleep 600") { Self.mount(&$0) }
+            kubelet.pods.update(pod)
+            let cause = "rpc error: code = \(code.name) desc = cannot stage v1"
+            try await cluster.awaitEvent("MountVolume.MountDevice failed for volume \"pv\" : \(cause)")
+            try await kubelet.delete(pod)
+            try await eventually {
+                try StagedVolume.all(in: CSIPaths(root: kubelet.configuration.rootDirectory)).isEmpty
+            }
+            #expect(Set(driver.calls) == (code == .notFound ? ["stage v1"] : ["stage v1", "unstage v1"]))
+        }
+    }
+
+    @Test func aVolumeThatCannotBeUnstagedHoldsNoPodAndStaysInUse() async throws {
+        try await Self.run { _, kubelet, driver, cluster in
+            let root = kubelet.configuration.rootDirectory
+            let name = try #require(CSIVolume(Self.volume(), isReadOnly: false)).attachment(node: "node-1")
+            cluster.state.withLock { state in
+                state.drivers[TestCSIDriver.name]?.spec.attachRequired = true
+                state.attachments[name] = StorageV1.VolumeAttachment { $0.status.attached = true }
+            }
+            driver.state.withLock { $0.failures = ["unstage v1": .internal] }
+            for name in ["a", "b"] {
+                driver.state.withLock { $0.calls = [] }
+                let pod = kubelet.pod(name, "sleep 600") { Self.mount(&$0) }
+                kubelet.pods.update(pod)
+                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                #expect(driver.calls.suffix(2) == ["stage v1", "publish v1"])
+                try await kubelet.delete(pod)
+                try await eventually { driver.calls.last == "unstage v1" }
+                #expect(VolumesInUse(below: root).names == ["kubernetes.io/csi/\(TestCSIDriver.name)^v1"])
+            }
+            driver.state.withLock { $0.failures = [:] }
+            try await eventually { VolumesInUse(below: root).names.isEmpty }
+        }
+    }
+
+    /// - Parameter isRecorded: false for a volume that was staged before staged volumes had records.
+    @Test(arguments: [true, false]) func aRestartedKubeletUnstagesWhatPodsHaveLeft(isRecorded: Bool) async throws {
+        try await Self.run { _, kubelet, driver, cluster in
+            // The driver sees this directory, and the running kubelet does not look into it.
+            let paths = CSIPaths(root: kubelet.configuration.rootDirectory + "/other")
+            let drivers = try #require(kubelet.tools.csi).drivers
+            func restarted() -> CSIMounter {
+                CSIMounter(
+                    drivers: drivers,
+                    cluster: cluster,
+                    system: LinuxSystemCalls(),
+                    nodeName: "",
+                    root: paths.root
+                )
+            }
+            let volume = try #require(CSIVolume(Self.volume(), isReadOnly: false))
+            let pod = kubelet.pod("a", "")
+            _ = try await restarted().mount(volume, for: pod, hold: {}, tokens: { _ in throw CancellationError() })
+            if !isRecorded { try Files.remove(Files.parent(paths.staging(volume)) + "/vol_data.json") }
+            try await restarted().unmountAll(ofPod: paths.directory(ofPod: pod.metadata.uid))
+            #expect(driver.calls == ["stage v1", "publish v1", "unpublish v1"])
+            let staging = restarted().staging
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                group.addTask { await staging.run(clock: SystemWallClock(), logger: RuntimeFixture.logger) {} }
+                try await eventually { try Files.names(in: "\(paths.shared)/\(TestCSIDriver.name)").isEmpty }
+                group.cancelAll()
+            }
             #expect(driver.calls.last == "unstage v1")
+        }
+    }
+
+    @Test(arguments: [GRPCCode.internal, .outOfRange])
+    func aFailedExpansionShowsInTheClaim(code: GRPCCode) async throws {
+        try await Self.run { _, kubelet, driver, cluster in
+            let large = ["storage": Resource.Quantity(try Quantity("2"))]
+            let small = ["storage": Resource.Quantity(try Quantity("1"))]
+            cluster.state.withLock { state in
+                state.volumes["claim"]?.spec.capacity = large
+                state.claims["claim"] = CoreV1.PersistentVolumeClaim {
+                    $0.metadata.name = "claim"
+                    $0.spec.resources.requests = large
+                    $0.status.capacity = small
+                    $0.status.allocatedResources = large
+                    $0.status.allocatedResourceStatuses = ["storage": "NodeResizePending"]
+                }
+            }
+            driver.state.withLock { $0.failures = ["expand v1 to 2": code] }
+            let pod = kubelet.pod("a", "sleep 600") { Self.mount(&$0) }
+            kubelet.pods.update(pod)
+            try await cluster.awaitEvent("cannot expand v1 to 2")
+            var status = try #require(cluster.state.withLock { $0.claims["claim"] }).status
+            let state = code == .internal ? "NodeResizeInProgress" : "NodeResizeInfeasible"
+            #expect(status.allocatedResourceStatuses == ["storage": state])
+            #expect(status.conditions.map(\.type) == [.nodeResizeError])
+            driver.state.withLock { $0.failures = [:] }
+            _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+            status = try #require(cluster.state.withLock { $0.claims["claim"] }).status
+            // An infeasible expansion is not tried again, and holds no pod.
+            #expect(status.capacity == (code == .internal ? large : small))
+            #expect(status.conditions.isEmpty == (code == .internal))
+            #expect(
+                cluster.state.withLock { $0.events }.contains("claim: FileSystemResizeSuccessful")
+                    == (code == .internal)
+            )
+            try await kubelet.delete(pod)
         }
     }
 

@@ -65,8 +65,9 @@ struct KubeletFixture {
             self.state.withLock { $0.claims[name] }
         }
 
-        func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws {
+        func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws -> CoreV1.PersistentVolumeClaim {
             self.state.withLock { $0.claims[claim.metadata.name] = claim }
+            return claim
         }
 
         func volume(ofClaim name: String, for pod: CoreV1.Pod) async throws -> CoreV1.PersistentVolume {
@@ -106,6 +107,10 @@ struct KubeletFixture {
         /// Waits for an event that ends with the text.
         func awaitEvent(_ text: String) async throws {
             try await eventually(text) { self.state.withLock { $0.events.contains { $0.hasSuffix(text) } } }
+        }
+
+        func record(_ event: PodEvent, about claim: CoreV1.PersistentVolumeClaim) {
+            self.state.withLock { $0.events.append("\(claim.metadata.name): \(event.reason)") }
         }
 
         func record(_ event: PodEvent, about pod: CoreV1.Pod) {

@@ -35,7 +35,7 @@ struct TenantFileTests {
             [
                 "ClaimRecord", "DeviceManager", "UserNamespaces", "SharedPodLogs", "PullRecords", "CPUManager",
                 "CSIRecord", "CSIMounter", "MountedVolume", "ISCSIDisk", "SandboxNamespaces", "RuntimeService",
-                "HostLocalStore", "OutputPump",
+                "StagedVolume", "HostLocalStore", "OutputPump",
                 "PipeChannels", "ContainerIO", "ContainerTasks", "ContainerSessions", "SeccompCache",
                 "RuntimeInventory", "RecordTable", "VerboseInfo", "Shims", "JSONFile",
             ]

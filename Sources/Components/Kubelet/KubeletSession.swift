@@ -126,6 +126,7 @@ final class KubeletSession: Sendable {
                 await ContainerCollector(context: self.context, pods: self.pods).run()
             }
             group.addPart("volume expansion") { await self.tools.expander.run(for: self.pods) }
+            group.addPart("volume unstaging") { await self.tools.unstageVolumes() }
             if let cgroups = self.tools.cgroups {
                 let enforcer = NodeEnforcer(
                     configuration: self.context.configuration,

@@ -14,11 +14,21 @@ struct CSIMounter: Sendable {
     let root: String
     /// Serializes the operations on each volume, so that it is not unstaged while another pod is about to mount it.
     let lock = KeyedLock()
+    let staging: CSIStaging
     /// Returns false once the pod no longer needs its volumes.
     var isWanted: @Sendable () -> Bool = { true }
 
     /// The gRPC status code of an attachment for which the node has no room.
     private static let resourceExhausted: Int32 = 8
+
+    init(drivers: CSIDrivers, cluster: any PodCluster, system: any SystemCalls, nodeName: String, root: String) {
+        self.drivers = drivers
+        self.cluster = cluster
+        self.system = system
+        self.nodeName = nodeName
+        self.root = root
+        self.staging = CSIStaging(drivers: drivers, system: system, paths: CSIPaths(root: root), lock: self.lock)
+    }
 
     // MARK: Mounting
 
@@ -77,8 +87,8 @@ struct CSIMounter: Sendable {
                     context = try await self.publishContext(volume, description)
                 }
                 if changesOwnership { try await FileThreads.run { try Files.write([], to: unfinished) } }
-                if !staging.isEmpty, !isMounted {
-                    try await self.stage(volume, at: staging, on: driver, context: context, group: group)
+                if let staged = StagedVolume(record, paths), !isMounted {
+                    try await self.stage(volume, as: staged, on: driver, context: context, group: group)
                 }
                 var request = try await self.publication(of: volume, for: pod, description?.spec, tokens: tokens)
                 request.stagingTargetPath = staging
@@ -114,11 +124,13 @@ struct CSIMounter: Sendable {
         }
         do {
             try await publish()
-        } catch let error where isNew && (error as? CRIError)?.isUncertain != true {
-            var refused = record
-            refused.isRefused = true
-            try await FileThreads.run { [refused] in try self.write(refused, of: volume, podUID: pod.metadata.uid) }
-            throw error
+        } catch {
+            if isNew, (error as? CRIError)?.isUncertain != true {
+                var refused = record
+                refused.isRefused = true
+                try await FileThreads.run { [refused] in try self.write(refused, of: volume, podUID: pod.metadata.uid) }
+            }
+            throw volume.isBlock && error is CRIError ? MountStepError(.podDevice, "\(error)") : error
         }
     }
 
@@ -134,10 +146,8 @@ struct CSIMounter: Sendable {
         let paths = CSIPaths(root: self.root)
         let own = try ConfinedDirectory(creating: paths.directory(ofPod: podUID), mode: 0o750)
         try record.write(in: own.makeDirectory(paths.directory(volume, pod: podUID), mode: 0o750))
-        let shared = try ConfinedDirectory(creating: paths.shared, mode: 0o750)
         // The driver itself creates a block volume's target: a file that the device is mounted on.
-        if volume.isBlock { try shared.makeDirectory(Files.parent(record.target), mode: 0o750) }
-        if !record.staging.isEmpty { try shared.makeDirectory(record.staging, mode: 0o750) }
+        if volume.isBlock { try paths.makeSharedDirectory(Files.parent(record.target)) }
     }
 
     /// Applies the pod's `fsGroup`. Blocking.
@@ -209,22 +219,28 @@ struct CSIMounter: Sendable {
 
     private func stage(
         _ volume: CSIVolume,
-        at path: String,
+        as staged: StagedVolume,
         on driver: CSIDrivers.Driver,
         context: [String: String],
         group: Int64?
     ) async throws {
-        let secrets = try await self.secrets(volume.stageSecret, for: "Stage")
-        try await driver.client.stage(
-            CSI.NodeStageVolumeRequest {
-                $0.volumeId = volume.handle
-                $0.publishContext = context
-                $0.stagingTargetPath = path
-                $0.volumeCapability = volume.capability(of: driver, group: group)
-                $0.secrets = secrets
-                $0.volumeContext = volume.attributes
+        do {
+            try await self.staging.stage(staged) {
+                let secrets = try await self.secrets(volume.stageSecret, for: "Stage")
+                try await driver.client.stage(
+                    CSI.NodeStageVolumeRequest {
+                        $0.volumeId = volume.handle
+                        $0.publishContext = context
+                        $0.stagingTargetPath = staged.path
+                        $0.volumeCapability = volume.capability(of: driver, group: group)
+                        $0.secrets = secrets
+                        $0.volumeContext = volume.attributes
+                    }
+                )
             }
-        )
+        } catch {
+            throw MountStepError(volume.isBlock ? .blockDevice : .device, "\(error)")
+        }
     }
 
     /// Returns a publish request with all that the driver is to know about the volume and the pod.
@@ -279,53 +295,42 @@ struct CSIMounter: Sendable {
 
     // MARK: Unmounting
 
-    /// Unpublishes all volumes of a pod, and unstages those that no other pod uses.
+    /// Unpublishes all volumes of a pod. Those that no other pod uses are then unstaged in the background.
     /// - Parameter directory: the pod's directory.
     func unmountAll(ofPod directory: String) async throws {
         let found = try await FileThreads.run { try CSIRecord.all(ofPod: directory) }
         try await found.tryEach { place, record in
             try await self.lock.with(record.lockKey) {
                 try await self.unpublish(record)
-                try await self.unstageUnlessShared(record)
                 // The record is removed last. Until then the node reports the volume in use, and failures are retried.
-                try await FileThreads.run { try Files.removeTree(place) }
+                let removeRecord = { try await FileThreads.run { try Files.removeTree(place) } }
+                guard let staged = StagedVolume(record, CSIPaths(root: self.root)) else {
+                    return try await removeRecord()
+                }
+                try await self.staging.release(staged, removeRecord: removeRecord)
             }
         }
     }
 
     private func unpublish(_ record: CSIRecord) async throws {
-        do {
-            try await self.drivers.driver(record.driver).client.unpublish(volume: record.handle, at: record.target)
-        } catch _ where record.isRefused {
-            // The driver may not know the volume, or be away. `clear` makes sure that nothing is mounted.
-        }
-        try await self.clear(record.target)
+        let clear = { try await FileThreads.run { try self.system.removeMountPoint(record.target) } }
+        // A driver that has never published the volume is needed only if it has left something behind.
+        if record.isRefused, (try? await clear()) != nil { return }
+        try await self.drivers.driver(record.driver).client.unpublish(volume: record.handle, at: record.target)
+        try await clear()
     }
+}
 
-    private func unstageUnlessShared(_ record: CSIRecord) async throws {
-        guard !record.staging.isEmpty,
-            try await FileThreads.run({ try record.otherUsers(below: self.root).isEmpty })
-        else { return }
-        do {
-            try await self.drivers.driver(record.driver).client.unstage(volume: record.handle, at: record.staging)
-        } catch let error where record.isRefused && (error as? CRIError)?.isUncertain != true {
-            // The driver may not know a volume that it has refused. Only a clear answer counts, as it may be staged.
+extension SystemCalls {
+    /// Removes the mount point that a driver has left behind. Throws if anything is still mounted there. Blocking.
+    func removeMountPoint(_ path: String) throws {
+        guard try self.mountTable().entries(below: path).isEmpty else {
+            throw OperationError("\(path) is still mounted")
         }
-        try await self.clear(record.staging)
-    }
-
-    /// Removes the mount point that a driver left behind. Throws if anything is still mounted there.
-    private func clear(_ path: String) async throws {
-        let system = self.system
-        try await FileThreads.run {
-            guard try system.mountTable().entries(below: path).isEmpty else {
-                throw OperationError("\(path) is still mounted")
-            }
-            if Files.kind(of: path) == .directory {
-                try Files.removeDirectory(path)
-            } else {
-                try Files.remove(path)
-            }
+        if Files.kind(of: path) == .directory {
+            try Files.removeDirectory(path)
+        } else {
+            try Files.remove(path)
         }
     }
 }
@@ -337,6 +342,11 @@ struct CSIPaths: Hashable, Sendable {
 
     /// The directory for files that belong to no single pod.
     var shared: String { "\(self.root)/plugins/kubernetes.io/csi" }
+
+    /// Makes a directory below `shared`. Blocking.
+    func makeSharedDirectory(_ path: String) throws {
+        try ConfinedDirectory(creating: self.shared, mode: 0o750).makeDirectory(path, mode: 0o750)
+    }
 
     func directory(ofPod uid: String) -> String { "\(self.root)/pods/\(uid)" }
 

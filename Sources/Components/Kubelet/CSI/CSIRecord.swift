@@ -20,8 +20,14 @@ struct CSIRecord: Hashable, Sendable {
     /// attached volume, or one of the default class, whose first pod applies the `fsGroup`.
     var lockKey: String {
         let isIndependent = self.staging.isEmpty && self.attachment.isEmpty && self.driver != LocalCSIDriver.name
-        return isIndependent ? self.target : "\(self.driver)/\(self.handle)"
+        return isIndependent ? self.target : Self.lockKey(driver: self.driver, handle: self.handle)
     }
+
+    /// The `lockKey` of a volume that pods share.
+    static func lockKey(driver: String, handle: String) -> String { "\(driver)/\(handle)" }
+
+    /// The name of the PersistentVolume, which both the record's directory and that of its target have.
+    var volumeName: String { String(Files.parent(self.target).split(separator: "/").last ?? "") }
 
     /// The key under which all pods of a volume take turns to read each other's records and write their own.
     var recordsLockKey: String { "records of \(self.driver)/\(self.handle)" }
@@ -75,15 +81,18 @@ struct CSIRecord: Hashable, Sendable {
         try Self.all(ofPod: directory).first { $0.record.target == path }?.record
     }
 
-    /// The records of the other pods that use the volume. Blocking.
-    /// - Throws: if a record of the same PersistentVolume cannot be read. Other such records are their pods' trouble.
-    func otherUsers(below root: String) throws -> [CSIRecord] {
-        // Both a record's directory and that of its target have the PersistentVolume's name.
-        let name = Files.parent(self.target).split(separator: "/").last
-        let places = try PodPaths.directories(below: root).flatMap(Self.directories(ofPod:))
-        let records = try places.compactMap { place in
-            place.split(separator: "/").last == name ? try CSIRecord(in: place) : try? CSIRecord(in: place)
+    /// Returns the records of all pods. Blocking.
+    /// - Throws: if a record of the PersistentVolume `name` cannot be read. Other such records are their pods' trouble.
+    static func all(below root: String, requiring name: String = "") throws -> [CSIRecord] {
+        try PodPaths.directories(below: root).flatMap(Self.directories(ofPod:)).compactMap { place in
+            place.hasSuffix("/" + name) ? try CSIRecord(in: place) : try? CSIRecord(in: place)
         }
-        return records.filter { $0.driver == self.driver && $0.handle == self.handle && $0.target != self.target }
+    }
+
+    /// The records of the other pods that use the volume. Blocking.
+    func otherUsers(below root: String) throws -> [CSIRecord] {
+        try Self.all(below: root, requiring: self.volumeName).filter {
+            $0.driver == self.driver && $0.handle == self.handle && $0.target != self.target
+        }
     }
 }

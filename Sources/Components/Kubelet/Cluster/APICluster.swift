@@ -81,7 +81,7 @@ final class APICluster: PodCluster {
         try await Self.ifFound { try await self.client.get(namespace: namespace, name: name) }
     }
 
-    func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws {
+    func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws -> CoreV1.PersistentVolumeClaim {
         try await self.client.updateStatus(claim)
     }
 
@@ -208,6 +208,14 @@ final class APICluster: PodCluster {
             $0.resourceVersion = pod.metadata.resourceVersion
             $0.fieldPath = event.fieldPath
         }
+        self.record(event, about: reference)
+    }
+
+    func record(_ event: PodEvent, about claim: CoreV1.PersistentVolumeClaim) {
+        self.record(event, about: CoreV1.ObjectReference(to: claim.underlying))
+    }
+
+    private func record(_ event: PodEvent, about reference: CoreV1.ObjectReference) {
         self.recorder.record(
             reference,
             event.isWarning ? .warning : .normal,

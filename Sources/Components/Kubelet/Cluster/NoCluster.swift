@@ -7,7 +7,7 @@ struct NoCluster: PodCluster {
     func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle] { [] }
 
     func claim(_ name: String, namespace: String) async throws -> CoreV1.PersistentVolumeClaim? { nil }
-    func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws {}
+    func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws -> CoreV1.PersistentVolumeClaim { claim }
 
     func volume(ofClaim name: String, for pod: CoreV1.Pod) async throws -> CoreV1.PersistentVolume {
         throw OperationError("no API server to ask for persistentvolumeclaim \"\(name)\"")
@@ -30,4 +30,5 @@ struct NoCluster: PodCluster {
     func writeStatus(of pod: CoreV1.Pod) async throws -> StatusWriter.Answer { .vanished }
     func delete(_ pod: CoreV1.Pod) async throws {}
     func record(_ event: PodEvent, about pod: CoreV1.Pod) {}
+    func record(_ event: PodEvent, about claim: CoreV1.PersistentVolumeClaim) {}
 }

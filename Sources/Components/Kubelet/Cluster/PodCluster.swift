@@ -12,8 +12,9 @@ protocol PodCluster: Sendable {
     func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle]
     /// Returns the PVC; nil if it does not exist.
     func claim(_ name: String, namespace: String) async throws -> CoreV1.PersistentVolumeClaim?
-    /// Updates a PVC's status.
-    func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws
+    /// Updates a PVC's status, and returns the PVC as it is stored.
+    @discardableResult
+    func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws -> CoreV1.PersistentVolumeClaim
     /// Returns the PersistentVolume that a PVC in the pod's namespace is bound to.
     /// - Throws: an error that says what is missing, if there is no such volume yet.
     func volume(ofClaim name: String, for pod: CoreV1.Pod) async throws -> CoreV1.PersistentVolume
@@ -40,6 +41,8 @@ protocol PodCluster: Sendable {
     func delete(_ pod: CoreV1.Pod) async throws
     /// Records an event without waiting.
     func record(_ event: PodEvent, about pod: CoreV1.Pod)
+    /// Records an event about a pod's PVC without waiting.
+    func record(_ event: PodEvent, about claim: CoreV1.PersistentVolumeClaim)
 }
 
 extension PodCluster {

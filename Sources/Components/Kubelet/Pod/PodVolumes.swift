@@ -122,7 +122,7 @@ struct PodVolumes: Sendable {
     ) -> PodEnd? {
         self.tracks[name]?.finish(with: result, now: now)
         guard case .failure(let error) = result, isWanted else { return nil }
-        actions.append(.event(.warning("FailedMount", error.description)))
+        actions.append(.event(.warning(error.isMapping ? "FailedMapVolume" : "FailedMount", error.description)))
         guard let since = self.tracks[name]?.limitedSince, now - since >= Self.limitTimeout else { return nil }
         let message = "Node has reached its volume attachment limit, rejecting pod. \(error)"
         return .rejection("VolumeAttachmentLimitExceeded", message)

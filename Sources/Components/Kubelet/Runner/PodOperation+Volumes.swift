@@ -55,9 +55,10 @@ extension PodOperation {
                 let isReadOnly = volume.spec.volumeSource.persistentVolumeClaim?.readOnly ?? false
                 mounting = try await self.mount(persistent, isReadOnly: isReadOnly)
                 mounting.volume.group = persistent.supplementalGroup
-                // The pod may be unable to start on a volume that is full. Later, the expander looks by itself.
-                if self.shared.volumes.withLock({ $0[volume.name] == nil }) {
-                    await self.tools.expander.expand(volume.spec, of: self.pod, at: mounting.volume.path)
+                do {
+                    try await self.expand(volume, at: mounting.volume.path)
+                } catch {
+                    return .failure(OperationError("\(error)"))
                 }
             } else {
                 mounting = try await self.mountInline(volume.spec)
@@ -67,6 +68,13 @@ extension PodOperation {
         } catch {
             return .failure(OperationError(mounting: persistent?.metadata.name ?? volume.name, error))
         }
+    }
+
+    /// Completes a pending expansion, since the pod may be unable to start on a volume that is full.
+    private func expand(_ volume: PodVolume, at path: String) async throws {
+        // Once the pod has the volume, the expander looks by itself.
+        guard self.shared.volumes.withLock({ $0[volume.name] == nil }) else { return }
+        try await self.tools.expander.expand(volume.spec, of: self.pod, at: path, isInUse: false)
     }
 
     private func remember(_ volume: MountedVolume, as name: String) async throws {
@@ -321,6 +329,13 @@ extension PodOperation {
 
 extension PodTools {
     var expander: VolumeExpander { VolumeExpander(context: self.context, cluster: self.cluster, csi: self.csi) }
+
+    /// Unstages the CSI volumes that pods have left, until cancelled.
+    func unstageVolumes() async {
+        await self.csi?.staging.run(clock: self.context.clock, logger: self.context.logger) {
+            self.statusWakeup.signal()
+        }
+    }
 
     /// Unmounts all that is mounted for a pod, and removes its directory. The pod's UID is enough for that.
     func unmountVolumes(of pod: CoreV1.Pod) async throws {

@@ -7,6 +7,8 @@ struct MountStepError: Error {
         case attachment = "MountVolume.WaitForAttach"
         case device = "MountVolume.MountDevice"
         case setUp = "MountVolume.SetUp"
+        case blockDevice = "MapVolume.SetUpDevice"
+        case podDevice = "MapVolume.MapPodDevice"
         case map = "MapVolume.EvalHostSymlinks"
     }
 
@@ -28,5 +30,6 @@ extension OperationError {
             "\(failure.step.rawValue) failed for volume \"\(name)\" : \(failure.cause)",
             isAttachmentLimit: (error as? OperationError)?.isAttachmentLimit ?? false
         )
+        self.isMapping = [.blockDevice, .podDevice, .map].contains(failure.step)
     }
 }

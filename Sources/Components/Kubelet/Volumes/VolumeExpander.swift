@@ -1,19 +1,14 @@
 internal import Core
 internal import KubernetesAPI
-internal import Logging
 
 /// Expands the volumes of pods after their PersistentVolumes have grown, if the CSI driver needs a step on the
-/// node, such as growing the file system.
+/// node, such as growing the file system. The claim's status shows the progress (KEP-1790).
 struct VolumeExpander: Sendable {
     let context: KubeletContext
     let cluster: any PodCluster
     let csi: CSIMounter?
 
     private static let interval = Duration.seconds(60)
-    /// The conditions of a claim during volume expansion.
-    private static let conditions: [CoreV1.PersistentVolumeClaimConditionType] = [
-        .controllerResizeError, .fileSystemResizePending, .nodeResizeError, .resizing,
-    ]
 
     /// Expands volumes periodically until cancelled.
     func run(for pods: PodManager) async {
@@ -23,55 +18,61 @@ struct VolumeExpander: Sendable {
         }
     }
 
+    /// Expands the mounted volumes for which that is due. A failure causes an event.
     func expandAll(of pods: PodManager) async {
         for pod in pods.pods where !pod.status.isOver {
             let places = pods.volumePlaces(uid: pod.metadata.uid)
             for volume in pod.spec.volumes {
-                if let place = places[volume.name] { await self.expand(volume, of: pod, at: place) }
+                guard let place = places[volume.name] else { continue }
+                do {
+                    try await self.expand(volume, of: pod, at: place, isInUse: true)
+                } catch {
+                    self.cluster.record(.warning("VolumeResizeFailed", "\(error)"), about: pod)
+                }
             }
         }
     }
 
-    /// Expands a mounted volume if that is due. A failure causes an event.
-    func expand(_ volume: CoreV1.Volume, of pod: CoreV1.Pod, at place: String) async {
+    /// Expands a mounted volume if that is due.
+    /// - Parameter isInUse: false while the volume is being mounted for the pod.
+    func expand(_ volume: CoreV1.Volume, of pod: CoreV1.Pod, at place: String, isInUse: Bool) async throws {
         guard let csi = self.csi, let name = pod.claimName(of: volume) else { return }
         let directory = PodPaths(self.context.configuration, pod.metadata).root
-        guard await csi.canExpand(at: place, ofPod: directory) else { return }
-        do {
-            try await self.expand(claim: name, of: pod, at: place, directory, csi)
-        } catch {
-            self.cluster.record(.warning("VolumeResizeFailed", "\(error)"), about: pod)
-        }
-    }
-
-    private func expand(
-        claim name: String,
-        of pod: CoreV1.Pod,
-        at place: String,
-        _ directory: String,
-        _ csi: CSIMounter
-    ) async throws {
-        guard var claim = try await self.cluster.claim(name, namespace: pod.metadata.namespace),
-            let has = claim.status.capacity["storage"], let wanted = claim.spec.resources.requests["storage"],
-            has.amount < wanted.amount
+        guard await csi.canExpand(at: place, ofPod: directory),
+            let claim = try await self.cluster.claim(name, namespace: pod.metadata.namespace),
+            var expansion = NodeExpansion(claim), !(isInUse && expansion.needsUnusedVolume)
         else { return }
-        // The PersistentVolume's capacity shows how far the controller's expansion has got.
         let persistent = try await self.cluster.volume(ofClaim: name, for: pod)
-        guard let size = persistent.spec.capacity["storage"], has.amount < size.amount,
-            let volume = CSIVolume(persistent, isReadOnly: false)
+        let isReadOnly = volume.volumeSource.persistentVolumeClaim?.readOnly ?? false
+        guard let size = expansion.size(given: persistent), let source = CSIVolume(persistent, isReadOnly: isReadOnly)
         else { return }
         let subject = "for volume \"\(persistent.metadata.name)\""
-        do {
-            try await csi.expand(volume, at: place, ofPod: directory, toBytes: size.amount.value)
-        } catch {
-            throw OperationError("NodeExpandVolume.NodeExpandVolume failed \(subject) : \(error)")
+        guard !source.isReadOnly else {
+            let message = "MountVolume.NodeExpandVolume failed \(subject) requested read-only file system"
+            return self.record(.warning("FileSystemResizeFailed", message), about: pod, and: claim)
         }
-        claim.status.capacity["storage"] = size
-        claim.status.conditions.removeAll { Self.conditions.contains($0.type) }
-        claim.status.allocatedResourceStatuses["storage"] = nil
+        if expansion.begin() { expansion.claim = try await self.cluster.writeStatus(of: expansion.claim) }
+        do {
+            try await csi.expand(source, at: place, ofPod: directory, toBytes: size.amount.value)
+        } catch {
+            let failure = NodeExpansion.Failure(error)
+            if expansion.fail(toReach: size, with: failure, now: self.context.clock.now()) {
+                try await self.cluster.writeStatus(of: expansion.claim)
+            }
+            if failure.needsUnusedVolume { return }
+            let step =
+                isInUse ? "NodeExpandVolume.NodeExpandVolume failed" : "MountVolume.Setup failed while expanding volume"
+            throw OperationError("\(step) \(subject) : \(failure.message)")
+        }
+        expansion.finish(at: size)
         // After a write conflict the driver is called again, which does no harm.
-        try await self.cluster.writeStatus(of: claim)
+        try await self.cluster.writeStatus(of: expansion.claim)
         let message = "MountVolume.NodeExpandVolume succeeded \(subject) \(self.context.node.name)"
-        self.cluster.record(.normal("FileSystemResizeSuccessful", message), about: pod)
+        self.record(.normal("FileSystemResizeSuccessful", message), about: pod, and: claim)
+    }
+
+    private func record(_ event: PodEvent, about pod: CoreV1.Pod, and claim: CoreV1.PersistentVolumeClaim) {
+        self.cluster.record(event, about: pod)
+        self.cluster.record(event, about: claim)
     }
 }

@@ -2,7 +2,7 @@ internal import Core
 internal import Identity
 internal import Linux
 
-/// The attached volumes, of CSI and iSCSI, that the node's pods use. They must not be detached.
+/// The attached volumes, of CSI and iSCSI, that are staged or that the node's pods use. They must not be detached.
 struct VolumesInUse: Sendable {
     /// The volumes' names, as in the Node's `volumesInUse`.
     private(set) var names: Set<String> = []
@@ -16,9 +16,18 @@ struct VolumesInUse: Sendable {
             for pod in try PodPaths.directories(below: root) {
                 do { try self.add(pod: pod) } catch { self.failure = error }
             }
+            // These come last, because a volume has this record before its pod's record is removed.
+            for staged in try StagedVolume.all(in: CSIPaths(root: root)) {
+                do { try self.add(staged.get()) } catch { self.failure = error }
+            }
         } catch {
             self.failure = error
         }
+    }
+
+    private mutating func add(_ volume: StagedVolume) {
+        guard !volume.attachment.isEmpty else { return }
+        self.names.insert(HashName.volumeInUse(handle: volume.handle, driver: volume.driver))
     }
 
     private mutating func add(pod directory: String) throws {
