@@ -1,3 +1,4 @@
+internal import Core
 internal import Documents
 internal import KubernetesAPI
 
@@ -61,9 +62,24 @@ struct HelmChart: CustomResource {
         var conditions: [Condition]?
     }
 
+    /// The annotation with the name of the controller that carries a chart out.
+    static let managerAnnotation = "helmcharts.cattle.io/managed-by"
+    /// The name of k3s' controller, whose place Martlet takes.
+    static let ownManager = "helm-controller"
+    private static let unmanagedAnnotation = "helmcharts.helm.cattle.io/unmanaged"
+
     var metadata: MetaV1.ObjectMeta
     var spec: Spec?
     var status: Status?
+
+    /// True if no controller may run Helm for it. As in k3s, the annotation's value does not matter.
+    var isUnmanaged: Bool { self.metadata.annotations[Self.unmanagedAnnotation] != nil }
+    /// True if another controller has claimed it.
+    var hasOtherManager: Bool {
+        self.metadata.annotations[Self.managerAnnotation] ?? Self.ownManager != Self.ownManager
+    }
+    /// False if it names no chart, for which k3s uninstalls nothing.
+    var hasSource: Bool { self.spec?.chart?.nonEmpty != nil || self.spec?.chartContent?.nonEmpty != nil }
 }
 
 /// Further values for the HelmChart of the same name, which somebody else may manage.

@@ -96,6 +96,7 @@ package struct HelmChartController: Controller {
             let jobs = Self.jobs(names, in: world)
             return isAllowed && !jobs.isEmpty ? Self.cleanUp(jobs, names) : Reconciliation()
         }
+        guard !chart.isUnmanaged, !chart.hasOtherManager else { return Self.handOver(chart, in: world) }
         let run = HelmJob(chart: chart, config: world.get(HelmChartConfig.self, key)?.spec, settings: self.settings)
         guard !chart.metadata.isDeleting else { return self.uninstall(run, isAllowed: isAllowed, in: world) }
         guard isAllowed else {
@@ -115,14 +116,37 @@ package struct HelmChartController: Controller {
                 let contents = secret.data.sorted { $0.key < $1.key }.map { "\($0.key)=\(Base64.encode($0.value))" }
                 secretContents += [secret.metadata.uid] + contents
             }
-            guard chart.metadata.finalizers.contains(Self.finalizer) else {
-                return Reconciliation([Self.setFinalizers(chart.metadata.finalizers + [Self.finalizer], of: chart)])
-            }
+            if let claim = Self.claim(chart) { return Reconciliation([claim]) }
             let job = run.job(for: command, secretContents: secretContents)
             return self.keep(job, after: [.apply(run.files(of: command))], of: run, in: world)
         } catch {
             return Self.refuse(run, reason: "InvalidSpec", message: "\(error)", in: world)
         }
+    }
+
+    /// Returns the write that gives a chart the finalizer, and keeps other controllers from it; nil if that is done.
+    private static func claim(_ chart: HelmChart) -> Write? {
+        let finalizers = chart.metadata.finalizers
+        let isClaimed = chart.metadata.annotations[HelmChart.managerAnnotation] != nil
+        guard !isClaimed || !finalizers.contains(Self.finalizer) else { return nil }
+        let annotations: JSONValue = [HelmChart.managerAnnotation: .string(HelmChart.ownManager)]
+        return Self.setFinalizers((finalizers + [Self.finalizer]).distinct, annotations: annotations, of: chart)
+    }
+
+    /// Ends all work on a chart, and leaves its release as it is. Another controller's Jobs and finalizer stay.
+    private static func handOver(_ chart: HelmChart, in world: borrowing World) -> Reconciliation {
+        let names = HelmJobNames(chart: ObjectKey(chart.metadata))
+        // The Jobs of k3s' controller have the same names, but that annotation only on their pods.
+        let jobs = Self.jobs(names, in: world).filter { $0.metadata.annotations[HelmJob.digestAnnotation] != nil }
+        let own = chart.hasOtherManager ? [Self.finalizer] : Self.finalizers
+        let rest = chart.metadata.finalizers.filter { !own.contains($0) }
+        let release = rest == chart.metadata.finalizers ? [] : [Self.setFinalizers(rest, of: chart)]
+        guard jobs.isEmpty, release.isEmpty else { return Self.cleanUp(jobs, names, release: release) }
+        // Nobody would keep the conditions true.
+        guard !chart.hasOtherManager, chart.status?.conditions != nil else { return Reconciliation() }
+        var changed = chart
+        changed.status = HelmChart.Status()
+        return Reconciliation([.updateStatus(changed).tolerating(.notFound)])
     }
 
     /// Takes the rights of a chart's Jobs, and deletes those last: a finalizer without them would start another.
@@ -187,7 +211,7 @@ package struct HelmChartController: Controller {
         let found = world.get(BatchV1.Job.self, run.names.delete)
         // No Job can start in a namespace that is being deleted.
         let namespace = world.get(CoreV1.Namespace.self, ObjectKey(name: chart.metadata.namespace))
-        let isOurs = isAllowed && chart.metadata.finalizers.contains(Self.finalizer)
+        let isOurs = isAllowed && chart.hasSource && chart.metadata.finalizers.contains(Self.finalizer)
         if isOurs, namespace?.metadata.isDeleting == false, found.flatMap(Self.end)?.type != .complete {
             return self.keep(run.job(for: HelmCommand(uninstalling: chart)), after: [], of: run, in: world)
         }
@@ -238,8 +262,11 @@ package struct HelmChartController: Controller {
         return [write]
     }
 
-    private static func setFinalizers(_ finalizers: [String], of chart: HelmChart) -> Write {
+    private static func setFinalizers(_ finalizers: [String], annotations: JSONValue = [:], of chart: HelmChart)
+        -> Write
+    {
         let metadata: JSONValue = [
+            "annotations": annotations,
             "resourceVersion": .string(chart.metadata.resourceVersion),
             "finalizers": .array(finalizers.map { .string($0) }),
         ]
