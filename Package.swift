@@ -666,7 +666,7 @@ let package = Package(
                 "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "Runtime", "LocalVolumes",
                 "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses",
                 "Lifecycle", "Hosting", "Diagnostics", "MartletCommands", "Benchmarks", "CommandLineTool",
-                "TestSupport", nio,
+                "TestSupport", nio, crypto,
                 arguments, logging,
             ],
             exclude: [

@@ -1,29 +1,89 @@
 internal import Core
 internal import Crypto
-internal import CryptoExtras
 internal import FoundationEssentials
 internal import Linux
 
-/// The file format of age (https://age-encryption.org/v1) with a passphrase, so that `age --decrypt` opens a backup
-/// without Martlet. Files of any size are streamed, and no byte is handed out before it is authenticated.
+/// The file format of age (https://age-encryption.org/v1), so that `age --decrypt` opens a backup without Martlet.
+/// Files of any size are streamed, and no byte is handed out before it is authenticated.
 ///
 ///     age-encryption.org/v1
-///     -> scrypt SALT WORK-FACTOR
-///     the file key, sealed under the passphrase
+///     -> ARGUMENTS, for each `AgeKey`
+///     the file key, wrapped for that key, in lines of 64 characters and a shorter last one
 ///     --- HMAC of the lines above
 ///     nonce (16) | chunks of 64 KiB, each with a ChaCha20-Poly1305 tag (16)
 enum AgeFile {
-    private static let version = "age-encryption.org/v1"
+    static let version = "age-encryption.org/v1"
+    static let malformedHeader = BootstrapError(.file, "its header is not that of an age file")
     private static let chunkBytes = 64 << 10
     private static let tagBytes = 16
-    private static let saltBytes = 16
-    /// The highest work factor that a file may ask for (1 GiB).
-    private static let workFactorMax = 20
+    private static let nonceBytes = 16
 
     /// True if the file at a path is of this format.
     static func isEncrypted(_ path: String) throws -> Bool {
         let start = Array(Self.version.utf8)
         return try Descriptor(path: path, .readOnly).read(upTo: start.count) == start
+    }
+
+    /// The header of an existing file, which is not yet authenticated.
+    struct Header {
+        private static let bytesMax = 256 << 10
+        private static let bodyColumns = 64
+
+        private var stanzas: [AgeKey.Stanza] = []
+        private var bytes: [UInt8] = []
+        private var code: [UInt8] = []
+
+        /// Reads a file up to the end of its header.
+        init(_ file: Descriptor) throws {
+            guard try self.line(of: file) == AgeFile.version else { throw AgeFile.malformedHeader }
+            var line = try self.line(of: file)
+            while line.hasPrefix("-> ") {
+                let arguments = line.split(separator: " ").dropFirst().map(String.init)
+                var body = ""
+                repeat {
+                    line = try self.line(of: file)
+                    body += line
+                } while line.utf8.count == Self.bodyColumns
+                guard let wrapped = Base64.decodeUnpadded(body) else { throw AgeFile.malformedHeader }
+                self.stanzas.append(AgeKey.Stanza(arguments: arguments, body: wrapped))
+                line = try self.line(of: file)
+            }
+            // As in age, a passphrase must be a file's only key.
+            guard line.hasPrefix("--- "), let code = Base64.decodeUnpadded(String(line.dropFirst(4))),
+                self.stanzas.count == 1 || !self.stanzas.contains(where: \.isOfPassphrase)
+            else { throw AgeFile.malformedHeader }
+            self.code = code
+            self.bytes.removeLast(line.utf8.count + 1 - "---".utf8.count)
+        }
+
+        /// Returns the file's key; nil if the file is for none of these keys.
+        func fileKey(unwrappedBy keys: [AgeKey]) throws -> SymmetricKey? {
+            for key in keys {
+                for stanza in self.stanzas {
+                    if let fileKey = try key.unwrap(stanza) { return fileKey }
+                }
+            }
+            return nil
+        }
+
+        fileprivate func isAuthentic(under fileKey: SymmetricKey) -> Bool {
+            HMAC<SHA256>.isValidAuthenticationCode(
+                self.code,
+                authenticating: self.bytes,
+                using: AgeFile.headerKey(fileKey)
+            )
+        }
+
+        private mutating func line(of file: Descriptor) throws -> String {
+            let start = self.bytes.count
+            while self.bytes.count < Self.bytesMax, let byte = try file.read(upTo: 1).first, byte < 0x80 {
+                self.bytes.append(byte)
+                if byte == UInt8(ascii: "\n") {
+                    return String(decoding: self.bytes[start...].dropLast(), as: UTF8.self)
+                }
+            }
+            throw AgeFile.malformedHeader
+        }
     }
 
     /// Encrypts a stream of bytes into a file. Its methods block.
@@ -33,20 +93,14 @@ enum AgeFile {
         private var pending: [UInt8] = []
 
         /// Writes the header.
-        /// - Parameter workFactor: the scrypt work factor. The default (32 MiB) is lower than age's, because the
-        ///   passphrase is a random key.
-        init(_ file: Descriptor, passphrase: String, workFactor: Int = 15) throws {
-            let fileKey = SymmetricKey(size: .bits128)
-            let salt = AgeFile.random()
+        /// - Parameter fileKey: 128 random bits, which no other file has.
+        init(_ file: Descriptor, to keys: [AgeKey], fileKey: SymmetricKey) throws {
             let nonce = AgeFile.random()
-            let key = try AgeFile.wrappingKey(passphrase, salt: salt, workFactor: workFactor)
-            let sealed = try fileKey.withUnsafeBytes { try AgeFile.seal(Array($0), using: key, nonce: AgeFile.zeros) }
-            let header = """
-                \(AgeFile.version)
-                -> scrypt \(Base64.encodeUnpadded(salt)) \(workFactor)
-                \(Base64.encodeUnpadded(sealed))
-                ---
-                """
+            // A wrapped file key fits into one line.
+            let stanzas = try keys.map { try $0.wrap(fileKey) }.map {
+                "-> \($0.arguments.joined(separator: " "))\n\(Base64.encodeUnpadded($0.body))\n"
+            }
+            let header = "\(AgeFile.version)\n\(stanzas.joined())---"
             let code = HMAC<SHA256>.authenticationCode(for: Array(header.utf8), using: AgeFile.headerKey(fileKey))
             try file.writeAll(Array("\(header) \(Base64.encodeUnpadded(Array(code)))\n".utf8) + nonce)
             self.file = file
@@ -80,24 +134,12 @@ enum AgeFile {
         private var ahead: [UInt8]?
 
         /// Reads and authenticates the header.
-        init(_ file: Descriptor, passphrase: String) throws {
-            let lines = try (0..<4).map { _ in try Self.line(of: file) }
-            let stanza = lines[1].split(separator: " ").map(String.init)
-            guard lines[0] == AgeFile.version, stanza.count == 4, stanza.starts(with: ["->", "scrypt"]),
-                let salt = Base64.decodeUnpadded(stanza[2]), salt.count == AgeFile.saltBytes,
-                let workFactor = Int(stanza[3]), (1...AgeFile.workFactorMax).contains(workFactor),
-                let sealed = Base64.decodeUnpadded(lines[2]), lines[3].hasPrefix("--- "),
-                let code = Base64.decodeUnpadded(String(lines[3].dropFirst(4)))
-            else { throw BootstrapError(.file, "its header is not that of an age file with a passphrase") }
-            let key = try AgeFile.wrappingKey(passphrase, salt: salt, workFactor: workFactor)
-            guard let fileKey = AgeFile.open(sealed, using: key, nonce: AgeFile.zeros).map(SymmetricKey.init(data:))
-            else { throw BootstrapError(.notPermitted, "it was encrypted with another key") }
-            let header = Array((lines[..<3].joined(separator: "\n") + "\n---").utf8)
-            guard
-                HMAC<SHA256>.isValidAuthenticationCode(code, authenticating: header, using: AgeFile.headerKey(fileKey))
-            else { throw BootstrapError(.file, "its header was changed") }
+        init(_ file: Descriptor, fileKey findKey: (Header) throws -> SymmetricKey) throws {
+            let header = try Header(file)
+            let fileKey = try findKey(header)
+            guard header.isAuthentic(under: fileKey) else { throw BootstrapError(.file, "its header was changed") }
             self.file = file
-            self.payload = Payload(fileKey: fileKey, nonce: try file.read(upTo: AgeFile.saltBytes))
+            self.payload = Payload(fileKey: fileKey, nonce: try file.read(upTo: AgeFile.nonceBytes))
             self.ahead = try file.read(upTo: AgeFile.chunkBytes + AgeFile.tagBytes)
         }
 
@@ -116,14 +158,6 @@ enum AgeFile {
             self.plain.prefix(count).withUnsafeBytes { buffer.copyMemory(from: $0) }
             self.plain = self.plain.dropFirst(count)
             return count
-        }
-
-        private static func line(of file: Descriptor) throws -> String {
-            var bytes: [UInt8] = []
-            while bytes.count < 128, let byte = try file.read(upTo: 1).first, byte != UInt8(ascii: "\n") {
-                bytes.append(byte)
-            }
-            return String(decoding: bytes, as: UTF8.self)
         }
     }
 
@@ -145,32 +179,18 @@ enum AgeFile {
         }
     }
 
-    /// The nonce that encrypts the file key. It can be constant because the wrapping key is used only once.
-    private static let zeros = [UInt8](repeating: 0, count: 12)
-
-    private static func random() -> [UInt8] { SymmetricKey(size: .bits128).withUnsafeBytes { Array($0) } }
+    static func random() -> [UInt8] { SymmetricKey(size: .bits128).withUnsafeBytes { Array($0) } }
 
     private static func headerKey(_ fileKey: SymmetricKey) -> SymmetricKey {
         HKDF<SHA256>.deriveKey(inputKeyMaterial: fileKey, info: Array("header".utf8), outputByteCount: 32)
     }
 
-    private static func wrappingKey(_ passphrase: String, salt: [UInt8], workFactor: Int) throws -> SymmetricKey {
-        try KDF.Scrypt.deriveKey(
-            from: Array(passphrase.utf8),
-            salt: Array("\(Self.version)/scrypt".utf8) + salt,
-            outputByteCount: 32,
-            rounds: 1 << workFactor,
-            blockSize: 8,
-            parallelism: 1
-        )
-    }
-
-    private static func seal(_ plain: [UInt8], using key: SymmetricKey, nonce: [UInt8]) throws -> [UInt8] {
+    static func seal(_ plain: [UInt8], using key: SymmetricKey, nonce: [UInt8]) throws -> [UInt8] {
         let box = try ChaChaPoly.seal(plain, using: key, nonce: ChaChaPoly.Nonce(data: nonce))
         return [UInt8](box.combined.dropFirst(nonce.count))
     }
 
-    private static func open(_ sealed: [UInt8], using key: SymmetricKey, nonce: [UInt8]) -> [UInt8]? {
+    static func open(_ sealed: [UInt8], using key: SymmetricKey, nonce: [UInt8]) -> [UInt8]? {
         (try? ChaChaPoly.open(ChaChaPoly.SealedBox(combined: nonce + sealed), using: key)).map { [UInt8]($0) }
     }
 }

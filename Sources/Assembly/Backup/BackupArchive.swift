@@ -31,6 +31,7 @@ package struct BackupArchive {
         if replacesNode, let fault = await self.keys.fault() {
             throw BootstrapError(.file, "the backup is unusable: \(fault). Use an earlier one. Nothing was changed")
         }
+        if let warning = self.file.keyWarning { console.line(warning) }
         for fault in await self.file.faults() { console.line("Warning: the backup is incomplete: \(fault).") }
     }
 }

@@ -91,6 +91,9 @@ package struct BackupFile {
             || AgeFile.isEncrypted(path)
     }
 
+    /// The line to print if the backup's encryption protects nothing.
+    package var keyWarning: String? { self.key?.warning(about: self.path).map { "Warning: \($0)." } }
+
     /// Returns all that would be lost if a node depended on this backup, although its sums are right.
     package func faults() async -> [String] { [await self.cluster?.keys.fault(), self.volumeFault].compactMap(\.self) }
 

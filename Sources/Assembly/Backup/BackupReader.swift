@@ -45,7 +45,7 @@ package final class BackupReader {
         }
         let file = try Descriptor(path: path, .readOnly)
         do {
-            let decrypted = try key.map { try AgeFile.Reader(file, passphrase: $0.passphrase) }
+            let decrypted = try key.map { try AgeFile.Reader(file, fileKey: $0.fileKey) }
             return try Self.withArchive(path, read: { try decrypted?.read(into: $0) ?? file.read(into: $0) }) {
                 try body(BackupReader($0, snapshot: snapshot))
             }
@@ -54,7 +54,7 @@ package final class BackupReader {
         } catch let error as BootstrapError where error.code == .notPermitted {
             throw BootstrapError(
                 .notPermitted,
-                "--key-file does not open \(path): \(error). Name the file that the backup was made with"
+                "--key-file does not open \(path): \(error). Name the file with the backup's identity or passphrase"
             )
         } catch {
             throw Self.damage(of: path, error)

@@ -186,7 +186,7 @@ extension BackupSchedule {
             return ["Note: a worker has only volumes to back up, and does that with --backup-volumes true."]
         }
         do {
-            _ = try schedule.keyFile.map(BackupKey.init)
+            _ = try schedule.keyFile.map(BackupKey.encrypting)
             return []
         } catch {
             return ["\(Self.warningPrefix)scheduled backups fail until --backup-key-file is mended: \(error)"]

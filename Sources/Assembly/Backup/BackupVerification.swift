@@ -11,7 +11,7 @@ package struct BackupVerification {
         self.keyFile = keyFile
     }
 
-    /// Reads the whole backup, and returns a line that says what it holds.
+    /// Reads the whole backup, and returns a line that says what it holds, after any warning about its key.
     /// - Throws: `BootstrapError` if any part of it could not be restored.
     package func run() async throws -> String {
         let key = try self.keyFile.map(BackupKey.init)
@@ -30,6 +30,7 @@ package struct BackupVerification {
         guard faults.isEmpty else {
             throw BootstrapError(.file, "\(self.path) is incomplete: \(faults.joined(separator: "; "))")
         }
-        return "\(self.path) is sound, and holds \(file.summary(countsNoVolumes: true))"
+        let verdict = "\(self.path) is sound, and holds \(file.summary(countsNoVolumes: true))"
+        return [file.keyWarning, verdict].compactMap(\.self).joined(separator: "\n")
     }
 }

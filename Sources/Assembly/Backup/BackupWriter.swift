@@ -56,15 +56,17 @@ package struct BackupWriter {
             try await store.withClient { try await $0.snapshot { try snapshot.writeAll($0) } }
         }
         let warnings: [String]
+        let fileKey = SymmetricKey(size: .bits128)
         do {
-            warnings = try self.pack(snapshot: self.store == nil ? nil : snapshotPath, to: output)
+            warnings = try self.pack(snapshot: self.store == nil ? nil : snapshotPath, to: output, fileKey: fileKey)
         } catch let error as ArchiveError {
             throw BootstrapError(.file, "\(path): \(error)")
         }
         // Otherwise the page cache would be verified, and not the disk.
         _ = posix_fadvise(output.number, 0, 0, POSIX_FADV_DONTNEED)
         let copy = self.store == nil ? nil : try Descriptor(path: snapshotPath, [.writeOnly, .truncate])
-        let file = try BackupFile(path: partial, key: self.key, snapshot: copy)
+        let key = self.key == nil ? nil : BackupKey(fileKey: fileKey)
+        let file = try BackupFile(path: partial, key: key, snapshot: copy)
         if let fault = await file.faults().first {
             throw BootstrapError(.file, "no backup was saved, because it could not be restored: \(fault)")
         }
@@ -88,8 +90,8 @@ package struct BackupWriter {
 
     /// Writes the tar archive, and returns warnings about the volumes. Keys and volumes are read after the snapshot was
     /// taken, so that all those that the snapshot refers to are included.
-    private func pack(snapshot: String?, to output: Descriptor) throws -> [String] {
-        let encrypted = try self.key.map { try AgeFile.Writer(output, passphrase: $0.passphrase) }
+    private func pack(snapshot: String?, to output: Descriptor, fileKey: SymmetricKey) throws -> [String] {
+        let encrypted = try self.key.map { try AgeFile.Writer(output, to: $0.encryptionKeys(), fileKey: fileKey) }
         let tar = try TarWriter { try encrypted?.write($0) ?? output.writeAll($0) }
         let now = (Int(SystemWallClock().now().secondsSinceEpoch), 0)
         var digests: [String: SHA256.Digest] = [:]

@@ -32,7 +32,9 @@ struct BackupCommand: AsyncParsableCommand {
         @Argument(help: "The file to write, or a directory to write one into.") var path: String
         @Flag(help: "Include the local volumes and volume snapshots of this node, or of all nodes of --nodes.")
         var volumes = false
-        @Option(help: "Encrypt with the key in this file: one line of at least 32 random characters.")
+        @Option(
+            help: "Encrypt to the age recipients in this file, or with its one line of at least 32 random characters."
+        )
         var keyFile: String?
         /// Given by the node's schedule.
         @Option(help: .private) var scheduledRetention: Int?
@@ -67,7 +69,7 @@ struct BackupCommand: AsyncParsableCommand {
         )
 
         @Argument(help: "The archive that `martlet backup` made.") var path: String
-        @Option(help: "The file with the key of an encrypted backup.") var keyFile: String?
+        @Option(help: "The file with the age identity or the passphrase of an encrypted backup.") var keyFile: String?
 
         func run() async throws {
             Console().line(try await BackupVerification(path: self.path, keyFile: self.keyFile).run())

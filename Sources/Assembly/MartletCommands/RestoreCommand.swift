@@ -27,7 +27,7 @@ struct RestoreCommand: AsyncParsableCommand {
     )
 
     @Argument(help: "The archive that `martlet backup` made.") var path: String
-    @Option(help: "The file with the key of an encrypted backup.") var keyFile: String?
+    @Option(help: "The file with the age identity or the passphrase of an encrypted backup.") var keyFile: String?
     @Flag(help: "Also restore the volumes that this machine still has; their present data are moved aside.")
     var volumes = false
     @OptionGroup var node: NodeFlags

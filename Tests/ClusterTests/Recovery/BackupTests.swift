@@ -1,4 +1,5 @@
 import Core
+import Crypto
 import Documents
 import Foundation
 import KubernetesAPI
@@ -33,7 +34,11 @@ final class BackupTests {
 
     private func encrypted(_ plain: [UInt8]) throws -> [UInt8] {
         let file = try Descriptor(path: "\(self.root)/out", [.writeOnly, .create, .truncate])
-        let writer = try AgeFile.Writer(file, passphrase: Self.passphrase, workFactor: 4)
+        let writer = try AgeFile.Writer(
+            file,
+            to: [.passphrase(Self.passphrase, workFactor: 4)],
+            fileKey: .init(size: .bits128)
+        )
         try plain.withUnsafeBytes(writer.write)
         try writer.finish()
         return try Files.read("\(self.root)/out")
@@ -41,7 +46,9 @@ final class BackupTests {
 
     private func decrypted(_ bytes: [UInt8], passphrase: String = BackupTests.passphrase) throws -> [UInt8] {
         try Files.write(bytes, to: "\(self.root)/in")
-        let reader = try AgeFile.Reader(Descriptor(path: "\(self.root)/in", .readOnly), passphrase: passphrase)
+        try self.write(passphrase, to: "passphrase")
+        let key = try BackupKey(path: "\(self.root)/passphrase")
+        let reader = try AgeFile.Reader(Descriptor(path: "\(self.root)/in", .readOnly), fileKey: key.fileKey)
         var plain = [UInt8]()
         var buffer = [UInt8](repeating: 0, count: 50_000)
         while case let count = try buffer.withUnsafeMutableBytes(reader.read), count > 0 { plain += buffer[..<count] }
@@ -85,7 +92,9 @@ final class BackupTests {
         for bytes in [changed, Array(sealed.dropLast(17)), sealed + [0], Array(sealed.prefix(40))] {
             #expect(throws: BootstrapError.self) { try self.decrypted(bytes) }
         }
-        let error = #expect(throws: BootstrapError.self) { try self.decrypted(sealed, passphrase: "another") }
+        let error = #expect(throws: BootstrapError.self) {
+            try self.decrypted(sealed, passphrase: Self.passphrase + "!")
+        }
         #expect(error?.message == "it was encrypted with another key")
     }
 

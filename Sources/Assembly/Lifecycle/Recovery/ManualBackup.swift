@@ -32,7 +32,7 @@ package struct ManualBackup {
         if let cluster = LocalCluster(options) { return try await self.run(on: cluster.servingControlPlane()) }
         let store = try self.store(of: options)
         let nodes = try self.nodes(with: options)
-        let key = try self.keyFile.map(BackupKey.init)
+        let key = try self.keyFile.map(BackupKey.encrypting)
         let (path, seconds) = try self.destination(node: options.nodeName, isEncrypted: key != nil)
         let series = self.retention == nil ? nil : BackupSeries(options, directory: self.path)
         let writer = BackupWriter(options: options, store: store, nodesWithVolumes: self.volumes ? nodes : [], key: key)
@@ -45,7 +45,9 @@ package struct ManualBackup {
             )
         }
         let now = SystemWallClock().now().secondsSinceEpoch
-        let paths = [path, self.keyFile].compactMap(\.self).map(Files.absolute)
+        // The remedies of `martlet status` name this file, but the node does not know where an identity is kept.
+        let opener = key?.isPublic == true ? "IDENTITY" : self.keyFile.map(Files.absolute)
+        let paths = [Files.absolute(path), opener].compactMap(\.self)
         try? ClusterLayout(options).lastBackup.write(["\(now)"] + paths)
         if let retention { try series?.prune(keeping: retention) }
         Console().line("saved \(file.summary(countsNoVolumes: self.volumes)) in \(path)")

@@ -26,6 +26,7 @@ struct WorkerRestore {
         let file = try await self.console.step("archive") {
             try BackupFile(path: self.path, key: self.keyFile.map(BackupKey.init), snapshot: nil)
         }
+        if let warning = file.keyWarning { self.console.line(warning) }
         for fault in await file.faults() { self.console.line("Warning: the backup is incomplete: \(fault).") }
         let directory = configuration.dataDirectory
         let last = try? InstalledNode.options(in: directory)

@@ -15,7 +15,11 @@ package struct BackupsSection: SettingsSection {
     @Setting("Number of scheduled backups to keep.", flag: "backup-retention") var retention = 7
     @Setting("Include this node's local volumes, without which a worker makes no backups.", flag: "backup-volumes")
     var volumes = false
-    @Setting("Encrypt scheduled backups with the key in this file.", flag: "backup-key-file", traits: .path)
+    @Setting(
+        "Encrypt scheduled backups to the age recipients in this file, or with its passphrase.",
+        flag: "backup-key-file",
+        traits: .path
+    )
     var keyFile: String?
     @Setting(
         "Shell command that is given each scheduled backup as $1, such as: rclone copy \"$1\" remote:",
