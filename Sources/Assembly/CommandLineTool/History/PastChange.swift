@@ -110,4 +110,17 @@ extension Session {
             until = next
         }
     }
+
+    /// Returns the objects of a list of which the history has dropped a version between two revisions, both included.
+    func droppedObjects(_ query: ObjectSelection.Query, since: Int64, until: Int64) async throws -> [ObjectKey] {
+        var request = query.request
+        // With a selector, the server names none.
+        request.query = [
+            ("history", "true"), ("sinceRevision", "\(since)"), ("untilRevision", "\(until)"), ("limit", "1"),
+        ]
+        let names = try await self.client.json(request)["dropped"]?.array ?? []
+        return names.compactMap { $0.string?.parts("/") }.map {
+            ObjectKey(namespace: $0.dropLast().first ?? "", name: $0.last ?? "")
+        }
+    }
 }

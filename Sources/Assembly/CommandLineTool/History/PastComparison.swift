@@ -54,6 +54,29 @@ struct PastComparison {
         if found.isEmpty, let name = query.request.name {
             throw StatusError.notFound(query.resource.groupResource, name)
         }
+        if query.request.name == nil { try await self.leaveOutDropped(from: &found, query, since: revision) }
         return found.values.filter { $0.sides[0] != $0.sides[1] }
+    }
+
+    /// Removes the objects that only seem to be new, because the history has dropped their versions of then. The server
+    /// has warned of those.
+    /// - Throws: `CommandError` if such an object is a PVC that would have to come back before its workload.
+    private func leaveOutDropped(
+        from found: inout [ObjectKey: ObjectComparison.Versions],
+        _ query: ObjectSelection.Query,
+        since revision: Int64
+    ) async throws {
+        let needsAll = self.includesAll && query.resource.objectPrefix == "persistentvolumeclaim"
+        guard needsAll || found.values.contains(where: { $0.sides[0] == .null }) else { return }
+        let until = needsAll && self.includesLaterOnes ? .max : revision
+        for key in try await self.session.droppedObjects(query, since: revision, until: until) {
+            guard found[key] != nil || !needsAll else {
+                throw CommandError(
+                    "the history has dropped the PVC \(Cause.clean(key.name)) of the namespace \(key.namespace), "
+                        + "and a workload might make an empty one in its place. Undo the other objects by their names"
+                )
+            }
+            if found[key]?.sides[0] == .null { found[key] = nil }
+        }
     }
 }

@@ -14,8 +14,8 @@ package struct HistorySection: SettingsSection {
     var retention = HistoryRetention().duration
     @Setting(
         """
-        Size of the earlier versions beyond which the oldest go sooner; by default the smallest of 128 MiB, a \
-        fourth of the store's quota, and a sixteenth of the machine's memory.
+        Size of the earlier versions beyond which those of the noisiest objects go sooner; by default the smallest \
+        of 128 MiB, a fourth of the store's quota, and a sixteenth of the machine's memory.
         """,
         flag: "history-max-bytes",
         rule: SettingRule { (1 << 20...1 << 40).contains($0) ? nil : "is not between 1 MiB and 1 TiB" }

@@ -39,16 +39,16 @@ final class ServerParts: Sendable {
         self.logger = logger
         self.baseStore = store
         self.encryption = try Self.encryption(configuration, logger: logger)
-        let plain: any KeyValueStore = self.encryption.map { EncryptedStore(base: store, encryption: $0) } ?? store
         self.history = StoreHistory(
-            store: plain,
+            store: store,
+            encryption: self.encryption,
             retention: configuration.history,
             serverID: Self.makeUID(),
             clock: clock,
             logger: logger
         )
         let servers = RemoteServers(logger: logger, metrics: registry)
-        let recorded: any KeyValueStore = self.history.isOn ? RecordedStore(history: self.history) : plain
+        let recorded: any KeyValueStore = self.history.isOn ? RecordedStore(history: self.history) : self.history.store
         let stored = Self.objects(configuration, in: recorded, servers: servers)
         let caches = WatchCaches(store: recorded, budget: stored.budget, clock: clock, logger: logger)
 

@@ -14,7 +14,9 @@ struct ChangeReader {
 
     let call: ResourceCall
     let history: StoreHistory
-    /// The store with all its revisions, in the version of the API that was asked for.
+    /// The store with all its revisions.
+    private let unconverted: any KeyValueStore
+    /// The same in the version of the API that was asked for.
     let store: any KeyValueStore
     let selector: ObjectSelector
     /// Changes after this revision count.
@@ -35,6 +37,7 @@ struct ChangeReader {
         self.call = call
         self.history = history
         self.parts = timeline.parts
+        self.unconverted = history.store(of: timeline)
         self.store = store
         self.selector = try ObjectSelector(call)
         self.since = max(since, try call.query.integer("sinceRevision") ?? 0)
@@ -45,7 +48,7 @@ struct ChangeReader {
     private var isFull: Bool { self.found.count >= self.limit || self.bytes >= Self.bytesMax }
 
     /// Returns the response's body, in which the oldest change comes first.
-    mutating func read() async throws -> JSONValue {
+    mutating func read() async throws -> JSONObject {
         let keys = self.call.codec.keys
         let namespace = self.call.namespace
         let only =
@@ -55,15 +58,24 @@ struct ChangeReader {
         var revision = self.until
         while !self.isFull, revision > self.since {
             if let key = only {
-                guard let last = try await self.lastChange(of: key, upTo: revision) else { break }
-                let entry = try await self.entry(upTo: last) { $0 == key }
-                try await self.add(key, at: last, entry: entry?.point.revision == last ? entry : nil)
-                revision = last - 1
+                do {
+                    guard let last = try await self.lastChange(of: key, upTo: revision) else { break }
+                    let entry = try await self.entry(upTo: last) { $0 == key }
+                    try await self.add(key, at: last, entry: entry?.point.revision == last ? entry : nil)
+                    revision = last - 1
+                } catch is ArchivedStore.DroppedVersion {
+                    // An object loses its oldest versions first.
+                    break
+                }
             } else {
                 guard let entry = try await self.entry(upTo: revision, where: { $0.starts(with: prefix) }) else {
                     break
                 }
-                try await self.add(entry.key, at: entry.point.revision, entry: entry)
+                do {
+                    try await self.add(entry.key, at: entry.point.revision, entry: entry)
+                } catch is ArchivedStore.DroppedVersion {
+                    self.bytes += Self.overheadBytes
+                }
                 revision = entry.point.revision - 1
             }
         }
@@ -75,7 +87,7 @@ struct ChangeReader {
 
     /// Returns the revision of a key's last write or deletion up to a revision; nil if there is none in the range.
     private mutating func lastChange(of key: [UInt8], upTo revision: Int64) async throws -> Int64? {
-        let store = self.history.store
+        let store = self.unconverted
         if let value = try await store.get(key, revision: revision).value {
             return value.modRevision > self.since ? value.modRevision : nil
         }

@@ -8,6 +8,7 @@ internal import Store
 /// `HistoryRight`.
 struct HistoryEndpoint: Sendable {
     private static let off = StatusError(.notFound, "this cluster keeps no history, because history.retention is 0")
+    private static let dropping = "the history has dropped those versions to stay within history.maxBytes"
 
     let history: StoreHistory
     let charts: UsageChartEndpoint
@@ -52,16 +53,23 @@ struct HistoryEndpoint: Sendable {
         let timeline = try await self.history.timeline()
         let service = self.resources.service
         let earliest = try await self.earliestRevision(for: request)
+        let store = self.history.store(of: timeline)
+        let call = try service.resolve(request)
         guard let revision = try request.query.integer("atRevision") else {
-            let call = try service.resolve(request)
             var reader = try ChangeReader(
                 call,
                 history: self.history,
                 timeline: timeline,
-                store: service.stored.objects(call.codec, in: self.history.store).store,
+                store: service.stored.objects(call.codec, in: store).store,
                 since: max(timeline.oldest.revision, earliest)
             )
-            return Self.response(try await reader.read())
+            var body = try await reader.read()
+            let dropped = try await DroppedObjects(call, from: reader.since, to: reader.until, self.history, timeline)
+            if !dropped.isEmpty {
+                request.notes.warn("some earlier changes of \(dropped) are left out: \(Self.dropping)")
+                body["dropped"] = dropped.json
+            }
+            return Self.response(.object(body))
         }
         guard !request.query.flag("history") else {
             throw StatusError.badRequest("atRevision and history exclude each other; use untilRevision")
@@ -73,7 +81,16 @@ struct HistoryEndpoint: Sendable {
                     + "To see an earlier one of that name takes rights in all namespaces"
             )
         }
-        let past = PastStore(base: self.history.store, revision: max(revision, earliest))
+        let past = PastStore(base: store, revision: max(revision, earliest))
+        let dropped = try await DroppedObjects(call, from: past.revision, to: past.revision, self.history, timeline)
+        if !dropped.isEmpty {
+            guard !dropped.isOfOneObject else {
+                throw StatusError.expired(
+                    "\(dropped) is not known as of revision \(revision): \(Self.dropping). Choose a later revision"
+                )
+            }
+            request.notes.warn("this leaves out \(dropped) as of revision \(revision): \(Self.dropping)")
+        }
         return try await self.resources.respond(request, past: past)
     }
 

@@ -4,7 +4,7 @@ internal import Linux
 package struct HistoryRetention: Hashable, Sendable {
     /// The age up to which versions are kept; zero turns the history off.
     package var duration: Duration
-    /// The approximate size of all earlier versions, beyond which the oldest are dropped sooner.
+    /// The approximate size of all earlier versions, beyond which those of the noisiest keys are dropped sooner.
     package var bytesMax: Int64
 
     /// Creates the limits, by default those of a cluster that has no such settings.
@@ -12,4 +12,7 @@ package struct HistoryRetention: Hashable, Sendable {
         self.duration = duration
         self.bytesMax = bytesMax
     }
+
+    /// The part of that size that the `VersionArchive` may take. The journal of its revisions may take as much again.
+    var archiveBytesMax: Int64 { self.bytesMax / 4 }
 }

@@ -4,7 +4,8 @@ internal import Logs
 internal import Store
 internal import Synchronization
 
-/// The history of all objects: the store's own earlier revisions, and a journal of who wrote each, and when.
+/// The history of all objects: the store's own earlier revisions, an archive of versions from before those, and a
+/// journal of who wrote each, and when.
 ///
 /// The journal is kept in the store, so that it survives a restart and is shared by all API servers. Each server adds
 /// one segment for all its writes of a few seconds. State: `Mutex`.
@@ -39,18 +40,30 @@ final class StoreHistory: Sendable {
 
     /// The store, with all revisions that it still has.
     let store: any KeyValueStore
+    let archive: VersionArchive
     let retention: HistoryRetention
     /// The revision below which ordinary lists and watches are refused, as if the store were compacted there.
     let horizon = Atomic<Int64>(0)
+    private let encryption: EncryptionAtRest?
     private let serverID: String
     private let clock: any WallClock
     private let logger: Logger
     private let state = Mutex(State())
 
-    /// - Parameter serverID: a name that no other API server of this store has.
-    init(store: any KeyValueStore, retention: HistoryRetention, serverID: String, clock: any WallClock, logger: Logger)
-    {
-        self.store = store
+    /// - Parameters:
+    ///   - store: the store below `encryption`.
+    ///   - serverID: a name that no other API server of this store has.
+    init(
+        store: any KeyValueStore,
+        encryption: EncryptionAtRest? = nil,
+        retention: HistoryRetention,
+        serverID: String,
+        clock: any WallClock,
+        logger: Logger
+    ) {
+        self.store = encryption.map { EncryptedStore(base: store, encryption: $0) } ?? store
+        self.archive = VersionArchive(store: store)
+        self.encryption = encryption
         self.retention = retention
         self.serverID = serverID
         self.clock = clock
@@ -65,7 +78,7 @@ final class StoreHistory: Sendable {
     func record(_ key: [UInt8], revision: Int64, written: Int) {
         let bytes = Int64(written + 2 * key.count + Self.overheadBytes)
         guard key.count <= Self.keyBytesMax, !Self.renewed.contains(where: { key.starts(with: $0.utf8) }) else {
-            return self.state.withLock { $0.uncountedBytes = $0.uncountedBytes.plus(bytes) }
+            return self.count(bytes: bytes)
         }
         let point = JournalSegment.Point(revision: revision, time: self.clock.now())
         let user = String(decoding: Self.user.utf8.prefix(Self.userBytesMax), as: UTF8.self)
@@ -83,6 +96,9 @@ final class StoreHistory: Sendable {
         }
     }
 
+    /// Records a growth of the store that gets no entry in the journal.
+    func count(bytes: Int64) { self.state.withLock { $0.uncountedBytes = $0.uncountedBytes.plus(bytes) } }
+
     /// Records that the store is at a revision now.
     func mark(_ revision: Int64) {
         guard self.isOn else { return }
@@ -99,6 +115,12 @@ final class StoreHistory: Sendable {
     func beginAnew(under keys: [UInt8], evenIfSame: Bool) async throws {
         guard self.isOn, try await self.store.get(Self.beginningKey).value?.value != keys || evenIfSame else { return }
         if case .stored(let revision) = try await self.store.put(Self.beginningKey, keys) { self.mark(revision) }
+    }
+
+    /// Drops all history, whichever encryption keys it has been written under.
+    func beginAnew() async throws {
+        guard let keys = try await self.store.get(Self.beginningKey).value?.value else { return }
+        try await self.beginAnew(under: keys, evenIfSame: true)
     }
 
     /// Writes the journal until the task is cancelled.
@@ -137,22 +159,54 @@ final class StoreHistory: Sendable {
         let range = Self.keys.range(namespace: nil)
         let current = try await self.store.visit(start: range.start, end: range.end) { value in
             guard let summary = JournalSegment.Summary(segment: value.value) else { return }
-            parts.append(HistoryTimeline.Part(summary: summary, key: value.key))
+            let bytes = Int64(value.key.count + value.value.count)
+            parts.append(HistoryTimeline.Part(summary: summary, key: value.key, storedBytes: bytes))
         }
         let present = JournalSegment.Point(revision: current, time: self.clock.now())
         let beginning = try await self.store.get(Self.beginningKey, revision: current).value?.modRevision ?? 0
-        var timeline = HistoryTimeline(parts, from: beginning, present: present, retention: self.retention)
-        // A restore, etcdctl or a kube-apiserver may have compacted further. The present can always be read.
+        var timeline = HistoryTimeline(
+            parts,
+            from: beginning,
+            archive: try await self.archive.extent(at: current),
+            present: present,
+            retention: self.retention
+        )
+        if try await self.isReadable(timeline.archived.upperBound) { return timeline }
+        // A restore, etcdctl or a kube-apiserver has compacted further. The present can always be read.
         var low = 0
         var high = timeline.parts.count - 1
-        var probe = 0
         while low < high {
+            let probe = (low + high) / 2
             let isReadable = try await self.isReadable(timeline.parts[probe].summary.last.revision)
             if isReadable { high = probe } else { low = probe + 1 }
-            probe = (low + high) / 2
         }
         timeline.begin(at: low)
         return timeline
+    }
+
+    /// Returns the store with all revisions of a timeline, as far as the archive has not dropped their versions.
+    func store(of timeline: HistoryTimeline) -> any KeyValueStore {
+        let store = ArchivedStore(
+            archive: self.archive,
+            revisions: timeline.archived,
+            snapshot: timeline.newest.revision
+        )
+        return self.encryption.map { EncryptedStore(base: store, encryption: $0) } ?? store
+    }
+
+    /// Returns the keys of a range of which the archive has dropped a version between two revisions, both included.
+    func droppedKeys(
+        in range: (start: [UInt8], end: [UInt8]),
+        from first: Int64,
+        to last: Int64,
+        of timeline: HistoryTimeline
+    )
+        async throws -> [[UInt8]]
+    {
+        let last = min(last, timeline.archived.upperBound - 1)
+        guard first <= last else { return [] }
+        let snapshot = timeline.newest.revision
+        return try await self.archive.keys(start: range.start, end: range.end, unknownIn: first...last, at: snapshot)
     }
 
     /// Returns the entries of a part; none if it has expired meanwhile.

@@ -43,7 +43,8 @@ export async function send(path, options = {}) {
   if (response.status === 401 && path !== 'session') clientEvents.dispatchEvent(new Event('unauthorized'));
   if (!response.ok) throw new RequestError(response.status, await response.text());
   const warning = response.headers.get('Warning');
-  if (warning && method !== 'GET') {
+  // An answer about the past warns of the versions that it lacks.
+  if (warning && (method !== 'GET' || query.atRevision || query.history)) {
     const detail = warning.replace(/(^|, )299 - "((?:\\.|[^"\\])*)"/g, '$1$2').replaceAll('\\"', '"');
     clientEvents.dispatchEvent(new CustomEvent('warning', { detail }));
   }
