@@ -219,11 +219,21 @@ package struct HostPaths: Sendable {
         return id != name && id.utf8.count == 64 && id.allSatisfy(\.isHexDigit)
     }
 
+    /// Returns none if a later mount above the path hides them, although the kernel still lists those.
     private func mounts(at path: String) -> [MountTable.Entry] {
+        if let mount = Self.mountID(of: path), mount == Self.mountID(of: Files.parent(path)) { return [] }
         // The path of a deleted directory cannot be asked for, so only its parent is resolved.
         guard let parent = Files.realPath(Files.parent(path)) else { return [] }
         let place = parent + path.dropFirst(Files.parent(path).count)
         return (try? LinuxSystemCalls().mountTable())?.entries.filter { $0.target == place } ?? []
+    }
+
+    /// Returns the kernel's line with the number of the mount that a directory lies on.
+    private static func mountID(of directory: String) -> String? {
+        guard let handle = try? Descriptor(path: directory, [.readOnly, .directory]) else { return nil }
+        defer { withExtendedLifetime(handle) {} }
+        let facts = (try? Files.read("/proc/self/fdinfo/\(handle.number)")) ?? []
+        return String(decoding: facts, as: UTF8.self).parts("\n").first { $0.hasPrefix("mnt_id:") }
     }
 }
 
