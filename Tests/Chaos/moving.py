@@ -14,7 +14,7 @@ import registry
 from api import Unavailable
 from cluster import COMMAND_SECONDS
 from faults import need
-from machine import DATA
+from machine import DATA, HERE
 from model import Violation
 from system import WORLD, note, run, wait_for
 
@@ -23,6 +23,7 @@ PODS = "/api/v1/namespaces/default/pods"
 CHARTS = "/apis/helm.cattle.io/v1/namespaces/kube-system/helmcharts"
 ETCD = f"http://{network.GATEWAY}:32379"
 # A node has to be able to replace its program, so an upgrade of all nodes begins with a copy on each machine's disk.
+ANOTHER_PROGRAM = HERE.parent / "Harness/another-program.sh"
 OWN_PROGRAM = "/var/lib/own/martlet"
 PATIENCE_SECONDS = int(os.environ.get("PATIENCE", 90))
 
@@ -79,8 +80,9 @@ def upgrade_all(cluster, victim, cut="trial"):
                                      "/usr/local/current/containerd-shim-martlet-v1 && sync")
         machine.use_program(OWN_PROGRAM)
         cluster.require(machine, "martlet upgrade apply")
-    mark = f"upgrade {cluster.workload.round}"
-    cluster.require(first, f"cp /usr/local/current/martlet /root/new && printf '{mark}' >> /root/new && sync")
+    mark = str(cluster.workload.round)
+    run(ANOTHER_PROGRAM, WORLD / "current/martlet", first.file("/root/new"), mark)
+    cluster.require(first, "sync")
     command = "martlet upgrade apply /root/new --all-nodes --observe 1s --timeout 30s"
     signs = {"copy": "programs/*/martlet.new", "trial": "unconfirmed"}
 
@@ -92,7 +94,7 @@ def upgrade_all(cluster, victim, cut="trial"):
     run_with_power_cut(cluster, first, command, victim, has_come)
     repeat(cluster, first, command)
     for machine in cluster.machines:
-        if not machine.file(OWN_PROGRAM).read_bytes().endswith(mark.encode()):
+        if run(ANOTHER_PROGRAM, machine.file(OWN_PROGRAM)) != mark:
             raise Violation("failed command", f"{machine} has kept its program")
 
 

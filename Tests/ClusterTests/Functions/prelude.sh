@@ -124,5 +124,8 @@ deploy_hello() {
 END
 }
 
+# another_program PROGRAM [COPY [MARK]]: makes another valid version of a martlet, or prints the mark of one.
+another_program() { "$ROOT/Tests/Harness/another-program.sh" "$@"; }
+
 # move_to ADDRESS: replaces the machine's addresses, which also removes its default route.
 move_to() { ip address flush up0 scope global && ip address add $1/24 dev up0; }

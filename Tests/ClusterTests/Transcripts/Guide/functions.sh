@@ -76,8 +76,8 @@ used_claim() {
 END
 }
 
-# program_in FOLDER: copies the program under test there, as another version of it.
-program_in() { mkdir $1 && strip -o $1/martlet $M && ln -s ${M%/*}/{containerd-shim-martlet-v1,mctl} $1; }
+# program_in FOLDER [MARK]: copies the program under test there, as another version of it.
+program_in() { mkdir $1 && another_program $M $1/martlet $2 && ln -s ${M%/*}/{containerd-shim-martlet-v1,mctl} $1; }
 
 # remedies: prints the kind and the remedy of each finding of `martlet status`.
 remedies() { martlet status -o json | jq -r '.attention[] | "\(.kind): \(.remedy)"'; }

@@ -71,7 +71,7 @@ renumber() { on $1-router sh -ec "ip address flush wan; ip address add 203.0.113
 start_lan() {
     local number name
     machines=()
-    strip -o old $M || return
+    another_program $M old || return
     ip link add lan type bridge && ip address add 198.51.100.1/24 dev lan && ip link set lan up || return
     for number in $(seq $(($1 + $2))); do
         name=m$number machines+=("$name")
@@ -109,7 +109,7 @@ programs() {
     local name file
     for name in "${machines[@]}"; do
         echo $name $(for file in /proc/$(< $D/$name-state/martlet.pid)/exe $name/martlet; do
-            [ "$(tail -c 3 $file | tr -d '\0')" = new ] && echo new || echo old
+            [ "$(another_program $file)" = new ] && echo new || echo old
         done)
     done
 }
