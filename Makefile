@@ -299,10 +299,11 @@ compare-node: test-deps build ## Disturb generated pods on Martlet and on the ku
 	$(SUDO) Tests/NodeComparison/compare.py --martlet $(CURRENT_PROGRAM) $(if $(KUBERNETES),--kubernetes '$(KUBERNETES)') \
 	    $(if $(filter command,$(origin SEEDS)),$(SEEDS),0-149)
 
-chaos: build ## Take real clusters through the faults of SEED, of SEEDS=1-200 or of a SCRIPT; FORMER=FILE to upgrade from, JOBS=4, SHRINK=0.
+chaos: build ## Take real clusters through the faults of SEED, of SEEDS=1-200, CROSSINGS=1-300 or a SCRIPT; FORMER=FILE to upgrade from, JOBS=4, SHRINK=0.
 	$(call install,e2fsprogs)
 	$(TEST_AS_ROOT) Tests/Chaos/chaos.py --martlet $(CURRENT_PROGRAM) $(if $(FORMER),--former '$(FORMER)') \
-	    $(if $(SHRINK),--shrink $(SHRINK)) $(or $(SCRIPT),$(if $(filter command,$(origin SEEDS)),$(SEEDS),$(SEED)))
+	    $(if $(SHRINK),--shrink $(SHRINK)) \
+	    $(or $(SCRIPT),$(if $(CROSSINGS),--crossing $(CROSSINGS)),$(if $(filter command,$(origin SEEDS)),$(SEEDS),$(SEED)))
 
 invariants: build ## Let a tenant, a token, a node and an anonymous client make the moves of SEED, of SEEDS=1-200 or MOVES=a,b against a victim; JOBS=2, WITHOUT=a,b.
 	$(call install,e2fsprogs openssl)

@@ -3,10 +3,11 @@ import contextlib
 import dataclasses
 import hashlib
 import io
+import os
 import re
 import tarfile
 
-from model import Violation, some
+from model import Violation, rows_in, some
 from system import WORLD
 
 DIRECTORY = "/var/backups"
@@ -32,12 +33,13 @@ class Backup:
     # The file on the machine that has made it.
     path: str
     content: bytes
-    # The records that its copy of the workload's volume must have; None if it was made without volumes.
-    records: frozenset | None
-    is_on_machine: bool = True
-
-    def has_volume_of(self, machine):
-        return self.records is not None and self.machine is machine
+    has_volumes: bool
+    # The rows that it has of those that had been synced before it; None if it has no copy of the workload's volume.
+    rows: frozenset | None
+    # True if that volume was bound or retained while the backup was made.
+    is_held: bool
+    # True if its machine has to keep it.
+    is_on_machine: bool
 
 
 class Backups:
@@ -52,16 +54,20 @@ class Backups:
         self.attempts += 1
         return f"{DIRECTORY}/{self.attempts}.tar"
 
-    def keep(self, machine, path, writes, records):
+    def keep(self, machine, path, writes, rows, *, has_volumes, must_have_rows, is_held, is_reported):
+        """`writes` and `rows` are those that had been acknowledged before the backup."""
         content = machine.file(path).read_bytes()
-        # A worker's backup has only volumes, which a restore puts to the test.
+        # A worker's backup has only volumes.
         if machine.is_control_plane:
             saved = writes_in(content)
             if saved is None:
                 raise Violation("bad backup", f"{path} on {machine} is not whole")
             if writes - saved:
                 raise Violation("bad backup", f"{path} on {machine} lacks acknowledged writes: {some(writes - saved)}")
-        self.kept.append(Backup(machine, path, content, records))
+        saved = rows & rows_in(content)
+        if must_have_rows and rows - saved:
+            raise Violation("bad backup", f"{path} on {machine} lacks synced rows: {some(rows - saved)}")
+        self.kept.append(Backup(machine, path, content, has_volumes, saved or None, is_held, is_reported))
 
     @property
     def of_the_store(self):
@@ -70,8 +76,11 @@ class Backups:
     @staticmethod
     def bring(backup, machine):
         """Returns a path on the machine that has the backup. It is not on a disk, since that may be full."""
-        (WORLD / machine.name / "local/backup.tar").write_bytes(backup.content)
-        return "/usr/local/backup.tar"
+        name = f"backup-{os.path.basename(backup.path)}"
+        # Another restore may be reading it.
+        if not (file := WORLD / machine.name / "local" / name).exists():
+            file.write_bytes(backup.content)
+        return f"/usr/local/{name}"
 
     def forget_disk_of(self, machine):
         self.has_had_scheduled.discard(machine)

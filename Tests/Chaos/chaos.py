@@ -16,6 +16,7 @@ import sys
 import textwrap
 import time
 
+import crossings
 from generator import generate
 from script import Script, ScriptError
 from shrinker import shrink
@@ -27,6 +28,7 @@ BUILD = HERE.parents[1] / ".build"
 def parse_options():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("sequences", nargs="+", metavar="SEQUENCE", help="a seed, a range such as 1-200, or a script")
+    parser.add_argument("--crossing", action="store_true", help="the seeds are those of operations that cross")
     parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", BUILD / "debug/martlet"))
     parser.add_argument("--former", metavar="MARTLET", help="the program that machines have until they are upgraded")
     parser.add_argument("--shrink", metavar="TRIES", type=int, default=12,
@@ -40,12 +42,13 @@ def parse_options():
     return parser.parse_args()
 
 
-def scripts(words):
+def scripts(words, are_crossing):
     """Yields pairs of a name and a script."""
+    name, script_of = ("crossing", crossings.generate) if are_crossing else ("seed", generate)
     for word in words:
         if match := re.fullmatch(r"(\d+)(?:-(\d+))?", word):
             for seed in range(int(match[1]), int(match[2] or match[1]) + 1):
-                yield f"seed-{seed}", generate(seed)
+                yield f"{name}-{seed}", script_of(seed)
         else:
             yield pathlib.Path(word).stem, Script.parse(pathlib.Path(word).read_text())
 
@@ -116,7 +119,7 @@ def main():
     options = parse_options()
     os.environ["PATH"] += ":/usr/sbin:/sbin:/opt/swift/usr/bin"
     try:
-        sequences = list(scripts(options.sequences))
+        sequences = list(scripts(options.sequences, options.crossing))
     except (OSError, ScriptError) as error:
         sys.exit(str(error))
     if options.show:

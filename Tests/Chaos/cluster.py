@@ -1,16 +1,22 @@
 """The machines of a sequence, what is wrong with them, and the commands that are run on them."""
 import json
 import re
+import subprocess
 
 import network
+from background import Background
 from backups import SCHEDULED, Backups, writes_in
+from ledger import Ledger
 from machine import Machine, Mount
-from model import Violation
-from system import note, processes, wait_for
+from model import Violation, some
+from system import WORLD, note, wait_for
 from workload import Workload
 
 # Martlet's commands give up by themselves after two minutes without progress.
 COMMAND_SECONDS = 150
+# The history's retention in a script that waits for it to pass.
+RETENTION_SECONDS = 30
+ETCD = f"http://{network.GATEWAY}:32379"
 # While this file exists on a machine, the command that copies its scheduled backups away fails.
 REMOTE_IS_DOWN = "/run/remote-is-down"
 # With these words, a restore announces that it gives up a data disk that is not mounted.
@@ -26,6 +32,8 @@ def configuration(script, name):
     }
     if script.has("fill-store"):
         settings["store"] = {"quotaBytes": 20_000_000}
+    if script.has("expire") and script.shape.nodes.index(name) < script.shape.control_planes:
+        settings["history"] = {"retention": f"{RETENTION_SECONDS}s"}
     if script.has("hang-credentials"):
         settings["kubelet"]["imageCredentialProviderConfig"] = "/etc/martlet/providers.json"
         settings["kubelet"]["imageCredentialProviderBinDir"] = "/bin"
@@ -41,6 +49,13 @@ def printed_command(output):
     return lines[-1] if lines else None
 
 
+def required(terminal, machine, command):
+    """Returns the terminal of a command that had to succeed."""
+    if not terminal.has_succeeded:
+        raise Violation("failed command", f"`{command}` failed on {machine} without a fault:\n{terminal.output}")
+    return terminal
+
+
 class Cluster:
     def __init__(self, script, cgroup):
         self.shape = shape = script.shape
@@ -48,20 +63,27 @@ class Cluster:
         self.rotates_keys = script.has("rotate")
         # A deletion may end half way, and a restore may bring the junk back, so it can be there at any time.
         self.has_junk = script.has("fill-store")
+        self.has_own_clocks = script.has("jump-clock")
+        self.forgets_soon = script.has("expire")
+        self.has_etcd = script.has("move-store")
         self.machines = [
             Machine(
                 name, is_control_plane=index < shape.control_planes,
                 own_disk=shape.own_disk if index < shape.control_planes else None, cgroup=cgroup,
-                configuration=configuration(script, name), has_own_clock=script.has("jump-clock"),
-                gibibytes=3 if script.has("upgrade-all") else 1,
+                configuration=configuration(script, name), has_own_clock=self.has_own_clocks,
+                gibibytes=3 if script.has("upgrade-all") or script.has("roll-out") else 1,
             )
             for index, name in enumerate(shape.nodes)
         ]
         self.by_name = {machine.name: machine for machine in self.machines}
         self.control_planes = self.machines[:shape.control_planes]
-        self.volume_machine = self.by_name[shape.volume]
         self.workload = Workload(self)
+        self.ledger = Ledger(self)
         self.backups = Backups()
+        self.background = Background()
+        self.has_rewritten_history = False
+        # True from the beginning of a move to the etcd until one back has succeeded.
+        self.may_use_etcd = False
         # The causes that cannot be read off the machines, as pairs of a key of FITTING_KINDS and a machine.
         self.marks = set()
         # For each machine that is halfway into or out of the cluster, the function that repeats its command.
@@ -91,8 +113,8 @@ class Cluster:
         return any(not machine.is_lost for machine in self.unfinished)
 
     def causes(self):
-        """The keys of FITTING_KINDS for all that may be wrong at the moment."""
-        causes = {cause for cause, _ in self.marks}
+        """All that may be wrong at the moment, as pairs of a key of FITTING_KINDS and a machine's name or None."""
+        causes = {(cause, machine and machine.name) for cause, machine in list(self.marks)}
         for machine in self.machines:
             facts = {
                 "off": not machine.is_on, "pause": machine.is_paused, "partition": machine.is_partitioned,
@@ -100,12 +122,9 @@ class Cluster:
                 "hang-disk": any(disk.is_hung for disk in machine.disks), "unmount-disk": machine.lacks_own_disk,
                 "left-behind": machine in self.workload.superseded,
             }
-            causes |= {cause for cause, holds in facts.items() if holds and machine.is_member}
-        return causes | ({"unfinished"} if self.unfinished else set())
-
-    def runs_martlet(self, machine):
-        names = processes("comm")
-        return any(names.get(pid) == "martlet-api\n" for pid in machine.pids())
+            causes |= {(cause, machine.name) for cause, holds in facts.items() if holds and machine.is_member}
+        causes |= {("unfinished", machine.name) for machine in list(self.unfinished)}
+        return causes | ({("crossed", None)} if self.background.is_busy else set())
 
     def bring_back(self, machine):
         machine.is_lost = False
@@ -118,6 +137,10 @@ class Cluster:
     def set_up(self):
         """Makes the cluster as the guide says."""
         first, *others = self.machines
+        if self.has_etcd:
+            urls = [f"--{kind}-client-urls={ETCD}" for kind in ["listen", "advertise"]]
+            words = ["etcd", f"--data-dir={WORLD}/etcd", "--listen-peer-urls=http://127.0.0.1:32380", *urls]
+            subprocess.Popen(words, stderr=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
         for machine in self.machines:
             machine.power_on()
         vip = f" --control-plane-vip {network.VIRTUAL_IP}" if len(self.control_planes) > 1 else ""
@@ -129,18 +152,16 @@ class Cluster:
             lines = re.findall(r"martlet join .*", output.replace("\\\n", " "))
             self.require(machine, lines[0 if machine.is_control_plane else -1])
             machine.is_member = True
+        self.ledger.create()
 
     def require(self, machine, command):
-        terminal = self.run(machine, command)
-        if not terminal.has_succeeded:
-            raise Violation("failed command", f"`{command}` failed on {machine} without a fault:\n{terminal.output}")
-        return terminal
+        return required(self.run(machine, command), machine, command)
 
     def run(self, machine, command, moment=COMMAND_SECONDS):
         """Runs a command, kills it at the `script.moment`, and tells the model what it has announced."""
         note(f"  {machine}$ {command}")
         if match := re.search(r"\bmartlet (?:restore (?:-\S+ )*(\S+)|recover\b|up .*--force-new-cluster)", command):
-            return self._rewrite_history(machine, command, moment, backup=match[1])
+            return self._rewrite_history(machine, command, moment, path=match[1])
         return self._run(machine, command, moment)
 
     def _run(self, machine, command, moment):
@@ -151,7 +172,7 @@ class Cluster:
             terminal.kill()
         status = "" if terminal.has_succeeded else f"[status {terminal.process.returncode}]"
         if text := (terminal.output + status).strip():
-            note(f"    {text}")
+            note(f"    {text}" if not self.background.is_busy else f"  `{command}` has ended:\n{text}")
         self._note_effect(machine, command, terminal)
         return terminal
 
@@ -165,43 +186,58 @@ class Cluster:
             if machine.lacks_own_disk:
                 machine.mount = Mount.GIVEN_UP
 
-    def _rewrite_history(self, machine, command, moment, backup):
-        """Runs a restore of the file `backup`, or a recovery if that is None."""
-        workload = self.workload
-        file = backup and machine.file(backup.strip("'"))
+    def _rewrite_history(self, machine, command, moment, path):
+        """Runs a restore of the file `path`, or a recovery if that is None."""
+        workload, ledger = self.workload, self.ledger
+        file = path and machine.file(path.strip("'"))
         content = file.read_bytes() if file and file.is_file() else b""
-        # No client writes meanwhile, since it could not know to which history its write belongs.
-        with workload.lock:
+        backup = next((each for each in self.backups.kept if each.content == content), None)
+        ledger.audit_disks()
+        had_copies = bool(ledger.copies())
+        # A node that runs may rightly erase what it keeps, up to the moment at which the store is replaced.
+        is_safe = ledger.rows.is_held or not any(each.runs("martlet-node") for each in ledger.places)
+        with workload.rewriting():
             terminal = self._run(machine, command, moment)
-            is_certain = terminal.has_succeeded
-            if "nothing was changed" in terminal.output.lower() and not is_certain:
+            if terminal.was_refused:
                 return terminal
-            if not machine.is_control_plane:
-                self._restore_volume(machine, content, command, terminal)
-                return terminal
-            if not backup:
-                if "--force-new-cluster" in command:
-                    workload.writes.held_by.pop(machine.name, None)
-                workload.writes.recover(machine.name, is_certain)
-            elif (saved := writes_in(content)) is not None:
-                workload.writes.restore(saved, is_certain)
-                self._restore_volume(machine, content, command, terminal)
-            elif is_certain:
-                raise Violation("bad backup", f"{backup} was restored, although it is not whole")
-            self.marks |= {("left-behind", each) for each in self.machines if each is not machine}
-            if is_certain:
-                machine.is_member = True
-                workload.supersede(machine)
-            else:
-                self.marks.add(("unfinished", machine))
-            workload.begin_round()
+            with workload.lock, ledger.lock:
+                self.has_rewritten_history, ledger.is_serving = True, False
+                if path:
+                    self._note_restored_volume(machine, backup, "--volumes" in command, terminal, had_copies)
+                if machine.is_control_plane:
+                    self._note_new_store(machine, command, path, content, terminal.has_succeeded)
+                    is_held = backup and backup.is_held and is_safe and (terminal.has_succeeded or ledger.rows.is_held)
+                    ledger.rows.is_held, ledger.can_be_undone = bool(is_held) or not ledger.has_been_deleted, False
         return terminal
 
-    def _restore_volume(self, machine, content, command, terminal):
-        records = next((each.records for each in self.backups.kept if each.content == content), None)
-        gives_up_disk = WITHOUT_DISK in terminal.output
-        if machine is self.volume_machine and (gives_up_disk or "--volumes" in command and records is not None):
-            self.workload.records.restore(records or frozenset(), terminal.has_succeeded)
+    def _note_new_store(self, machine, command, path, content, is_certain):
+        workload = self.workload
+        if not path:
+            if "--force-new-cluster" in command:
+                workload.writes.held_by.pop(machine.name, None)
+            workload.writes.recover(machine.name, is_certain)
+        elif (saved := writes_in(content)) is not None:
+            workload.writes.restore(saved, is_certain)
+        elif is_certain:
+            raise Violation("bad backup", f"{path} was restored, although it is not whole")
+        self.marks |= {("left-behind", each) for each in self.machines if each is not machine}
+        if is_certain:
+            machine.is_member = True
+            workload.supersede(machine)
+        else:
+            self.marks.add(("unfinished", machine))
+        workload.begin_round()
+
+    def _note_restored_volume(self, machine, backup, replaces, terminal, had_copies):
+        ledger, saved = self.ledger, backup.rows if backup and backup.machine is machine else None
+        is_certain = terminal.has_succeeded and machine is ledger.machine
+        if WITHOUT_DISK in terminal.output and machine is ledger.machine:
+            ledger.rows.go_back(saved or frozenset(), is_certain)
+        elif saved and (replaces and terminal.is_confirmed or terminal.has_succeeded and not had_copies):
+            ledger.rows.go_back(saved, is_certain)
+            lacking = saved.difference(*ledger.copies([machine]).values())
+            if lacking and terminal.has_succeeded and machine.is_on:
+                raise Violation("bad backup", f"the restore has not brought back the rows {some(lacking)}")
 
     def await_starts(self, seconds):
         wait_for(lambda: not any(machine.is_starting for machine in self.machines if machine.is_awake), seconds)

@@ -180,7 +180,7 @@ def damage_file(path, how, chance):
 
 def damage_value(cluster, machine, key="namespaces/default"):
     """Flips a bit in each value that the store's file has of a key that begins with /registry/ and `key`."""
-    need(machine.is_on and not cluster.runs_martlet(machine), f"{machine} is off, or has not been stopped")
+    need(machine.is_on and not machine.runs("martlet-api"), f"{machine} is off, or has not been stopped")
     path = machine.file(f"{DATA}/store/state/state.mdb")
     pattern = re.escape(f"/registry/{key}".encode()) + rb'[ -~]*[^/]{1,30}?(k8s\0|\{")'
     offsets = [match.end() + 8 for match in re.finditer(pattern, path.read_bytes())]

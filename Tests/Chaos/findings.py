@@ -19,11 +19,25 @@ FITTING_KINDS = {
     "fill-store": {"storeFull"},
     "damage": DAMAGE,
     "jump-clock": {"clockWrong", "certificateExpiring"},
-    "fail-backup-command": {"backupCommandFailed"},
+    "crossed": set(),
     "left-behind": LEFT_BEHIND | {"startRefused"},
     "unfinished": NO_START | LEFT_BEHIND | {"storeMissing", "memberSilent", "operationRunning", "operationUnfinished"},
 }
+# These kinds are about the whole cluster, and need not name a machine.
+GENERAL_KINDS = {"quorumLost", "storeFull"}
+# These kinds say why a pod waits for its volume.
+VOLUME_KINDS = {"volumeMissing", "volumeOutdated", "volumeWaiting"}
 PHYSICAL_ACTIONS = {"freeSpace", "restoreDisk", "restoreMachine", "setClock", "deleteObjects"}
+
+
+@dataclasses.dataclass(frozen=True)
+class Outage:
+    """A part of the workload that does not work."""
+
+    text: str
+    # The names of the machines that it depends on.
+    machines: frozenset
+    is_of_volume: bool = False
 
 
 @dataclasses.dataclass(frozen=True)
@@ -70,24 +84,43 @@ class Finding:
         return self.fields["kind"]
 
     @property
+    def subjects(self):
+        """The names of the machines that it is about."""
+        return re.findall(r"\bnode-\d+", self.fields["what"]) or [self.reporter]
+
+    @property
     def remedies(self):
         steps = self.fields.get("steps", [])
         named = {step["node"] for step in steps if step["action"] == "restoreMachine" and "node" in step}
-        subjects = frozenset(named or re.findall(r"\bnode-\d+", self.fields["what"]) or [self.reporter])
+        subjects = frozenset(named or self.subjects)
         groups = {}
         for step in steps:
             groups.setdefault(step.get("condition"), []).append(Action.of(step, self.reporter))
         return [Remedy(self.reporter, self.kind, key, subjects, tuple(actions)) for key, actions in groups.items()]
+
+    def is_about(self, node):
+        return node is None or self.kind in GENERAL_KINDS or node in re.findall(r"\bnode-\d+", str(self))
 
     def __str__(self):
         words = "; ".join(self.fields[key] for key in ["what", "cause", "remedy"] if key in self.fields)
         return f"{self.reporter} says {self.kind}: {words}"
 
 
-def explaining(findings, causes, damaged_files=()):
-    """The findings that name one of the causes by their kind, or a damaged file by its path."""
-    kinds = set().union(*(FITTING_KINDS[cause] for cause in causes))
-    return [each for each in findings if each.kind in kinds or any(path in str(each) for path in damaged_files)]
+def explanation(outage, findings, causes, damaged_files=()):
+    """Returns a finding that names a cause of an outage, or None.
+
+    `causes` are pairs of a key of FITTING_KINDS and a machine's name, or None for the cluster. One counts only if the
+    outage depends on its machine. The finding must be about that machine, and fit by its kind or by a damaged path.
+    """
+    def fits(finding, cause, node):
+        names_file = cause == "damage" and any(path in str(finding) for path in damaged_files)
+        return finding.is_about(node) and (finding.kind in FITTING_KINDS[cause] or names_file)
+
+    relevant = [(cause, node) for cause, node in causes if node is None or node in outage.machines]
+    for finding in findings:
+        if outage.is_of_volume and finding.kind in VOLUME_KINDS or any(fits(finding, *each) for each in relevant):
+            return finding
+    return None
 
 
 def choices(findings, holds, is_useful):

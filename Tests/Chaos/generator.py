@@ -144,9 +144,17 @@ class Incidents:
         return [Step("heal"), self._step("upgrade-all", self._node())]
 
     def moved_data(self):
-        cut = {"cut": round(self._chance.uniform(0.2, 1.5) ** 2, 2)}
-        is_alone = len(self._shape.nodes) == 1
-        return [Step("heal"), Step("move-store", None, cut) if is_alone else Step("move-volume", self._node(), cut)]
+        """A machine loses its power during a move, which is then repeated. What it reports must survive a blackout."""
+        cut = {"background": round(self._chance.uniform(0.2, 1.5) ** 2, 2)}
+        if len(self._shape.nodes) == 1:
+            victim, moves = "node-1", [Step("move-store", None, {"to": place}) for place in ["etcd", "built-in"]]
+        else:
+            victim = self._node()
+            moves = [Step("move-volume", [node for node in self._shape.nodes if node != self._shape.volume][-1])]
+        return [Step("heal")] + [step for move in moves for step in [
+            Step(move.verb, move.node, move.options | cut), Step("power-cut", victim), Step("come-back", victim),
+            Step(move.verb, move.node, move.options | {"background": 60.0}), Step("blackout"),
+        ]]
 
     def failing_part(self):
         workers = self._shape.nodes[len(self._control_planes):]

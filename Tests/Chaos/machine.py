@@ -16,6 +16,7 @@ from terminal import Terminal
 
 HERE = pathlib.Path(__file__).parent
 DATA = "/var/lib/martlet"
+VOLUMES = f"{DATA}/volumes"
 OWN_DISK_PATHS = {"store": f"{DATA}/store", "data": DATA}
 NAMESPACES = ["--mount", "--net", "--pid", "--uts", "--ipc", "--cgroup"]
 PATH = "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -205,6 +206,11 @@ class Machine:
         """The machine's processes, and those that wait for them outside of its PID namespace."""
         ended = {pid for pid, text in processes("stat").items() if text.rpartition(") ")[2].startswith("Z")}
         return {pid for pid, text in processes("cgroup").items() if f"/{self.cgroup.name}" in text} - ended
+
+    def runs(self, *names):
+        """True if the machine has a process of each name."""
+        commands = processes("comm")
+        return {commands.get(pid, "").strip() for pid in self.pids()} >= set(names)
 
     def signal(self, number):
         pids = self.pids()

@@ -1,6 +1,7 @@
 """What a cluster must still have, given what it has acknowledged and announced. It does no I/O."""
 import collections
 import dataclasses
+import re
 
 
 class Violation(Exception):
@@ -93,12 +94,22 @@ class Writes:
         self.histories = [history] if is_certain else [*self.histories, history]
 
 
-class Records:
-    """The numbered records that the workload has synced to its volume."""
+def rows_in(content):
+    """The numbers of the rows among some bytes, which may be those of an archive."""
+    return frozenset(map(int, re.findall(rb"<row (\d+)>", content)))
+
+
+class Rows:
+    """The numbered rows that the workload has synced to its volume."""
 
     def __init__(self):
         self.count = 0
+        # All that were acknowledged, apart from those whose loss was announced, or that were rightly erased.
         self.required = frozenset()
+        # True if the volume has been bound or retained ever since the rows were last seen on the disks.
+        self.is_held = True
+        # True from a rightful erasure of the newest rows until the next write.
+        self.has_expired = False
 
     def begin(self):
         self.count += 1
@@ -106,10 +117,26 @@ class Records:
 
     def acknowledge(self, number):
         self.required |= {number}
+        self.has_expired = False
 
-    def audit(self, seen):
-        if lost := self.required - seen:
-            raise Violation("lost volume data", f"synced records are gone: {some(lost)}")
+    def audit_pod(self, seen, copies):
+        """Holds what the pod reads against the past. `copies` has the rows of each copy by its place."""
+        if not (lacking := self.required - seen):
+            return
+        if places := sorted(place for place, rows in copies.items() if rows & lacking):
+            raise Violation("old rows", f"the pod lacks the rows {some(lacking)}, which are in {', '.join(places)}")
+        raise Violation("lost volume data", f"synced rows are gone: {some(lacking)}")
 
-    def restore(self, saved, is_certain):
-        self.required = saved if is_certain else self.required & saved
+    def audit_disks(self, on_disks, is_held):
+        """Returns true if rows have rightly been erased. `is_held` is what the API has said before, or None."""
+        erased = self.required - on_disks
+        if erased and self.is_held and is_held is not False:
+            raise Violation("erased copy", f"no disk has the rows {some(erased)} of a bound or retained volume")
+        self.required -= erased
+        self.has_expired |= bool(erased)
+        self.is_held = self.is_held if is_held is None else is_held
+        return bool(erased)
+
+    def go_back(self, rows, is_certain):
+        """Notes a confirmed return to a copy that has these rows, which may not have taken place."""
+        self.required = rows if is_certain else self.required & rows

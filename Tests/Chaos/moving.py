@@ -1,27 +1,22 @@
 """Steps that bring their own trouble, and judge their own outcome. Each needs a cluster in which nothing is wrong."""
 import contextlib
-import hashlib
 import json
 import os
-import random
-import subprocess
 import time
 
 import faults
 import network
-import objects
 import registry
 from api import Unavailable
 from cluster import COMMAND_SECONDS
 from faults import need
 from machine import DATA, HERE
 from model import Violation
-from system import WORLD, note, run, wait_for
+from operations import attempt
+from system import note, run, wait_for
 
-CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims"
 PODS = "/api/v1/namespaces/default/pods"
 CHARTS = "/apis/helm.cattle.io/v1/namespaces/kube-system/helmcharts"
-ETCD = f"http://{network.GATEWAY}:32379"
 # A node has to be able to replace its program, so an upgrade of all nodes begins with a copy on each machine's disk.
 ANOTHER_PROGRAM = HERE.parent / "Harness/another-program.sh"
 OWN_PROGRAM = "/var/lib/own/martlet"
@@ -59,12 +54,6 @@ def run_with_power_cut(cluster, machine, command, victim, when):
     cluster.await_starts(PATIENCE_SECONDS)
 
 
-def after(seconds):
-    """A moment for `run_with_power_cut`."""
-    end = time.monotonic() + seconds
-    return lambda _: time.monotonic() > end
-
-
 def repeat(cluster, machine, command):
     """The guide says to run an interrupted command again. The nodes may need a moment after their boot."""
     if not wait_for(lambda: cluster.run(machine, command).has_succeeded or time.sleep(2), PATIENCE_SECONDS):
@@ -98,51 +87,19 @@ def upgrade_all(cluster, victim, cut="trial"):
             raise Violation("failed command", f"{machine} has kept its program")
 
 
-def move_volume(cluster, victim, cut=0.5):
-    need_health(cluster)
-    need(len(cluster.machines) > 1, "there is no other machine")
-    first, (source, target) = cluster.control_planes[0], cluster.machines[-2:]
-    name = f"cargo-{cluster.workload.round}"
-    metadata = {"name": name, "annotations": {"volume.kubernetes.io/selected-node": source.name}}
-    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "100Mi"}}}
-    cluster.workload.request("POST", CLAIMS, {"metadata": metadata, "spec": spec})
-    await_words(cluster, f"{CLAIMS}/{name}", '"Bound"', "a claim is not bound")
-    place = f"{DATA}/volumes/{cluster.workload.request('GET', f'{CLAIMS}/{name}')['spec']['volumeName']}/data/cargo"
-    content = random.randbytes(60 << 20)
-    source.file(place).write_bytes(content)
-    source.disk_of(place).sync()
-    command = f"martlet volume move {name} --to {target}"
-    run_with_power_cut(cluster, first, command, victim, after(cut))
-    repeat(cluster, first, command)
-    # What the command has reported must be on the disks.
-    faults.blackout(cluster, None)
-    arrived = target.file(place).read_bytes() if target.file(place).exists() else b""
-    if hashlib.sha256(arrived).digest() != hashlib.sha256(content).digest():
-        raise Violation("lost volume data", f"{target} has {len(arrived)} other bytes for the claim {name}")
-    cluster.await_starts(PATIENCE_SECONDS)
-    for leftover in [source.file(place), target.file(f"{DATA}/volumes/.arriving")]:
-        if leftover.exists():
-            raise Violation("not healed", f"{leftover} is left of the move")
-
-
-def move_store(cluster, _, cut=0.5):
-    need_health(cluster)
-    need(len(cluster.control_planes) == 1, "the other control planes would have to join anew")
-    machine = cluster.control_planes[0]
-    urls = [f"--{kind}-client-urls={ETCD}" for kind in ["listen", "advertise"]]
-    words = ["etcd", f"--data-dir={WORLD}/etcd", "--listen-peer-urls=http://127.0.0.1:32380", *urls]
-    with subprocess.Popen(words, stderr=subprocess.DEVNULL, stdout=subprocess.DEVNULL) as etcd:
-        try:
-            for target in [f"--etcd-servers {ETCD}", "--built-in"]:
-                command = f"martlet move-store {target}"
-                run_with_power_cut(cluster, machine, command, machine, after(cut))
-                repeat(cluster, machine, command)
-                faults.blackout(cluster, None)
-                cluster.workload.begin_round()
-                if not wait_for(lambda: not cluster.workload.problem(), PATIENCE_SECONDS):
-                    raise Violation("not healed", f"after `{command}`: {cluster.workload.problem()}")
-        finally:
-            etcd.kill()
+def roll_out(cluster, _, interrupted=None):
+    """Upgrades all nodes from a control plane. Unlike `upgrade_all`, it leaves the trouble to other steps."""
+    first = cluster.control_planes[0]
+    faults.need_awake(first)
+    if not first.file("/root/new").exists():
+        need_health(cluster)
+        for machine in cluster.machines:
+            cluster.require(machine, f"install -D -t {os.path.dirname(OWN_PROGRAM)} /usr/local/former/martlet "
+                                     "/usr/local/current/containerd-shim-martlet-v1 && sync")
+            machine.use_program(OWN_PROGRAM)
+            cluster.require(machine, "martlet upgrade apply")
+        cluster.require(first, "cp /usr/local/current/martlet /root/new && printf new >> /root/new && sync")
+    attempt(cluster, first, "martlet upgrade apply /root/new --all-nodes --observe 5s --timeout 30s", interrupted)
 
 
 def fail_chart(cluster, _):
@@ -162,8 +119,8 @@ def hang_credentials(cluster, machine):
     spec = {"nodeName": machine.name, "containers": [{"name": "main", "image": "hung.test/image:1"}]}
     cluster.workload.request("POST", PODS, {"metadata": {"name": name}, "spec": spec})
     cluster.workload.begin_round()
-    if not wait_for(lambda: not cluster.workload.problem(), 45):
-        raise Violation("unexplained", f"beside a hung credential provider: {cluster.workload.problem()}")
+    if not wait_for(lambda: not cluster.workload.outages(), 45):
+        raise Violation("unexplained", f"beside a hung credential provider: {cluster.workload.outages()}")
     events = f"/api/v1/namespaces/default/events?fieldSelector=involvedObject.name={name}"
     await_words(cluster, events, "the credential provider sleep", "no event names the credential provider")
 

@@ -3,6 +3,7 @@ import contextlib
 import shutil
 import traceback
 
+import claims
 import faults
 import moving
 import network
@@ -23,24 +24,39 @@ STEPS = {
     "stop": operations.stop, "start": operations.start, "backup": operations.backup, "restore": operations.restore,
     "recover": operations.recover, "leave": operations.leave, "join": operations.join, "rotate": operations.rotate,
     "upgrade": operations.upgrade, "set": operations.change_setting,
-    "upgrade-all": moving.upgrade_all, "move-volume": moving.move_volume, "move-store": moving.move_store,
+    "move-store": operations.move_store, "move-volume": claims.move_volume, "delete": claims.delete,
+    "undo": claims.undo, "revive": claims.revive, "retain": claims.retain, "expire": claims.expire,
+    "upgrade-all": moving.upgrade_all, "roll-out": moving.roll_out,
     "fail-chart": moving.fail_chart, "hang-credentials": moving.hang_credentials, "remap": moving.remap,
 }
 
 
-def take(step, cluster, oracle):
-    note(str(step))
+@contextlib.contextmanager
+def skipping(step):
     try:
+        yield
+    except faults.Skipped as reason:
+        note(f"  {step.verb} is skipped, since {reason}")
+
+
+def take(step, cluster, oracle):
+    def act():
+        STEPS[step.verb](cluster, cluster.by_name.get(step.node), **options)
+
+    note(str(step))
+    options = dict(step.options)
+    background = options.pop("background", None)
+    with skipping(step):
         if step.verb == "heal":
             oracle.heal()
         elif step.verb == "fail-backup-command":
             oracle.check_failing_backup_command()
+        elif background is not None:
+            cluster.background.start(skipping(step)(act), background)
         else:
-            STEPS[step.verb](cluster, cluster.by_name.get(step.node), **step.options)
-            if step.verb != "write":
+            act()
+            if step.verb not in ("write", "retain", "expire"):
                 oracle.check()
-    except faults.Skipped as reason:
-        note(f"  skipped, since {reason}")
 
 
 def save_logs(cluster, evidence):

@@ -19,16 +19,16 @@ TYPES = "application/vnd.oci.image"
 # A request with a number appends it to the volume, and is answered after an fsync. One without reads all of them.
 LEDGER = """#!/bin/sh
 printf 'Content-Type: text/plain\\r\\n\\r\\n'
-if [ -z "$QUERY_STRING" ]; then : >> /data/records && cat /data/records
-else echo "<$QUERY_STRING>" >> /data/records && sync /data/records /data
-fi && echo done
+if [ -z "$QUERY_STRING" ]; then : >> /data/rows && cat /data/rows
+else echo "<row $QUERY_STRING>" >> /data/rows && sync /data/rows /data
+fi && echo "done on $NODE"
 """
 
 
 def layer():
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w") as archive:
-        files = {"bin/busybox": pathlib.Path("/bin/busybox").read_bytes(), "ledger/cgi-bin/records": LEDGER.encode()}
+        files = {"bin/busybox": pathlib.Path("/bin/busybox").read_bytes(), "ledger/cgi-bin/rows": LEDGER.encode()}
         for name, content in files.items():
             entry = tarfile.TarInfo(name)
             entry.size, entry.mode = len(content), 0o755

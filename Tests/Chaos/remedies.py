@@ -78,6 +78,9 @@ class Operator:
             return True
         if remedy.condition == "clockRight":
             return not any(machine.clock_offset for machine in machines)
+        if remedy.kind in findings.VOLUME_KINDS:
+            is_all_there = all(each.is_on and not each.lacks_own_disk for each in self.cluster.ledger.places)
+            return remedy.condition == "dataLost" and is_all_there and not self.cluster.ledger.has_newest_rows()
         return remedy.condition == "dataLost" and any(
             self.cluster.is_damaged(each) or ("unfinished", each) in self.cluster.marks and each.mount != Mount.AWAITED
             for each in machines
@@ -147,6 +150,9 @@ class Operator:
                 # It may wait for another machine, which the operator attends to in another terminal.
                 machine.start_martlet()
                 return cluster.marks.discard(("stop", machine))
+            # Only a step with a condition may lose data.
+            if remedy.condition and command.startswith("martlet volume revive"):
+                cluster.ledger.revive()
             terminal = cluster.run(machine, command)
             if not terminal.has_succeeded:
                 return None

@@ -10,6 +10,7 @@ def moment(text):
 # For each verb, whether it names a machine, and its options with their choices. `int` and `float` stand for any number,
 # and `str` for any word. README.md says what the steps do.
 INTERRUPTED = {"interrupted": moment}
+UNFINISHED = {**INTERRUPTED, "background": float}
 VERBS = {
     "kill": (True, {"process": ["martlet", "martlet-api", "martlet-ctrl", "martlet-node", "containerd-shim"]}),
     "pause": (True, {}),
@@ -27,19 +28,25 @@ VERBS = {
     "fail-backup-command": (False, {}),
     "come-back": (True, {}),
     "reboot": (True, {}),
-    "stop": (True, {}),
+    "stop": (True, UNFINISHED),
     "start": (True, {}),
-    "backup": (True, {"volumes": ["no", "yes"], **INTERRUPTED}),
-    "restore": (True, {"age": int, "volumes": ["no", "yes"], "disks": ["same", "new"], **INTERRUPTED}),
+    "backup": (True, {"volumes": ["no", "yes"], **UNFINISHED}),
+    "restore": (True, {"age": int, "volumes": ["no", "yes"], "disks": ["same", "new"], **UNFINISHED}),
     "recover": (True, INTERRUPTED),
     "leave": (True, INTERRUPTED),
     "join": (True, INTERRUPTED),
     "rotate": (True, {"key": ["secrets", "ca", "store-ca", "sa-key"], **INTERRUPTED}),
-    "upgrade": (True, INTERRUPTED),
+    "upgrade": (True, UNFINISHED),
+    "roll-out": (False, UNFINISHED),
     "set": (True, {"setting": ["valid", "port-in-use", "immutable"], **INTERRUPTED}),
     "upgrade-all": (True, {"cut": ["copy", "trial", "install"]}),
-    "move-volume": (True, {"cut": float}),
-    "move-store": (False, {"cut": float}),
+    "move-store": (False, {"to": ["etcd", "built-in"], **UNFINISHED}),
+    "move-volume": (True, UNFINISHED),
+    "delete": (False, {"what": ["claim", "namespace"], **UNFINISHED}),
+    "undo": (False, UNFINISHED),
+    "revive": (False, UNFINISHED),
+    "retain": (False, {}),
+    "expire": (False, {}),
     "fail-chart": (False, {}),
     "hang-credentials": (True, {}),
     "remap": (True, {}),
@@ -98,7 +105,7 @@ class Shape:
     # The directory that has a disk of its own on the control planes.
     own_disk: str = "none"
     backups: str = "manual"
-    # The node that has the workload's volume.
+    # The node that has the workload's volume at first.
     volume: str = "node-1"
 
     @classmethod

@@ -1,7 +1,7 @@
 """The search for a shorter script that fails in the same way. It does no I/O."""
 import dataclasses
 
-from script import Script, Shape, Step
+from script import UNFINISHED, Script, Shape, Step
 
 
 def simplifications(script):
@@ -14,8 +14,8 @@ def simplifications(script):
         for start in range(0, len(steps), size):
             yield Script(shape, steps[:start] + steps[start + size:])
     for index, step in enumerate(steps):
-        if "interrupted" in step.options:
-            whole = {name: value for name, value in step.options.items() if name != "interrupted"}
+        whole = {name: value for name, value in step.options.items() if name not in UNFINISHED}
+        if whole != step.options:
             yield Script(shape, [*steps[:index], Step(step.verb, step.node, whole), *steps[index + 1:]])
     for plain in [dataclasses.replace(shape, backups="manual"), dataclasses.replace(shape, own_disk="none")]:
         if plain != shape:

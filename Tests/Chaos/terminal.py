@@ -38,6 +38,16 @@ class Terminal:
     def has_succeeded(self):
         return self.process.poll() == 0
 
+    @property
+    def is_confirmed(self):
+        """True if the command has succeeded, or has been answered yes."""
+        return self.has_succeeded or "[y/N]: " in self.output
+
+    @property
+    def was_refused(self):
+        """True if the command has failed, and says that it has changed nothing."""
+        return not self.has_succeeded and "nothing was changed" in self.output.lower()
+
     def wait(self, seconds):
         """Returns true if the command has ended in time."""
         try:

@@ -8,7 +8,8 @@ import time
 import network
 import objects
 from api import API, Unavailable, fetch
-from model import Records, Violation, Writes
+from findings import Outage
+from model import Violation, Writes
 from system import processes, wait_for
 from watcher import Watcher
 
@@ -24,10 +25,12 @@ def numbers(names):
 class Workload:
     def __init__(self, cluster):
         self.cluster = cluster
-        self.writes, self.records = Writes(), Records()
+        self.writes = Writes()
         self.apis = {machine: API(machine) for machine in cluster.control_planes}
         # Whoever holds this lock is the only one who writes, audits or changes the model.
         self.lock = threading.RLock()
+        # The number of restores and recoveries that are running.
+        self.rewrites = 0
         self.violation = None
         self.watcher = None
         self.round = 0
@@ -38,7 +41,7 @@ class Workload:
 
     def create(self):
         api = self.apis[self.cluster.machines[0]]
-        for path, item in objects.all_objects(self.cluster.shape.volume):
+        for path, item in objects.all_objects():
             api.request("POST", path, item)
         self.watcher = Watcher(objects.WRITES, self.servers)
         threading.Thread(target=self._keep_writing, daemon=True).start()
@@ -67,39 +70,38 @@ class Workload:
 
     # Writes
 
+    @contextlib.contextmanager
+    def rewriting(self):
+        """No client writes meanwhile, since it could not know to which history its write belongs."""
+        with self.lock:
+            self.rewrites += 1
+        try:
+            yield
+        finally:
+            with self.lock:
+                self.rewrites -= 1
+
     def write(self, api):
         with self.lock:
+            if self.rewrites:
+                raise Unavailable("the store is being replaced")
             if api not in self.servers():
                 raise Unavailable(f"{api.machine} is not up")
             number = self.writes.begin()
             answer = api.request("POST", objects.WRITES, {"metadata": {"name": objects.write_name(number)}})
             self.writes.acknowledge(number, api.machine.name, int(answer["metadata"]["resourceVersion"]))
 
-    def _ask_ledger(self, machine, query=""):
-        text = fetch(machine.address, objects.LEDGER_PORT, f"/cgi-bin/records?{query}")
-        if not text.endswith("done\n"):
-            raise Unavailable(f"the ledger cannot use its volume: {text[-100:]}")
-        return text
-
-    def _add_record(self, machine):
-        with self.lock:
-            number = self.records.begin()
-            self._ask_ledger(machine, number)
-            self.records.acknowledge(number)
-
     def _keep_writing(self):
         """Writes while the faults happen. A server that has failed is spared for a while, as it may block the lock."""
         spared_until = {}
-        volume = self.cluster.volume_machine
         for turn in itertools.count():
             time.sleep(WRITE_INTERVAL_SECONDS)
-            targets = [*self.servers(), *([volume] if volume.is_awake else [])]
-            targets = [target for target in targets if spared_until.get(target, 0) < time.monotonic()]
+            targets = [target for target in self.servers() if spared_until.get(target, 0) < time.monotonic()]
             if not targets:
                 continue
             target, start = targets[turn % len(targets)], time.monotonic()
             try:
-                self._add_record(volume) if target is volume else self.write(target)
+                self.write(target)
             except Unavailable:
                 spared_until[target] = time.monotonic() + 4 * (time.monotonic() - start)
             except Violation as violation:
@@ -112,29 +114,36 @@ class Workload:
         self.round += 1
         self.is_round_published = False
 
-    def problem(self):
-        """Returns what does not work, or None. Raises a Violation for what must not happen even for a moment."""
+    def outages(self):
+        """Returns all that does not work. Raises a Violation for what must not happen even for a moment."""
+        def passes(trial, machines=(), is_of_volume=False):
+            try:
+                trial()
+            except Unavailable as error:
+                names = frozenset(each.name for each in [*self.apis, *machines])
+                outages.append(Outage(str(error), names, is_of_volume))
+                return False
+            return True
+
         if self.violation:
             raise self.violation
-        machines = self.cluster.expected_machines
-        problems = [f"{machine} is down" for machine in machines if not machine.is_awake]
+        machines, ledger = self.cluster.expected_machines, self.cluster.ledger
+        outages = [
+            Outage(f"{machine} is down", frozenset(each.name for each in [*self.apis, machine]))
+            for machine in machines if not machine.is_awake
+        ]
+        # These trials also audit, so each is made whatever the others find.
         with self.lock:
-            # These trials also audit, so each is made whatever the others find.
-            trials = [*(lambda each=each: self._try_superseded(each) for each in list(self.superseded)),
-                      self._try_store, self._try_volume]
-            for trial in trials:
-                try:
-                    trial()
-                except Unavailable as error:
-                    problems.append(str(error))
-        if problems:
-            return problems[0]
-        try:
-            self._try_nodes(machines)
-            self._try_virtual_ip()
-        except Unavailable as error:
-            return str(error)
-        return None
+            for machine in list(self.superseded):
+                passes(lambda: self._try_superseded(machine))
+            has_store = passes(self._try_store)
+        passes(ledger.try_pod, ledger.places, is_of_volume=True)
+        if has_store:
+            for machine in (each for each in machines if each.is_awake):
+                if passes(lambda: self._try_node(machine), [machine]) and ledger.is_serving:
+                    passes(lambda: ledger.ask(machine), [machine, ledger.machine])
+            passes(self._try_virtual_ip)
+        return outages
 
     def _list(self, api):
         return numbers(item["metadata"]["name"] for item in api.request("GET", objects.WRITES)["items"])
@@ -191,7 +200,7 @@ class Workload:
         return None
 
     def _try_superseded(self, machine):
-        successors = [api.machine for api in self.servers() if self.cluster.runs_martlet(api.machine)]
+        successors = [api.machine for api in self.servers() if api.machine.runs("martlet-api")]
         # Machines whose clocks differ may take each other's certificates for invalid.
         reachable = [
             each for each in successors if not each.is_partitioned and each.clock_offset == machine.clock_offset
@@ -211,22 +220,13 @@ class Workload:
             raise Violation("two clusters", f"{machine} takes writes, although it can reach {reachable[0]}")
         raise Unavailable(f"{machine} serves the former cluster")
 
-    def _try_volume(self):
-        machine = self.cluster.volume_machine
-        if machine.is_awake:
-            self.records.audit(frozenset(map(int, re.findall(r"<(\d+)>", self._ask_ledger(machine)))))
-            self._add_record(machine)
-
-    def _try_nodes(self, machines):
+    def _try_node(self, machine):
+        if (shown := fetch(machine.address, objects.PROBE_PORT, "/").strip()) != str(self.round):
+            raise Unavailable(f"{machine} serves the round {shown} instead of {self.round}")
         commands = processes("cmdline")
-        for machine in machines:
-            if (shown := fetch(machine.address, objects.PROBE_PORT, "/").strip()) != str(self.round):
-                raise Unavailable(f"{machine} serves the round {shown} instead of {self.round}")
-            running = set(re.findall(r"/round-(\d+)", " ".join(commands.get(pid, "") for pid in machine.pids())))
-            if forgotten := running - {str(self.round)}:
-                raise Unavailable(f"{machine} still runs the pod of round {min(forgotten)}")
-            if self.cluster.volume_machine in machines:
-                self._ask_ledger(machine)
+        running = set(re.findall(r"/round-(\d+)", " ".join(commands.get(pid, "") for pid in machine.pids())))
+        if forgotten := running - {str(self.round)}:
+            raise Unavailable(f"{machine} still runs the pod of round {min(forgotten)}")
 
     def _try_virtual_ip(self):
         if len(self.apis) > 1:

@@ -1,4 +1,5 @@
 """The parts of Tests/Chaos that do no I/O. A fault in them would let `make chaos` pass what it should report."""
+import itertools
 import pathlib
 import re
 import sys
@@ -7,25 +8,34 @@ import unittest
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path.append(str(TESTS / "Chaos"))
 
+import crossings
 import findings
 from generator import generate
-from model import Records, Violation, Writes
-from script import VERBS, Script, ScriptError
+from model import Rows, Violation, Writes
+from script import UNFINISHED, VERBS, Script, ScriptError
 from shrinker import shrink
 
 
 class ScriptTests(unittest.TestCase):
     def test_a_seed_always_gives_the_same_script_which_can_be_read_back(self):
-        for seed in range(300):
-            self.assertEqual(Script.parse(str(generate(seed))), generate(seed))
+        for script_of, seed in itertools.product([generate, crossings.generate], range(300)):
+            self.assertEqual(Script.parse(str(script_of(seed))), script_of(seed))
 
     def test_200_seeds_take_every_step_on_both_shapes(self):
         verbs = {1: set(), 3: set()}
         for script in map(generate, range(200)):
             verbs[script.shape.control_planes] |= {step.verb for step in script.steps}
-        self.assertEqual(verbs[3], set(VERBS) - {"move-store"})
+        usual = set(VERBS) - {"delete", "undo", "revive", "retain", "expire", "roll-out"}
+        self.assertEqual(verbs[3], usual - {"move-store"})
         with_others = {"partition", "lose", "recover", "leave", "join", "move-volume", "remap"}
-        self.assertEqual(verbs[1], set(VERBS) - with_others)
+        self.assertEqual(verbs[1], usual - with_others)
+
+    def test_300_crossings_leave_each_operation_unfinished_in_both_ways_and_never_heal(self):
+        steps = [step for script in map(crossings.generate, range(1, 301)) for step in script.steps]
+        for ending in UNFINISHED:
+            unfinished = {step.verb for step in steps if step.options.get(ending, 60) < 60}
+            self.assertEqual(unfinished, {verb for verb, (_, options) in VERBS.items() if "background" in options})
+        self.assertEqual({"heal", "retain", "expire"} & {step.verb for step in steps}, {"retain", "expire"})
 
     def test_the_fixed_sequences_can_be_read(self):
         scripts = [Script.parse(file.read_text()) for file in (TESTS / "Chaos/Sequences").iterdir()]
@@ -99,18 +109,42 @@ class ModelTests(unittest.TestCase):
         with self.assertRaisesRegex(Violation, "repeated revision"):
             self.writes.acknowledge(self.writes.begin(), "node-1", revision=11)
 
-    def test_a_volume_loses_only_what_a_restore_announces(self):
-        records = Records()
-        for _ in range(2):
-            records.acknowledge(records.begin())
-        self.assertRaises(Violation, records.audit, {1})
-        records.restore(frozenset({1}), is_certain=True)
-        records.audit({1})
-        self.assertRaises(Violation, records.audit, set())
+
+class RowTests(unittest.TestCase):
+    BOTH, FIRST = frozenset({1, 2}), frozenset({1})
+
+    def setUp(self):
+        self.rows = Rows()
+        for _ in self.BOTH:
+            self.rows.acknowledge(self.rows.begin())
+
+    def test_a_pod_must_read_the_newest_rows_of_any_disk(self):
+        self.rows.audit_pod(self.BOTH, {"old": self.FIRST, "new": self.BOTH})
+        with self.assertRaisesRegex(Violation, r"^old rows: .*\[2\], which are in new$"):
+            self.rows.audit_pod(self.FIRST, {"old": self.FIRST, "new": self.BOTH})
+        with self.assertRaisesRegex(Violation, "^lost volume data"):
+            self.rows.audit_pod(self.FIRST, {"old": self.FIRST})
+
+    def test_a_volume_loses_only_what_was_announced(self):
+        self.rows.go_back(self.FIRST, is_certain=True)
+        self.rows.audit_pod(self.FIRST, {"replaced": self.BOTH})
+        self.assertRaises(Violation, self.rows.audit_pod, frozenset(), {})
+
+    def test_a_volume_that_was_bound_again_in_time_is_not_erased(self):
+        for is_held in [False, True]:
+            self.assertFalse(self.rows.audit_disks(self.BOTH, is_held))
+        for is_held in [True, None]:
+            with self.assertRaisesRegex(Violation, "^erased copy"):
+                self.rows.audit_disks(self.FIRST, is_held)
+
+    def test_a_deleted_volume_may_be_erased_before_it_is_bound_again(self):
+        self.rows.audit_disks(self.BOTH, is_held=False)
+        self.assertTrue(self.rows.audit_disks(self.FIRST, is_held=True))
+        self.rows.audit_pod(self.FIRST, {})
 
 
 class FindingTests(unittest.TestCase):
-    SILENT = findings.Finding("node-1", {"kind": "memberSilent", "what": "a member does not answer", "steps": [
+    SILENT = findings.Finding("node-1", {"kind": "memberSilent", "what": "node-2 does not answer", "steps": [
         {"action": "restoreMachine", "node": "node-2"},
         {"action": "run", "command": "mctl delete node node-2", "condition": "machineLost"},
     ]})
@@ -128,11 +162,25 @@ class FindingTests(unittest.TestCase):
         removal = "run `mctl delete node node-2` on node-1"
         self.assertEqual(self.first_actions({"node-2"}), ["run `up` on node-3", removal])
 
+    def explanation(self, *causes, depends_on=("node-1", "node-2"), is_of_volume=False):
+        missing = findings.Finding("node-2", {"kind": "volumeMissing", "what": ""})
+        outage = findings.Outage("", frozenset(depends_on), is_of_volume)
+        found = findings.explanation(outage, [self.STOPPED, self.SILENT, missing], causes)
+        return found and found.kind
+
     def test_a_finding_explains_only_its_own_causes(self):
-        self.assertEqual(findings.explaining([self.STOPPED, self.SILENT], {"pause"}), [self.SILENT])
-        self.assertEqual(findings.explaining([self.STOPPED, self.SILENT], {"fill-disk", "damage"}), [])
+        self.assertEqual(self.explanation(("pause", "node-2")), "memberSilent")
+        self.assertIsNone(self.explanation(("fill-disk", "node-2"), ("damage", "node-2")))
+
+    def test_a_finding_explains_only_what_depends_on_its_own_machine(self):
+        self.assertEqual(self.explanation(("kill", "node-3"), depends_on=["node-3"]), "stopped")
+        self.assertIsNone(self.explanation(("kill", "node-3")))
+        self.assertIsNone(self.explanation(("kill", "node-2")))
+
+    def test_a_finding_about_a_volume_explains_only_that_a_pod_waits_for_it(self):
+        self.assertEqual([self.explanation(is_of_volume=True), self.explanation()], ["volumeMissing", None])
 
     def test_the_kinds_are_those_of_the_program(self):
         source = (TESTS.parent / "Sources/Assembly/Supervision/Findings/Finding+Kind.swift").read_text()
         kinds = set(re.findall(r"\w+", " ".join(re.findall(r"^ +case (.*)", source, re.MULTILINE))))
-        self.assertEqual(set().union(*findings.FITTING_KINDS.values()) - kinds, set())
+        self.assertEqual(findings.VOLUME_KINDS.union(*findings.FITTING_KINDS.values()) - kinds, set())
