@@ -18,7 +18,9 @@ struct DisplacedVolumes: StateValue, Codable {
     /// The oldest first.
     var entries: [Entry]
 
-    private static func file(in directory: String) -> StateFile<Self> { StateFile(path: "\(directory)/.displaced") }
+    private static func file(in directory: String) -> NodeStateFile<Self> {
+        NodeStateFile(path: "\(directory)/.displaced")
+    }
 
     /// Returns no entries for a damaged note, since it only explains, and nothing is decided by it.
     static func entries(in directory: String) -> [Entry] { (try? Self.file(in: directory).read())?.entries ?? [] }

@@ -34,7 +34,7 @@ struct VolumeStoreItem: Hashable, Sendable {
     /// Its kind and ID, for messages and records.
     var title: String { "\(self.kind) \(self.id)" }
 
-    private var file: StateFile<VolumeRecord> { StateFile(path: self.recordPath) }
+    private var file: NodeStateFile<VolumeRecord> { NodeStateFile(path: self.recordPath) }
 
     /// Nil if it does not exist. Blocking.
     func record() throws -> VolumeRecord? {

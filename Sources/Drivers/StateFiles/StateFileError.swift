@@ -1,4 +1,4 @@
-/// A `StateFile` that exists, but whose value cannot be used.
+/// A `NodeStateFile` that exists, but whose value cannot be used.
 package struct StateFileError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The kind of failure.
     package enum Code: Sendable {

@@ -1,6 +1,6 @@
 internal import FoundationEssentials
 
-/// A value that a `StateFile` holds. A `Codable` type needs only a `version`, and is stored as JSON.
+/// A value that a `NodeStateFile` holds. A `Codable` type needs only a `version`, and is stored as JSON.
 package protocol StateValue: Sendable {
     /// The version of the format. Raise it only for a change that earlier programs would misread, since they refuse a
     /// file with a higher one.

@@ -67,7 +67,7 @@ final class BackupFixture: Sendable {
         defer { volumes.discardStaged() }
         try await volumes.stage(console: Console())
         volumes.adopt(console: Console())
-        try VolumeRestoration.checkAreComplete([volumes])
+        if let failure = VolumeRestoration.failure(among: [volumes]) { throw failure }
     }
 
     func verify(keyFile: String? = nil) async throws -> String {

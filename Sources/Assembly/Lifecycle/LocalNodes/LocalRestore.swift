@@ -54,7 +54,7 @@ struct LocalRestore {
         try await console.step("nodes") { try await self.cluster.stop() }
         try await console.step("network") { try await self.cluster.makeNetwork(console: console) }
         for node in self.cluster.nodes { try await self.cluster.powerOn(node) }
-        let report = try await console.step(node.name) {
+        let (report, failure) = try await console.step(node.name) {
             try await self.restore(node, replacesVolumes: self.volumes && !archive.volumes.isEmpty)
         }
         // The rest of that report is advice on the other nodes, which is followed here.
@@ -71,7 +71,8 @@ struct LocalRestore {
         try await self.cluster.join(self.cluster.nodes.filter { $0.name != node.name }, through: node, console: console)
         try await self.operation.finish()
         try self.cluster.announce(on: console)
-        try VolumeRestoration.checkAreComplete(others)
+        let failures = [failure, VolumeRestoration.failure(among: others)].compactMap { $0?.message }
+        guard failures.isEmpty else { throw BootstrapError(.file, failures.joined(separator: "\n")) }
     }
 
     /// Returns the control plane that made the backup. Throws if the backup does not fit the cluster.
@@ -106,7 +107,8 @@ struct LocalRestore {
 
     /// Runs `martlet restore` on the node, and returns what it printed. From the moment that its store is replaced
     /// until the others have joined, their stores are another cluster's, so they must not be started.
-    private func restore(_ node: LocalNode, replacesVolumes: Bool) async throws -> String {
+    /// - Returns: also its error if it has restored the store but not all volumes, which must not hold up the others.
+    private func restore(_ node: LocalNode, replacesVolumes: Bool) async throws -> (String, BootstrapError?) {
         let endpoint =
             self.cluster.virtualIP.map { "--control-plane-vip=\($0)" }
             ?? "--control-plane-endpoint=\(node.options.ownEndpoint)"
@@ -117,7 +119,11 @@ struct LocalRestore {
         let store = Files.identity(of: identity)?.inode
         try await self.operation.begin("restore \(node.name)", leaving: .unstartable)
         do {
-            return try await node.martlet(arguments)
+            return (try await node.martlet(arguments), nil)
+        } catch let error as BootstrapError
+            where Files.identity(of: identity)?.inode != store && node.isServing(try? HostLinks())
+        {
+            return ("", error)
         } catch  where !self.operation.followsUnstartable && Files.identity(of: identity)?.inode == store {
             self.operation.withdraw()
             throw BootstrapError(.process, "\(error)\nNothing was restored. `martlet up` starts the cluster as it was")

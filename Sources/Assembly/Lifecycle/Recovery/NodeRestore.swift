@@ -129,7 +129,7 @@ package struct NodeRestore {
         try await options.startInBackground(console: console, logger: logger)
         if !self.volumes, !volumes.present.isEmpty { console.line(RestorePlan.keptRemark) }
         try await Self.report(plan, options, console: console, logger: logger)
-        try VolumeRestoration.checkAreComplete([volumes])
+        if let failure = VolumeRestoration.failure(among: [volumes]) { throw failure }
     }
 
     /// Says what has become of the schedule of the node that made the backup.

@@ -9,7 +9,7 @@ final class VolumeRestoration {
     /// The volumes and snapshots that both the backup and the node have.
     let present: [String]
     /// The reasons why some of them could not be restored, each with the item's name.
-    private(set) var failures: [String] = []
+    private var failures: [String] = []
     private let file: BackupFile
     private let node: String
     private let directory: VolumeDirectory
@@ -63,13 +63,14 @@ final class VolumeRestoration {
     /// Removes what `stage` has written and `adopt` has not taken.
     func discardStaged() { try? self.directory.discardStaged() }
 
-    /// Throws if any item of some restorations could not be restored. It is called once all else has been done.
-    static func checkAreComplete(_ restorations: [VolumeRestoration]) throws {
+    /// Returns the error about the items that some restorations could not restore; nil if there are none. It is thrown
+    /// once all else has been done.
+    static func failure(among restorations: [VolumeRestoration]) -> BootstrapError? {
         let failures = restorations.flatMap(\.failures)
-        guard !failures.isEmpty else { return }
-        let advice = "Their data on this machine, if any, are as before. Remove the cause, and restore again"
+        guard !failures.isEmpty else { return nil }
+        let advice = "None of their data on this machine were erased. Remove the cause, and restore again"
         let lines = ["all else is restored, but not these volumes:"] + failures.map { "  \($0)" } + [advice]
-        throw BootstrapError(.file, lines.joined(separator: "\n"))
+        return BootstrapError(.file, lines.joined(separator: "\n"))
     }
 
     private func giveUp(_ item: String, after error: any Error) {

@@ -77,7 +77,7 @@ struct WorkerRestore {
         }
         try await self.operation.finish()
         if wasRunning { try await nodeToStop?.startInBackground(console: self.console, logger: self.logger) }
-        try VolumeRestoration.checkAreComplete([volumes])
+        if let failure = VolumeRestoration.failure(among: [volumes]) { throw failure }
     }
 
     private static func stopWarning(for node: String) -> String {

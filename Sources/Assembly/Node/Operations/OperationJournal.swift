@@ -27,7 +27,7 @@ package struct OperationJournal: Sendable {
     }
 
     private var directory: String { self.layout.dataDirectory }
-    private var file: StateFile<Content> { StateFile(path: "\(self.directory)/\(Self.fileName)") }
+    private var file: NodeStateFile<Content> { NodeStateFile(path: "\(self.directory)/\(Self.fileName)") }
 
     /// The journals of the nodes of a cluster of `--nodes`.
     private var localNodes: [OperationJournal] {

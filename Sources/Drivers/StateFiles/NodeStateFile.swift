@@ -7,7 +7,7 @@ internal import Linux
 ///
 ///     # martlet-state 1 SHA256       the version, and the checksum of that version and the content
 ///     CONTENT
-package struct StateFile<Value: StateValue>: Sendable {
+package struct NodeStateFile<Value: StateValue>: Sendable {
     private static var prefix: String { "# martlet-state " }
     private static var bytesMax: Int { 16 << 20 }
 

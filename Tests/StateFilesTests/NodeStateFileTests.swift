@@ -2,7 +2,7 @@ import Linux
 import StateFiles
 import Testing
 
-final class StateFileTests {
+final class NodeStateFileTests {
     private struct Note: StateValue, Codable, Equatable {
         static let version = 1
         var text: String
@@ -20,7 +20,7 @@ final class StateFileTests {
     deinit { try? Files.remove(self.path) }
 
     @Test func aMissingFileHasNoValue() throws {
-        let file = StateFile<Note>(path: self.path)
+        let file = NodeStateFile<Note>(path: self.path)
         #expect(try file.read() == nil)
         try file.write(Note(text: "a"))
         #expect(try file.read() == Note(text: "a"))
@@ -30,7 +30,7 @@ final class StateFileTests {
     }
 
     @Test func everyFlippedBitAndEveryTruncationIsDamage() throws {
-        let file = StateFile<Note>(path: self.path)
+        let file = NodeStateFile<Note>(path: self.path)
         try file.write(Note(text: "a"))
         let sound = try Files.read(self.path)
         var variants = sound.indices.map { Array(sound.prefix($0)) }
@@ -47,8 +47,8 @@ final class StateFileTests {
     }
 
     @Test func earlierVersionsAreReadAndLaterOnesRefused() throws {
-        let earlier = StateFile<Note>(path: self.path)
-        let later = StateFile<LaterNote>(path: self.path)
+        let earlier = NodeStateFile<Note>(path: self.path)
+        let later = NodeStateFile<LaterNote>(path: self.path)
         try Files.write([1], to: self.path)
         #expect(try later.read()?.text == "imported")
         try earlier.write(Note(text: "a"))
