@@ -13,12 +13,12 @@ from faults import need
 from machine import DATA, HERE
 from model import Violation
 from operations import attempt
-from system import note, run, wait_for
+from system import WORLD, note, run, wait_for
 
 PODS = "/api/v1/namespaces/default/pods"
 CHARTS = "/apis/helm.cattle.io/v1/namespaces/kube-system/helmcharts"
-# A node has to be able to replace its program, so an upgrade of all nodes begins with a copy on each machine's disk.
 ANOTHER_PROGRAM = HERE.parent / "Harness/another-program.sh"
+# A node has to be able to replace its program, so an upgrade of all nodes begins with a copy on each machine's disk.
 OWN_PROGRAM = "/var/lib/own/martlet"
 PATIENCE_SECONDS = int(os.environ.get("PATIENCE", 90))
 
@@ -60,15 +60,19 @@ def repeat(cluster, machine, command):
         raise Violation("failed command", f"`{command}` does not finish after a power cut")
 
 
-def upgrade_all(cluster, victim, cut="trial"):
-    need_health(cluster)
-    first = cluster.control_planes[0]
+def use_own_programs(cluster):
     for machine in cluster.machines:
         if not machine.file(OWN_PROGRAM).exists():
             cluster.require(machine, f"install -D -t {os.path.dirname(OWN_PROGRAM)} /usr/local/former/martlet "
                                      "/usr/local/current/containerd-shim-martlet-v1 && sync")
         machine.use_program(OWN_PROGRAM)
         cluster.require(machine, "martlet upgrade apply")
+
+
+def upgrade_all(cluster, victim, cut="trial"):
+    need_health(cluster)
+    first = cluster.control_planes[0]
+    use_own_programs(cluster)
     mark = str(cluster.workload.round)
     run(ANOTHER_PROGRAM, WORLD / "current/martlet", first.file("/root/new"), mark)
     cluster.require(first, "sync")
@@ -93,12 +97,9 @@ def roll_out(cluster, _, interrupted=None):
     faults.need_awake(first)
     if not first.file("/root/new").exists():
         need_health(cluster)
-        for machine in cluster.machines:
-            cluster.require(machine, f"install -D -t {os.path.dirname(OWN_PROGRAM)} /usr/local/former/martlet "
-                                     "/usr/local/current/containerd-shim-martlet-v1 && sync")
-            machine.use_program(OWN_PROGRAM)
-            cluster.require(machine, "martlet upgrade apply")
-        cluster.require(first, "cp /usr/local/current/martlet /root/new && printf new >> /root/new && sync")
+        use_own_programs(cluster)
+        run(ANOTHER_PROGRAM, WORLD / "current/martlet", first.file("/root/new"), "new")
+        cluster.require(first, "sync")
     attempt(cluster, first, "martlet upgrade apply /root/new --all-nodes --observe 5s --timeout 30s", interrupted)
 
 
