@@ -33,7 +33,7 @@ def files_on(machine):
 class Ledger:
     def __init__(self, cluster):
         self.cluster = cluster
-        self.rows = Rows()
+        self.rows = Rows(can_expire=cluster.forgets_soon)
         # Whoever holds this lock is the only one who writes, audits or changes the model.
         self.lock = threading.RLock()
         # The machine on which the pod has last answered, and all that have been asked to take its volume.

@@ -102,7 +102,9 @@ def rows_in(content):
 class Rows:
     """The numbered rows that the workload has synced to its volume."""
 
-    def __init__(self):
+    def __init__(self, can_expire):
+        """Unless they `can_expire`, a node has to keep the rows of a deleted volume until the sequence ends."""
+        self.can_expire = can_expire
         self.count = 0
         # All that were acknowledged, apart from those whose loss was announced, or that were rightly erased.
         self.required = frozenset()
@@ -130,6 +132,8 @@ class Rows:
     def audit_disks(self, on_disks, is_held):
         """Returns true if rows have rightly been erased. `is_held` is what the API has said before, or None."""
         erased = self.required - on_disks
+        if erased and not self.can_expire:
+            raise Violation("erased copy", f"no disk has the rows {some(erased)}, within the history's retention")
         if erased and self.is_held and is_held is not False:
             raise Violation("erased copy", f"no disk has the rows {some(erased)} of a bound or retained volume")
         self.required -= erased

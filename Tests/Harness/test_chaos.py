@@ -114,7 +114,7 @@ class RowTests(unittest.TestCase):
     BOTH, FIRST = frozenset({1, 2}), frozenset({1})
 
     def setUp(self):
-        self.rows = Rows()
+        self.rows = Rows(can_expire=True)
         for _ in self.BOTH:
             self.rows.acknowledge(self.rows.begin())
 
@@ -136,6 +136,12 @@ class RowTests(unittest.TestCase):
         for is_held in [True, None]:
             with self.assertRaisesRegex(Violation, "^erased copy"):
                 self.rows.audit_disks(self.FIRST, is_held)
+
+    def test_a_deleted_volume_is_kept_for_the_retention(self):
+        self.rows.can_expire = False
+        self.rows.audit_disks(self.BOTH, is_held=False)
+        with self.assertRaisesRegex(Violation, "^erased copy"):
+            self.rows.audit_disks(self.FIRST, is_held=False)
 
     def test_a_deleted_volume_may_be_erased_before_it_is_bound_again(self):
         self.rows.audit_disks(self.BOTH, is_held=False)
