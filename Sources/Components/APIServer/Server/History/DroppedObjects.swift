@@ -15,7 +15,13 @@ struct DroppedObjects: CustomStringConvertible {
     private let names: [String]
 
     /// Finds those that lack a version between two revisions, both included.
-    init(_ call: ResourceCall, from first: Int64, to last: Int64, _ history: StoreHistory, _ timeline: HistoryTimeline)
+    init(
+        _ call: ResourceCall,
+        from first: Int64,
+        to last: Int64,
+        in history: StoreHistory,
+        of timeline: HistoryTimeline
+    )
         async throws
     {
         let keys = call.codec.keys

@@ -64,7 +64,13 @@ struct HistoryEndpoint: Sendable {
                 since: max(timeline.oldest.revision, earliest)
             )
             var body = try await reader.read()
-            let dropped = try await DroppedObjects(call, from: reader.since, to: reader.until, self.history, timeline)
+            let dropped = try await DroppedObjects(
+                call,
+                from: reader.since,
+                to: reader.until,
+                in: self.history,
+                of: timeline
+            )
             if !dropped.isEmpty {
                 request.notes.warn("some earlier changes of \(dropped) are left out: \(Self.dropping)")
                 body["dropped"] = dropped.json
@@ -82,7 +88,13 @@ struct HistoryEndpoint: Sendable {
             )
         }
         let past = PastStore(base: store, revision: max(revision, earliest))
-        let dropped = try await DroppedObjects(call, from: past.revision, to: past.revision, self.history, timeline)
+        let dropped = try await DroppedObjects(
+            call,
+            from: past.revision,
+            to: past.revision,
+            in: self.history,
+            of: timeline
+        )
         if !dropped.isEmpty {
             guard !dropped.isOfOneObject else {
                 throw StatusError.expired(
