@@ -120,13 +120,30 @@ class Linker:
         main = f"-Wl,--defsym=main={product.replace('-', '_')}_main"
         return [*kind, "-fuse-ld=lld", main, "-Wl,--gc-sections,--eh-frame-hdr", *(f"-l{name}" for name in LIBRARIES)]
 
-    def without_unwind_tables(self, objects):
-        """Returns the linker's arguments for some object files. Swift has no exceptions, so only backtraces need its tables."""
-        archive = self.work / "swift-objects.a"
+    def compact(self, objects):
+        """Returns the linker's arguments for some object files, with which it takes only the Swift files that are used.
+
+        It cannot drop a type from a file that it has taken, since the file lists all of them for the runtime.
+        """
         swift = [path for path in objects if path.name.endswith(".swift.o")]
-        run(self.tools / "llvm-ar", "qcS", archive, *swift)
+        needed = [path for path in swift if self.extends_other_types(path)]
+        whole = self.without_unwind_tables(needed, "needed.a")
+        optional = self.without_unwind_tables([path for path in swift if path not in needed], "optional.a")
+        return [*(path for path in objects if path not in swift), "-Wl,--whole-archive", whole, "-Wl,--no-whole-archive", optional]
+
+    def extends_other_types(self, path):
+        """True if a type of another file gets a conformance here, which the runtime may look up without any reference."""
+        symbols = run(self.tools / "llvm-nm", "--defined-only", "--just-symbol-name", path).splitlines()
+        # The mangled name of a type's descriptor ends with Mn, and that of a conformance with Mc. Both begin with the type.
+        types = tuple(name.removesuffix("Mn") for name in symbols if name.endswith("Mn"))
+        return any(name.endswith("Mc") and not name.startswith(types) for name in symbols)
+
+    def without_unwind_tables(self, objects, name):
+        """Returns an archive of Swift files. Swift has no exceptions, so only backtraces need its tables."""
+        archive = self.work / name
+        run(self.tools / "llvm-ar", "qcs", archive, *objects)
         run(self.tools / "llvm-objcopy", "--remove-section=.eh_frame", archive)
-        return [*(path for path in objects if path not in swift), "-Wl,--whole-archive", archive, "-Wl,--no-whole-archive"]
+        return archive
 
     def link(self, product):
         output, reasons = self.work / product, self.work / f"{product}.reasons"
@@ -134,7 +151,7 @@ class Linker:
         # The node keeps its symbol table, for the backtraces in crash reports. It is never loaded into memory.
         savings = ["--strip-debug" if product == "martlet" else "--strip-all"]
         if product == "mctl":
-            objects = self.without_unwind_tables(objects)
+            objects = self.compact(objects)
             savings.append("--icf=all")
         layout = [
             *savings, f"--why-extract={reasons}", f"--symbol-ordering-file={BUILD}/hot-symbols", "--no-warn-symbol-ordering",
