@@ -20,6 +20,10 @@ final class FakeServer: APITransport, OutputStreams {
     }
 
     private let state = Mutex(State())
+    private let stub: @Sendable (APIRequest) -> JSONValue?
+
+    /// - Parameter stub: answers the requests that the objects do not, such as those about the past.
+    init(stub: @escaping @Sendable (APIRequest) -> JSONValue? = { _ in nil }) { self.stub = stub }
 
     /// What has been asked, as "DELETE /api/v1/…", discovery left out.
     var requests: [String] { self.state.withLock { $0.requests } }
@@ -47,6 +51,7 @@ final class FakeServer: APITransport, OutputStreams {
     }
 
     func send(_ request: APIRequest) async throws -> APIResponse {
+        if let value = self.stub(request) { return Self.answer(200, value, request) }
         let path = String(request.path.prefix { $0 != "?" })
         if path == "/api" { return Self.answer(200, Self.discovery[0], request) }
         if path == "/apis" { return Self.answer(200, Self.discovery[1], request) }

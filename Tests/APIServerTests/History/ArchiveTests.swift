@@ -14,6 +14,7 @@ import Transport
 struct ArchiveTests {
     private static let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
     private static let maps = "/api/v1/namespaces/default/configmaps"
+    private static let key = Array("/registry/a".utf8)
 
     private static func history(of store: MemoryStore, bytesMax: Int64) -> StoreHistory {
         let retention = HistoryRetention(bytesMax: bytesMax)
@@ -171,28 +172,97 @@ struct ArchiveTests {
         }
     }
 
-    @Test(arguments: [false, true]) func theArchiveEndsWithANewKeyOrAForeignCompaction(isNewKey: Bool) async throws {
-        let store = MemoryStore()
+    /// Returns a history that has outgrown its size, and whose archive has copies and a gap.
+    private static func outgrownHistory(of store: MemoryStore) async throws -> StoreHistory {
         let history = Self.history(of: store, bytesMax: 100_000)
-        func copies() -> Int {
-            store.state.withLock { $0.values.keys.count { $0.starts(with: "/martlet/history-copies".utf8) } }
-        }
         try await history.beginAnew(under: [1], evenIfSame: false)
-        for bytes in [10, 10, 200_000] {
-            _ = try await RecordedStore(history: history).put(
-                Array("/registry/a".utf8),
-                [UInt8](repeating: 0, count: bytes)
-            )
-        }
+        try await Self.write([5000, 10, 10, 200_000], to: history)
         try await Self.compact(history)
-        #expect(copies() == 2)
-        try await history.beginAnew(under: [isNewKey ? 2 : 1], evenIfSame: false)
-        if !isNewKey { try await store.compact(at: store.currentRevision()) }
+        #expect(Self.count("copies", in: store) == 2 && Self.count("gaps", in: store) == 1)
+        return history
+    }
+
+    private static func write(_ sizes: [Int], to history: StoreHistory) async throws {
+        for bytes in sizes {
+            _ = try await RecordedStore(history: history).put(Self.key, [UInt8](repeating: 0, count: bytes))
+        }
+    }
+
+    private static func count(_ records: String, in store: MemoryStore) -> Int {
+        store.state.withLock { $0.values.keys.count { $0.starts(with: "/martlet/history-\(records)".utf8) } }
+    }
+
+    /// True if one of the store's earlier revisions has a copy.
+    private static func retainsCopy(_ store: MemoryStore) -> Bool {
+        let earlier = store.state.withLock { $0.history.compactMap(\.previous?.key) }
+        return earlier.contains { $0.starts(with: "/martlet/history-copies".utf8) }
+    }
+
+    @Test func theArchiveEndsWithAForeignCompaction() async throws {
+        let store = MemoryStore()
+        let history = try await Self.outgrownHistory(of: store)
+        try await store.compact(at: store.currentRevision())
         #expect(try await history.timeline().archived.isEmpty)
         for _ in 0..<2 { try await Self.compact(history) }
-        #expect(copies() == 0)
-        // Not even the store's earlier revisions have a copy under the former key.
-        let earlier = store.state.withLock { $0.history.compactMap(\.previous?.key) }
-        #expect(!isNewKey || !earlier.contains { $0.starts(with: "/martlet/history-copies".utf8) })
+        #expect(Self.count("copies", in: store) == 0)
+    }
+
+    @Test func aNewKeyEndsTheHistoryOnlyOnce() async throws {
+        let store = MemoryStore()
+        let history = try await Self.outgrownHistory(of: store)
+        try await history.beginAnew(under: [2], evenIfSame: false)
+        let revision = try await store.currentRevision()
+        _ = try await RecordedStore(history: history).delete(Self.key, expectedModRevision: nil)
+        for _ in 0..<2 { try await Self.compact(history) }
+        #expect(try await history.timeline().oldest.revision == revision)
+        #expect(try await store.get(Self.key, revision: revision).value != nil)
+        #expect(Self.count("copies", in: store) == 0 && !Self.retainsCopy(store))
+    }
+
+    @Test func noCopyOutlivesItsKeyIfItIsWrittenDuringTheChange() async throws {
+        let store = MemoryStore()
+        let history = try await Self.outgrownHistory(of: store)
+        let copies = store.state.withLock { $0.values.filter { $0.key.starts(with: "/martlet/history-copies".utf8) } }
+        try await history.beginAnew(under: [2], evenIfSame: false)
+        for (key, copy) in copies { _ = try await store.put(key, copy.value) }
+        for _ in 0..<2 { try await Self.compact(history) }
+        #expect(Self.count("copies", in: store) == 0 && !Self.retainsCopy(store))
+    }
+
+    @Test(arguments: [false, true]) func aFullStoreGivesUpTheArchive(isExternal: Bool) async throws {
+        let store = MemoryStore()
+        let history = try await Self.outgrownHistory(of: store)
+        store.obstacle.withLock { $0 = "database space exceeded" }
+        store.hidesObstacle.withLock { $0 = isExternal }
+        let revision = try await store.currentRevision()
+        try await Self.compact(history)
+        #expect(store.state.withLock(\.compacted) == revision)
+        #expect(["archive", "copies", "gaps"].map { Self.count($0, in: store) } == [0, 0, 0])
+    }
+
+    @Test func expiredVersionsGoAlsoIfTheArchiveCannotBeWritten() async throws {
+        let store = MemoryStore()
+        let clock = ManualWallClock()
+        let retention = HistoryRetention(duration: .seconds(3600), bytesMax: 100_000)
+        let history = StoreHistory(store: store, retention: retention, serverID: "a", clock: clock, logger: Self.logger)
+        try await Self.write([10, 10], to: history)
+        let expired = try await store.currentRevision()
+        await history.flush()
+        clock.advance(by: .seconds(7200))
+        try await Self.write([150_000], to: history)
+        store.timingOut.withLock { $0 = "/martlet/history-archive" }
+        await #expect(throws: StoreError.self) { try await Self.compact(history) }
+        #expect(store.state.withLock(\.compacted) == expired)
+    }
+
+    /// The release notes advise this before a return to an earlier build.
+    @Test func turningTheHistoryOffRemovesTheArchive() async throws {
+        let store = MemoryStore()
+        _ = try await Self.outgrownHistory(of: store)
+        let off = HistoryRetention(duration: .zero)
+        try await Self.compact(
+            StoreHistory(store: store, retention: off, serverID: "a", clock: SystemWallClock(), logger: Self.logger)
+        )
+        #expect(Self.count("copies", in: store) == 0 && Self.count("gaps", in: store) == 0)
     }
 }

@@ -62,7 +62,7 @@ struct DiffCommand: AsyncParsableCommand {
             listsByDefault: true
         )
         let revision = try await session.revision(at: try Moment(self.since ?? "", flag: "--since"), isStart: true)
-        return try await PastComparison(session: session, selection: selection).versions(since: revision)
+        return try await PastComparison(session: session, selection: selection).outcome(since: revision).versions
     }
 
     /// Returns each object as it is, and as it would be.

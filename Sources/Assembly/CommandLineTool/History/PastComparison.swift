@@ -5,6 +5,14 @@ internal import KubernetesClient
 
 /// Finds the objects that differ between a moment in the history and now.
 struct PastComparison {
+    /// The findings of a comparison.
+    struct Outcome {
+        /// The essence of each object then and now; null stands for none. The object is that of then, if any.
+        var versions: [ObjectComparison.Versions] = []
+        /// With `includesAll`, the PVCs that are gone, and that the history has dropped. Only their names are known.
+        var droppedClaims: [Manifest] = []
+    }
+
     let session: Session
     /// Without arguments it stands for all objects that no controller has made.
     let selection: ObjectSelection
@@ -13,29 +21,27 @@ struct PastComparison {
     /// True if an object that was made later and has been deleted counts as one of then, as it was at its deletion.
     var includesLaterOnes = false
 
-    /// Returns the essence of each object then and now; null stands for none. The object is that of then, if any.
-    func versions(since revision: Int64) async throws -> [ObjectComparison.Versions] {
+    /// Leaves out the objects whose versions of then the history has dropped. The server has warned of those.
+    func outcome(since revision: Int64) async throws -> Outcome {
         var selection = self.selection
         var failures = [any Error]()
-        var versions = [ObjectComparison.Versions]()
+        var outcome = Outcome()
         var survey = try await Survey(&selection, self.session)
         for query in try await selection.queries(self.session, failures: &failures) {
             do {
-                versions += try await self.versions(query, since: revision).filter {
-                    self.includesAll || survey?.includes($0.object) != false
-                }
+                let part = try await self.outcome(query, since: revision)
+                outcome.versions += part.versions.filter { self.includesAll || survey?.includes($0.object) != false }
+                outcome.droppedClaims += part.droppedClaims
             } catch {
                 guard survey?.skip(query, after: error) == true else { throw error }
             }
         }
         try failures.throwAll()
         try survey?.finish()
-        return versions
+        return outcome
     }
 
-    private func versions(_ query: ObjectSelection.Query, since revision: Int64) async throws -> [ObjectComparison
-        .Versions]
-    {
+    private func outcome(_ query: ObjectSelection.Query, since revision: Int64) async throws -> Outcome {
         var found: [ObjectKey: ObjectComparison.Versions] = [:]
         for (side, query) in [query.at(revision), query].enumerated() {
             guard let answer = try await self.session.find(query.request) else { continue }
@@ -44,39 +50,37 @@ struct PastComparison {
                 found[object.key, default: (object, [.null, .null])].sides[side] = object.essence
             }
         }
+        var later: [Manifest] = []
         // A pod or a Job that came and went, such as a chart's hook, has done its work.
         if self.includesLaterOnes, !["pod", "job.batch"].contains(query.resource.objectPrefix) {
             let deletions = try await self.session.changes(query, since: revision, count: .max, where: \.isDeletion)
-            for object in deletions.compactMap(\.previous) where found[object.key]?.sides[0] ?? .null == .null {
-                found[object.key] = (object, [object.essence, found[object.key]?.sides[1] ?? .null])
-            }
+            later = deletions.compactMap(\.previous)
+        }
+        // An object only seems to be new if the history has dropped its version of then.
+        var dropped: Set<ObjectKey> = []
+        if query.request.name == nil, !later.isEmpty || found.values.contains(where: { $0.sides[0] == .null }) {
+            dropped = Set(try await self.session.droppedObjects(query, since: revision, until: revision))
+        }
+        for object in later where !dropped.contains(object.key) && found[object.key]?.sides[0] ?? .null == .null {
+            found[object.key] = (object, [object.essence, found[object.key]?.sides[1] ?? .null])
         }
         if found.isEmpty, let name = query.request.name {
             throw StatusError.notFound(query.resource.groupResource, name)
         }
-        if query.request.name == nil { try await self.leaveOutDropped(from: &found, query, since: revision) }
-        return found.values.filter { $0.sides[0] != $0.sides[1] }
+        let known = found.values.filter { $0.sides[0] != .null || !dropped.contains($0.object.key) }
+        return Outcome(
+            versions: known.filter { $0.sides[0] != $0.sides[1] },
+            droppedClaims: try await self.droppedClaims(query, since: revision).filter { found[$0.key] == nil }
+        )
     }
 
-    /// Removes the objects that only seem to be new, because the history has dropped their versions of then. The server
-    /// has warned of those.
-    /// - Throws: `CommandError` if such an object is a PVC that would have to come back before its workload.
-    private func leaveOutDropped(
-        from found: inout [ObjectKey: ObjectComparison.Versions],
-        _ query: ObjectSelection.Query,
-        since revision: Int64
-    ) async throws {
-        let needsAll = self.includesAll && query.resource.objectPrefix == "persistentvolumeclaim"
-        guard needsAll || found.values.contains(where: { $0.sides[0] == .null }) else { return }
-        let until = needsAll && self.includesLaterOnes ? .max : revision
-        for key in try await self.session.droppedObjects(query, since: revision, until: until) {
-            guard found[key] != nil || !needsAll else {
-                throw CommandError(
-                    "the history has dropped the PVC \(Cause.clean(key.name)) of the namespace \(key.namespace), "
-                        + "and a workload might make an empty one in its place. Undo the other objects by their names"
-                )
-            }
-            if found[key]?.sides[0] == .null { found[key] = nil }
+    private func droppedClaims(_ query: ObjectSelection.Query, since revision: Int64) async throws -> [Manifest] {
+        guard self.includesAll, query.request.name == nil, query.resource.objectPrefix == "persistentvolumeclaim"
+        else { return [] }
+        let until = self.includesLaterOnes ? .max : revision
+        return try await self.session.droppedObjects(query, since: revision, until: until).map { key in
+            let metadata: JSONValue = ["name": .string(key.name), "namespace": .string(key.namespace)]
+            return Manifest(resource: query.resource, json: ["metadata": metadata])
         }
     }
 }

@@ -12,6 +12,8 @@ struct Reviver {
         /// The objects that are gone, and that their controllers will make again.
         var leftToControllers: [Manifest] = []
         var changed: [Manifest] = []
+        /// The PVCs that are gone, and that the history has dropped.
+        var droppedClaims: [Manifest] = []
     }
 
     /// The objects that a comparison covers.
@@ -27,6 +29,8 @@ struct Reviver {
     let revision: Int64
     /// The PVCs that could not be created. A workload might make empty ones in their place.
     private var missingClaims: [Manifest] = []
+    /// The PVCs that cannot be created, because the history has dropped them.
+    private var droppedClaims: [Manifest] = []
     /// The PVCs that have had their turn, also in a dry run.
     private var triedClaims: Set<ObjectKey> = []
     /// For each namespace, the revisions at which it is known to have had its present tenant.
@@ -44,11 +48,15 @@ struct Reviver {
 
     /// Returns the deleted PVCs that a StatefulSet needs back; none for other kinds.
     /// - Parameter live: the version that the object replaces; nil if there is none.
+    /// - Throws: `CommandError` if the history has dropped one of them.
     func deletedClaims(of object: Manifest, replacing live: Manifest?) async throws -> [Manifest] {
         guard let replicas = AddedReplicas(object, replacing: live) else { return [] }
         try await replicas.checkNoClaimIsAboutToGo(self.writer.session)
         let scope = Scope(namespace: object.namespace, includesLaterOnes: true)
         let claims = try await self.compare(["persistentvolumeclaims"], in: scope)
+        if let claim = claims.droppedClaims.first(where: { replicas.includes($0) }) {
+            throw Self.failure(of: object, lacking: claim, "and then undo \(object.title)")
+        }
         return claims.gone.filter { replicas.includes($0) && !self.triedClaims.contains($0.key) }
     }
 
@@ -74,6 +82,7 @@ struct Reviver {
         let contents = try await self.compare([], in: scope)
         let endpoints = try await self.handwrittenEndpoints(of: contents.gone, in: scope)
         self.warnOfSecrets(in: contents.leftToControllers)
+        self.droppedClaims += contents.droppedClaims
         try await self.create(contents.gone + endpoints + contents.changed.filter(Self.isDefaultAccount))
     }
 
@@ -94,6 +103,7 @@ struct Reviver {
             terminal.writeError("Warning: \(Cause.clean(title)) has changed since, and stays as it is\n")
         }
         self.warnOfSecrets(in: objects.leftToControllers)
+        self.droppedClaims += objects.droppedClaims
         var failures = [any Error]()
         await failures.collect { try await self.create(objects.gone) }
         for claim in objects.changed where claim.isClaim {
@@ -122,8 +132,9 @@ struct Reviver {
             includesAll: true,
             includesLaterOnes: scope.includesLaterOnes
         )
-        var differences = Differences()
-        for (object, sides) in try await comparison.versions(since: self.revision) where sides[0] != .null {
+        let outcome = try await comparison.outcome(since: self.revision)
+        var differences = Differences(droppedClaims: outcome.droppedClaims)
+        for (object, sides) in outcome.versions where sides[0] != .null {
             // A PVC may have been in use for long after somebody asked for its deletion.
             guard !object.isBeingDeleted || object.isClaim else { continue }
             switch (isGone: sides[1] == .null, isMade: object.isMadeByController) {
@@ -191,6 +202,12 @@ struct Reviver {
             let command = Self.command(finishing: claim.namespace ?? "", at: self.revision)
             throw CommandError("\(object.title) is left out until \(claim.title) can come back; then run \(command)")
         }
+        // There is no telling which PVCs an operator makes for a custom resource.
+        if object.resource.schema == nil,
+            let claim = self.droppedClaims.first(where: { $0.namespace == object.namespace })
+        {
+            throw Self.failure(of: object, lacking: claim, "if it is needed, and then undo \(object.title) by its name")
+        }
         if object.isClaim { self.triedClaims.insert(object.key) }
         let revival: Revival
         let made: Manifest
@@ -219,6 +236,15 @@ struct Reviver {
             let namespace = "namespace/\(object.namespace ?? "")"
             throw CommandError("\(object.title) needs its namespace; first run `\(MctlCommand.name) undo \(namespace)`")
         }
+    }
+
+    private static func failure(of object: Manifest, lacking claim: Manifest, _ ending: String) -> CommandError {
+        let title = Cause.clean(claim.title)
+        return CommandError(
+            "\(object.title) was not undone, since the history has dropped \(title), which might be made anew, "
+                + "and empty. Bring that back with `\(MctlCommand.name) undo \(title) -n \(object.namespace ?? "")` "
+                + "or `martlet volume revive`, or create it yourself, \(ending)"
+        )
     }
 
     /// Every new namespace gets this account, but without the pull Secrets that the former one may have had.

@@ -45,8 +45,7 @@ struct Compactor: Sendable {
     /// Drops what lies before `horizon`, unless the history retains it.
     func compact(horizon: Int64) async throws {
         self.history.horizon.store(horizon, ordering: .relaxed)
-        // The present needs the space of a store that is full more than the past does.
-        guard self.store.writeObstacle == nil else { return try await self.compact(at: horizon) }
+        guard self.store.writeObstacle == nil else { return try await self.dropHistory(before: horizon) }
         let timeline = try await self.history.timeline()
         let end = max(timeline.archived.upperBound, min(horizon, timeline.affordableRevision))
         do {
@@ -56,12 +55,24 @@ struct Compactor: Sendable {
             try await self.compact(at: min(horizon, complete))
         } catch is VersionArchive.Conflict {
             return
-        } catch  where timeline.bytes / Self.excessMax > self.history.retention.bytesMax {
+        } catch let error as StoreError where error.code == .noSpace {
+            // An external etcd has no other way to say that it is full.
+            return try await self.dropHistory(before: horizon)
+        } catch {
             // An archive that cannot be written must not let the store fill up.
-            try await self.compact(at: min(horizon, end))
+            let isExcessive = timeline.bytes / Self.excessMax > self.history.retention.bytesMax
+            try await self.compact(at: min(horizon, isExcessive ? end : timeline.archived.upperBound))
+            try await self.history.deleteExpired(of: timeline)
             throw error
         }
         try await self.history.deleteExpired(of: timeline)
+    }
+
+    /// Frees the space of the history, since the present needs that of a full store more than the past does.
+    private func dropHistory(before horizon: Int64) async throws {
+        try await self.compact(at: horizon)
+        try await self.history.archive.delete()
+        try await self.history.deleteExpired(of: self.history.timeline())
     }
 
     /// Copies the versions that a compaction at `end` must not drop, and returns the revision to compact at.
@@ -69,15 +80,17 @@ struct Compactor: Sendable {
         let archive = self.history.archive
         let index = try await archive.index(at: timeline.newest.revision)
         let complete = timeline.archived.upperBound
-        let hasFormerKeys = index.hasCopy(replacedBy: timeline.beginning)
-        let revisions = hasFormerKeys ? complete..<complete : timeline.oldest.revision..<end
+        // A pass that ran while the encryption keys changed may have left copies under the former ones.
+        if self.history.isOn, index.hasCopy(replacedBy: timeline.beginning) {
+            try await self.history.beginAnew()
+            return complete
+        }
+        let revisions = timeline.oldest.revision..<end
         let bytesMax = self.history.retention.archiveBytesMax
         self.history.count(
             bytes: try await archive.update(index, to: revisions, complete: complete, bytesMax: bytesMax)
         )
-        // Otherwise the history would retain the deleted copies, which are under a former encryption key.
-        if hasFormerKeys { try await self.history.beginAnew() }
-        return revisions.upperBound
+        return end
     }
 
     private func compact(at revision: Int64) async throws {

@@ -114,6 +114,8 @@ final class StoreHistory: Sendable {
     /// - Parameter keys: the names of those keys.
     func beginAnew(under keys: [UInt8], evenIfSame: Bool) async throws {
         guard self.isOn, try await self.store.get(Self.beginningKey).value?.value != keys || evenIfSame else { return }
+        // The copies are under the former keys. If they were deleted later, the new history would retain them.
+        try await self.archive.delete()
         if case .stored(let revision) = try await self.store.put(Self.beginningKey, keys) { self.mark(revision) }
     }
 

@@ -160,6 +160,13 @@ struct VersionArchive: Sendable {
         return try await self.deleteRecords(of: index, notIn: plan, upTo: revisions.upperBound)
     }
 
+    /// Deletes all records, which even a full store allows. The extent goes first, so that no reader misses the others.
+    func delete() async throws {
+        let index = try await self.index(at: self.store.currentRevision())
+        if index.extent != nil { _ = try await self.store.delete(Self.extentKey, expectedModRevision: nil) }
+        _ = try await self.deleteRecords(of: index, notIn: ArchivePlan(start: 0, bytesMax: 0), upTo: .max)
+    }
+
     /// Reads the store's own events, since the journal may lack some writes.
     /// - Parameter revisions: those at which the versions were still there for the last time.
     private func addVersions(replacedIn revisions: Range<Int64>, to plan: inout ArchivePlan) async throws {
