@@ -103,6 +103,9 @@ package struct KeyRotation: Sendable {
             stage = unfinished.stage
             try await operation.begin("stage \(stage.rawValue)")
             _ = try await self.settledKeys(from: unfinished.generation, otherwise: Self.afterPublishing)
+        } else if operation.isResuming {
+            // Another control plane has finished the stage, or it was never published.
+            return Console().line("No stage is unfinished, so nothing was changed. Another run begins the next stage.")
         } else {
             var keys = try await self.settledKeys()
             let current = keys

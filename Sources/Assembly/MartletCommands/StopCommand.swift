@@ -34,16 +34,13 @@ struct StopCommand: AsyncParsableCommand {
         if plan.isEmpty, isFromFile { try SettingsFile.checkDefault() }
         guard !plan.isEmpty else { return console.line("There is no cluster in \(options.dataDirectory).") }
         let logger = self.logging.logger()
+        // The machine goes down whatever owns the node, and the pods would then lose their grace periods.
+        guard !self.shutdown else {
+            return try await ClusterTeardown(options: options, plan: plan, console: console, logger: logger).shutDown()
+        }
         try await NodeOperation.run(.stop, in: options.dataDirectory) { operation in
-            let teardown = ClusterTeardown(
-                options: options,
-                plan: plan,
-                as: operation,
-                console: console,
-                logger: logger
-            )
-            if self.shutdown { return try await teardown.shutDown() }
-            try await teardown.stop(includingPods: self.all)
+            try await ClusterTeardown(options: options, plan: plan, as: operation, console: console, logger: logger)
+                .stop(includingPods: self.all)
         }
     }
 }

@@ -77,6 +77,43 @@ final class OperationTests {
         }
     }
 
+    @Test(arguments: [OperationEntry.Kind.join, .migration])
+    func aNewNodeStillHasToFinishARestoreOfVolumes(kind: OperationEntry.Kind) async throws {
+        await self.fail(.upgrade)
+        await self.fail(.volumeRestore)
+        try await self.succeed(kind)
+        #expect(self.unfinished == [.volumeRestore])
+    }
+
+    @Test func onlyAStepOfAnotherUpgradeSupersedesAnUnfinishedOne() async throws {
+        func install() async throws {
+            try await NodeOperation.run(.upgradeStep, in: self.root) { $0.supersede(.clusterUpgrade) }
+        }
+        await #expect(throws: Failure.self) {
+            try await NodeOperation.run(.clusterUpgrade, in: self.root) { operation in
+                try await operation.begin("install")
+                try await install()
+                throw Failure()
+            }
+        }
+        #expect(self.unfinished == [.clusterUpgrade])
+        try await install()
+        #expect(self.unfinished.isEmpty)
+    }
+
+    @Test func theMarkOfAnEarlierVersionKeepsLocalNodesUnstartableUntilARestoreHasSucceeded() async throws {
+        let mark = self.root + "/nodes.restoring"
+        try Files.write(Array("/a b.tar\n".utf8), to: mark)
+        let error = #expect(throws: BootstrapError.self) { try self.journal.checkMayStartLocalNodes() }
+        #expect(error?.message.contains("martlet restore '/a b.tar'") == true)
+        try await self.succeed(.stop)
+        await self.fail(.restore)
+        await #expect(throws: BootstrapError.self) { try await self.journal.abandon() }
+        #expect(Files.exists(mark))
+        try await self.succeed(.restore)
+        try self.journal.checkMayStartLocalNodes()
+    }
+
     @Test func plannedWorkWaitsUntilAnUnfinishedOperationIsAbandoned() async throws {
         await self.fail(.restore)
         for kind in [OperationEntry.Kind.upgrade, .clusterUpgrade, .upgradeStep, .storeMove, .caRotation, .recovery] {

@@ -63,6 +63,8 @@ package struct ProgramTrial {
             }
             try Descriptor(path: installed, .readOnly).syncFileSystem()
             try self.directory.noteKept(self.program)
+            // Resuming an earlier upgrade from this node would take the cluster back to that one's program.
+            operation.supersede(.clusterUpgrade)
         }
     }
 

@@ -79,12 +79,18 @@ package final class NodeOperation {
     /// Notes that the steps so far have changed nothing that lasts. The caller throws next.
     package func withdraw() { self.entry.outcome = .settled }
 
+    /// Notes that the unfinished operation of a kind, if there is one, must not be resumed any more.
+    package func supersede(_ kind: OperationEntry.Kind) { self.earlier.removeAll { $0.kind == kind } }
+
+    /// True if an earlier operation of this kind is unfinished.
+    package var isResuming: Bool { self.earlier.contains { $0.kind == self.entry.kind } }
+
     /// True if an earlier operation has left the nodes of a cluster of `--nodes` unfit to be started.
     package var followsUnstartable: Bool { self.earlier.contains { $0.outcome == .unstartable } }
 
     private func settle() {
-        let hasReplacedNode = self.entry.kind.replacesNode && self.entry.step != nil
-        self.earlier.removeAll { hasReplacedNode || $0.kind == self.entry.kind }
+        let own = self.entry
+        self.earlier.removeAll { $0.kind == own.kind || own.step != nil && own.kind.supersedes($0.kind) }
         self.entry.outcome = .settled
     }
 

@@ -105,6 +105,13 @@ extension OperationEntry.Kind {
         }
     }
 
-    /// True if it replaces or removes the node, so that no earlier operation is left to be resumed.
-    var replacesNode: Bool { [.restore, .reset, .join, .migration].contains(self) }
+    /// True if it replaces or removes what an unfinished operation has worked on, so that nothing is left to resume.
+    func supersedes(_ unfinished: Self) -> Bool {
+        switch self {
+        case .restore, .reset: true
+        // These keep the volumes as they are.
+        case .join, .migration: unfinished != .volumeRestore
+        default: false
+        }
+    }
 }

@@ -29,6 +29,9 @@ package struct OperationJournal: Sendable {
     private var directory: String { self.layout.dataDirectory }
     private var file: NodeStateFile<Content> { NodeStateFile(path: "\(self.directory)/\(Self.fileName)") }
 
+    /// The path of the backup whose restore of a cluster of `--nodes` a version without a journal has not ended.
+    private var restoreMark: SavedLines { SavedLines(path: "\(self.directory)/nodes.restoring") }
+
     /// The journals of the nodes of a cluster of `--nodes`.
     private var localNodes: [OperationJournal] {
         ((try? self.layout.localNodes()) ?? []).map { OperationJournal(dataDirectory: $0.dataDirectory) }
@@ -44,10 +47,18 @@ package struct OperationJournal: Sendable {
     }
 
     /// The operations that are unfinished, provided that none is running.
-    var unfinished: [OperationEntry] { self.entries.filter { $0.outcome != .settled } }
+    var unfinished: [OperationEntry] {
+        let entries = self.entries.filter { $0.outcome != .settled }
+        guard let backup = self.restoreMark.lines.first, !entries.contains(where: { $0.kind == .restore }) else {
+            return entries
+        }
+        let command = RemedyStep.martlet("restore \(RemedyStep.quoted(backup))", in: self.directory).command
+        return entries + [OperationEntry(kind: .restore, command: command, step: "restore", outcome: .unstartable)]
+    }
 
     /// Replaces the entries durably. The caller has the lock.
     func write(_ entries: [OperationEntry]) throws {
+        if !entries.contains(where: { $0.outcome == .unstartable }) { try Files.remove(self.restoreMark.path) }
         if entries.isEmpty { try self.file.remove() } else { try self.file.write(Content(entries: entries)) }
     }
 
