@@ -52,7 +52,7 @@ package struct BackupKey: Sendable {
     }
 
     /// True if it cannot open the backups that it encrypts.
-    package var isPublic: Bool {
+    private var isPublic: Bool {
         let keys = self.ageKeys
         return !keys.isEmpty && keys.allSatisfy { if case .recipient = $0 { true } else { false } }
     }

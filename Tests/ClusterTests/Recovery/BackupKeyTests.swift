@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import Backup
+@testable import Node
 @testable import Supervision
 
 /// The kinds of key that a backup takes, beside the real age.
@@ -34,6 +35,15 @@ import Testing
             }
             #expect(error?.message.contains(cause) == true)
         }
+    }
+
+    @Test(arguments: ["a.pub", "a", "passphrase"])
+    func theRemedyForAScheduledBackupNamesNoFileThatCannotOpenIt(name: String) async throws {
+        let fixture = try await self.makeFixture()
+        try await fixture.shell("mkdir b.d; touch b.d/martlet-w-1.tar.age; head -c 32 /dev/zero | base64 > passphrase")
+        let path = "\(fixture.root)/\(name)"
+        let flags = ["--backup-dir": "\(fixture.root)/b.d", "--backup-volumes": "true", "--backup-key-file": path]
+        #expect(try await fixture.options(flags).lastBackup()?.keyFile == (name == "a.pub" ? "IDENTITY" : path))
     }
 
     @Test func anIdentityEncryptsToItsRecipient() async throws {

@@ -45,8 +45,7 @@ package struct ManualBackup {
             )
         }
         let now = SystemWallClock().now().secondsSinceEpoch
-        // The remedies of `martlet status` name this file, but the node does not know where an identity is kept.
-        let opener = key?.isPublic == true ? "IDENTITY" : self.keyFile.map(Files.absolute)
+        let opener = self.keyFile.map(Files.absolute).map(FileRecord.opener)
         let paths = [Files.absolute(path), opener].compactMap(\.self)
         try? ClusterLayout(options).lastBackup.write(["\(now)"] + paths)
         if let retention { try series?.prune(keeping: retention) }

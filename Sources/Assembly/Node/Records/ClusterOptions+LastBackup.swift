@@ -24,7 +24,7 @@ extension ClusterOptions {
         // The API server's process may not look into the backups.
         guard let schedule = self.backupSchedule, Deputy.current == nil else { return noted }
         func record(seconds: Int64, name: String) -> FileRecord {
-            let keyFile = name.hasSuffix(".age") ? schedule.keyFile : nil
+            let keyFile = name.hasSuffix(".age") ? schedule.keyFile.map(FileRecord.opener) : nil
             return FileRecord(time: seconds, path: "\(schedule.directory)/\(name)", keyFile: keyFile)
         }
         let series = BackupSeries(self, directory: schedule.directory)
