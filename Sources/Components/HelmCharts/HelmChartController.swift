@@ -37,6 +37,8 @@ package struct HelmChartController: Controller {
     private static let finalizer = "martlet.io/uninstall-chart"
     /// The charts of a migrated cluster have k3s' finalizer, which nobody else would remove.
     private static let finalizers = [Self.finalizer, "wrangler.cattle.io/on-helm-chart-remove"]
+    /// The time for which a run of Helm can delay the handover of its chart: twice Helm's default timeout.
+    private static let attemptMax = Duration.seconds(600)
 
     private let settings: Settings
 
@@ -96,7 +98,7 @@ package struct HelmChartController: Controller {
             let jobs = Self.jobs(names, in: world)
             return isAllowed && !jobs.isEmpty ? Self.cleanUp(jobs, names) : Reconciliation()
         }
-        guard !chart.isUnmanaged, !chart.hasOtherManager else { return Self.handOver(chart, in: world) }
+        guard !chart.isUnmanaged, !chart.hasOtherManager else { return Self.handOver(chart, in: world, now: now) }
         let run = HelmJob(chart: chart, config: world.get(HelmChartConfig.self, key)?.spec, settings: self.settings)
         guard !chart.metadata.isDeleting else { return self.uninstall(run, isAllowed: isAllowed, in: world) }
         guard isAllowed else {
@@ -134,10 +136,18 @@ package struct HelmChartController: Controller {
     }
 
     /// Ends all work on a chart, and leaves its release as it is. Another controller's Jobs and finalizer stay.
-    private static func handOver(_ chart: HelmChart, in world: borrowing World) -> Reconciliation {
+    private static func handOver(_ chart: HelmChart, in world: borrowing World, now: Instant) -> Reconciliation {
         let names = HelmJobNames(chart: ObjectKey(chart.metadata))
         // The Jobs of k3s' controller have the same names, but that annotation only on their pods.
         let jobs = Self.jobs(names, in: world).filter { $0.metadata.annotations[HelmJob.digestAnnotation] != nil }
+        if let installing = jobs.first(where: { ObjectKey($0.metadata) == names.install }),
+            let deadline = Self.attemptDeadline(of: installing, in: world, now: now)
+        {
+            // A Helm that is cut off leaves its release pending, and no further Job would repair that.
+            var later = Reconciliation()
+            later.requeue(at: deadline)
+            return later
+        }
         let own = chart.hasOtherManager ? [Self.finalizer] : Self.finalizers
         let rest = chart.metadata.finalizers.filter { !own.contains($0) }
         let release = rest == chart.metadata.finalizers ? [] : [Self.setFinalizers(rest, of: chart)]
@@ -147,6 +157,14 @@ package struct HelmChartController: Controller {
         var changed = chart
         changed.status = HelmChart.Status()
         return Reconciliation([.updateStatus(changed).tolerating(.notFound)])
+    }
+
+    /// Returns the time until which a Job's running Helm is waited for; nil if none runs, or its time is over.
+    private static func attemptDeadline(of job: BatchV1.Job, in world: borrowing World, now: Instant) -> Instant? {
+        let containers = world.list(CoreV1.Pod.self, by: .owner, job.metadata.uid).flatMap(\.status.containerStatuses)
+        // The start is by the node's clock, which may be far ahead.
+        let starts = containers.compactMap { $0.state.running?.startedAt.instant }.filter { $0 < now + Self.attemptMax }
+        return starts.map { $0 + Self.attemptMax }.first { $0 > now }
     }
 
     /// Takes the rights of a chart's Jobs, and deletes those last: a finalizer without them would start another.
