@@ -17,7 +17,7 @@ struct PersistentVolumeClaimDescription {
         let isBound = !spec.volumeName.isEmpty
         out.line(0, "Name:", metadata.name)
         out.line(0, "Namespace:", metadata.namespace)
-        out.line(0, "StorageClass:", Describing.storageClass(of: self.claim))
+        out.line(0, "StorageClass:", self.claim.className)
         out.line(0, "Status:", Describing.phase(status.phase.rawValue, metadata: metadata, now: self.now))
         out.line(0, "Volume:", spec.volumeName)
         out.pairs("Labels:", metadata.labels)
@@ -61,11 +61,6 @@ struct PersistentVolumeClaimDescription {
 }
 
 extension Describing {
-    /// Returns a PVC's StorageClass, from its field or from the legacy annotation.
-    static func storageClass(of claim: CoreV1.PersistentVolumeClaim) -> String {
-        claim.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? claim.spec.storageClassName ?? ""
-    }
-
     /// Returns the phase or, for an object that is being deleted, how long it has been terminating.
     static func phase(_ phase: String, metadata: MetaV1.ObjectMeta, now: Instant) -> String {
         guard let deleted = metadata.deletionTimestamp else { return phase }

@@ -12,7 +12,7 @@ struct PersistentVolumeDescription {
         let spec = self.volume.spec
         out.head(metadata)
         out.line(0, "Finalizers:", "[\(metadata.finalizers.joined(separator: " "))]")
-        out.line(0, "StorageClass:", spec.storageClassName)
+        out.line(0, "StorageClass:", self.volume.className)
         out.line(0, "Status:", Describing.phase(self.volume.status.phase.rawValue, metadata: metadata, now: self.now))
         out.line(0, "Claim:", spec.claimRef.map { "\($0.namespace)/\($0.name)" } ?? "")
         out.line(0, "Reclaim Policy:", spec.persistentVolumeReclaimPolicy.rawValue)

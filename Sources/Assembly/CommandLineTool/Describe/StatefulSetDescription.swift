@@ -34,7 +34,7 @@ struct StatefulSetDescription {
         out.line(0, "Volume Claims:")
         for claim in claims {
             out.line(1, "Name:", claim.metadata.name)
-            out.line(1, "StorageClass:", Describing.storageClass(of: claim))
+            out.line(1, "StorageClass:", claim.className)
             out.pairs("Labels:", claim.metadata.labels, level: 1)
             out.pairs("Annotations:", claim.metadata.annotations, level: 1)
             out.line(1, "Capacity:", claim.spec.resources.requests["storage"]?.string ?? "<default>")

@@ -15,7 +15,7 @@ extension Investigation {
             )
         }
         if let cause = await self.unsuitableVolumes(for: claim) { return cause }
-        let name = claim.spec.storageClassName ?? ""
+        let name = claim.className
         let complaint = await self.evidence.event(about: claim)
         // A claim that waits for its first pod has no such event.
         guard
@@ -37,7 +37,7 @@ extension Investigation {
 
     /// Returns the cause if a claim depends on volumes that somebody has made, and none of them suits it.
     private func unsuitableVolumes(for claim: CoreV1.PersistentVolumeClaim) async -> Cause? {
-        let name = claim.spec.storageClassName ?? ""
+        let name = claim.className
         let local = await self.evidence.object(StorageV1.StorageClass.self, StorageV1.StorageClass.localName)
         let storageClass = await self.evidence.object(StorageV1.StorageClass.self, name) ?? local?.standingIn(for: name)
         // Without the right to read the class, nothing is known about its provisioner.
@@ -45,8 +45,9 @@ extension Investigation {
             !claim.spec.volumeName.isEmpty || storageClass?.hasProvisioner != true,
             let all = await self.evidence.list(CoreV1.PersistentVolume.self)
         else { return nil }
-        let volumes = all.filter {
-            claim.spec.volumeName.isEmpty ? $0.spec.storageClassName == name : $0.metadata.name == claim.spec.volumeName
+        let volumes = all.filter { volume in
+            guard claim.spec.volumeName.isEmpty else { return volume.metadata.name == claim.spec.volumeName }
+            return volume.className == name || volume.spec.claimRef?.isReserved(for: claim) == true
         }
         let flaws = volumes.compactMap { volume in
             Self.flaw(of: volume, for: claim).map { "\(volume.metadata.name) \($0)" }
@@ -74,15 +75,15 @@ extension Investigation {
             return "offers \(offered), and the PVC asks for \(mode)"
         }
         guard volume.spec.volumeMode == claim.spec.volumeMode else { return "has another volumeMode" }
-        let wanted = claim.spec.storageClassName ?? ""
-        guard volume.spec.storageClassName == wanted else {
-            return
-                "has the storageClassName \"\(volume.spec.storageClassName)\", and the PVC \"\(wanted)\""
+        // A reservation overrides the PVC's class and selector, and naming the volume overrides the selector.
+        let isReserved = volume.spec.claimRef != nil
+        guard isReserved || volume.className == claim.className else {
+            return "has the storageClassName \"\(volume.className)\", and the PVC \"\(claim.className)\""
         }
-        if claim.spec.selector?.selects(volume.metadata.labels) == false {
+        if !isReserved, claim.spec.volumeName.isEmpty, claim.spec.selector?.selects(volume.metadata.labels) == false {
             return "lacks the labels of the PVC's selector"
         }
-        return VolumeMatch(claim: claim).mismatch(volume).map { "does not suit it: \($0)" }
+        return VolumeMatch(claim: claim).mismatch(volume, ignoringClass: true).map { "does not suit it: \($0)" }
     }
 
     /// Returns the cause if no working node can mount the volume of a bound claim.

@@ -14,7 +14,7 @@ struct ClaimResize: AdmissionStep {
         guard old.status.phase == .bound else {
             throw attributes.forbidden("Only bound persistent volume claims can be expanded")
         }
-        let name = claim.spec.storageClassName ?? ""
+        let name = claim.className
         var storageClass = name.isEmpty ? nil : try await self.stored.find(StorageV1.StorageClass.self, name: name)
         if storageClass == nil {
             let local = try await self.stored.find(StorageV1.StorageClass.self, name: StorageV1.StorageClass.localName)
