@@ -66,6 +66,25 @@ final class KeptVolumeTests {
         #expect(try self.copies() == ["bound kept 1"])
     }
 
+    @Test func nothingGivesWayForWhatCannotFit() async throws {
+        try self.plant("v")
+        try await self.driver().sweeper.makeRoom(for: 1 << 60)
+        #expect(try self.copies() == ["v kept 1"])
+        try await self.driver { $0.isDiskShort = { _ in true } }.sweeper.makeRoom()
+        #expect(try self.copies() == [])
+    }
+
+    @Test func noSnapshotIsMadeOfAnOlderCopy() async throws {
+        try self.plant("v", in: ".")
+        let request = CSI.CreateSnapshotRequest {
+            $0.name = "s"
+            $0.sourceVolumeId = "v"
+            $0.parameters = [VolumeBinding.sourceGenerationParameter: "2"]
+        }
+        let error = await #expect(throws: GRPCStatus.self) { _ = try await self.driver().create(request) }
+        #expect(error?.message.contains("is of generation 1 here, but 2 is the newest") == true)
+    }
+
     @Test func anInterruptedErasureIsFinished() throws {
         try self.plant(".erasing-1")
         try self.driver().shelves.removeLeftovers()
@@ -103,6 +122,17 @@ final class KeptVolumeTests {
         let path = "\(self.root)/v/record"
         try Files.write(Array(Files.read(path).dropFirst()), to: path)
         #expect(try self.copies() == ["v live 0"])
+    }
+
+    @Test(arguments: [false, true]) func aVolumeWithoutItsRecordIsKeptToo(isRevived: Bool) async throws {
+        try self.plant("v", in: ".")
+        try Files.remove("\(self.root)/v/record")
+        let driver = self.driver()
+        var order = CopyOrder(.revive(generation: 9), for: VolumeCopy(volume: "v", place: .live, generation: 0))
+        order.owner = VolumeOwner(claim: "a/a", tenant: "first")
+        if isRevived { try await driver.carryOut(order) }
+        try await driver.delete(driver.item(.volume, "v"), of: "a/a")
+        #expect(try self.copies() == [isRevived ? "v kept 9" : "v kept 0"])
     }
 
     @Test func aLaterPlaceNeverReplacesAnEarlierCopy() async throws {

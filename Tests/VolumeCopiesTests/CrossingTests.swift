@@ -56,6 +56,40 @@ struct CrossingTests {
         #expect(try Self.disks(after: events + [.settle, .reconnect]) == [["live 1"], []])
     }
 
+    /// The disk was only not mounted, and its copy has been through an undo since the backup.
+    @Test func aDiskThatComesBackDoesNotPassForTheBackupThatStoodIn() throws {
+        var world = try Self.world(after: Self.deletion + [.undo])
+        let disk = world.disks[0]
+        for event in [.loseDisk(node: 0), .restoreStore, .restoreVolume(node: 0, isChosen: false), .settle, .write]
+            as [Event]
+        {
+            try world.apply(event)
+        }
+        var elsewhere = world
+        world.disks[0] = disk
+        #expect(world.state?.decide().condition == .undecided)
+        elsewhere.disks[1] = disk
+        try elsewhere.apply(.settle)
+        #expect(elsewhere.state?.decide().condition == .forked(other: PlacedCopy(disk[0].copy, on: "1")))
+    }
+
+    /// A tenant names another's deleted volume, and a compromised node says that it has moved to where that is kept.
+    @Test func aRevivedVolumeDoesNotLeadToAnotherOwnersCopy() {
+        var binding = VolumeBinding(node: "compromised")
+        binding.owner = VolumeOwner(claim: "shop/data", tenant: "second")
+        var departed = VolumeCopy(volume: "v", place: .moved, generation: 1)
+        departed.destination = "honest"
+        departed.owner = VolumeOwner(claim: "shop/data", tenant: "second")
+        func step(ifKeptFor tenant: String) -> VolumeDecision.Step? {
+            var kept = VolumeCopy(volume: "v", place: .kept, generation: 2)
+            kept.owner = VolumeOwner(claim: "shop/data", tenant: tenant)
+            let copies = [PlacedCopy(departed, on: "compromised"), PlacedCopy(kept, on: "honest")]
+            return LocalVolumeState(binding: binding, copies: copies, silentNodes: []).decide().step
+        }
+        #expect(step(ifKeptFor: "first") == nil)
+        #expect(step(ifKeptFor: "second") != nil)
+    }
+
     /// Any node could say that it has a newer copy.
     @Test func aVolumeFollowsOnlyTheWordOfItsOwnNode() throws {
         let events = Self.move + [.restoreStore, .loseDisk(node: 0), .restoreVolume(node: 0, isChosen: false)]

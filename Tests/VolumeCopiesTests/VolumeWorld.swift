@@ -306,6 +306,7 @@ struct VolumeWorld: Hashable {
                     $0.copy.generation = copy.generation
                     $0.copy.destination = copy.destination
                     $0.copy.isChosen = copy.isChosen
+                    $0.copy.isStandIn = copy.isStandIn
                 }
             case .rename(let source, let target):
                 precondition(self.copies(on: node)[target] == nil, "a rename has a free target")

@@ -135,7 +135,11 @@ package struct BackupWriter {
             let prefix = BackupFile.prefix(of: node.nodeName, maker: self.options.nodeName)
             return try VolumeDirectory(root: root).items().map { (id: $0, path: "\(root)/\($0)", name: prefix + $0) }
         }
-        guard !items.isEmpty else { return [] }
+        var warnings = try self.nodesWithVolumes.flatMap {
+            try VolumeDirectory(root: ClusterLayout($0).volumes).waitingVolumes()
+        }
+        .map { "the volume \($0) is not in it, because its restored copy is not in use: see `martlet volume list`" }
+        guard !items.isEmpty else { return warnings }
         // All numbers have the same number of digits, so that the parts' names sort in order.
         var number = 100_000_000
         var part = [UInt8]()
@@ -149,13 +153,12 @@ package struct BackupWriter {
             part += bytes
         }
         var names = ""
-        var warnings = [String]()
         for (id, path, name) in items {
             // The driver deletes the record first, so the data were whole if it is there after them.
             guard let remarks = try packer.add("\(path)/\(BackupFile.dataName)", as: "\(name)/\(BackupFile.dataName)"),
                 try packer.add("\(path)/\(BackupFile.recordName)", as: "\(name)/\(BackupFile.recordName)") != nil
             else {
-                warnings.append("the volume \(id) is not in it, because it has been deleted")
+                warnings.append("the volume \(id) is not in it, because it has been deleted or moved")
                 continue
             }
             names += "\(name)\n"

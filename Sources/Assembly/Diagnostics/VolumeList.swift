@@ -13,7 +13,8 @@ package struct VolumeList: Encodable {
         var state: String
         var generation: Int64
         var sizeBytes: Int64
-        var ageSeconds: Int64
+        /// Nil if its record is damaged.
+        var ageSeconds: Int64?
         /// The command that gives its data to the claim; nil if the claim has them, or there are none.
         var command: String?
     }
@@ -43,7 +44,7 @@ package struct VolumeList: Encodable {
                 state: report.word(for: placed),
                 generation: placed.copy.generation,
                 sizeBytes: placed.copy.usedBytes ?? 0,
-                ageSeconds: max(0, report.now.plus(-max(placed.copy.changed, 0))),
+                ageSeconds: placed.copy.changed > 0 ? max(0, report.now - placed.copy.changed) : nil,
                 command: placed.copy.hasData && !report.isCurrent(placed) ? report.revival(of: placed).command : nil
             )
         }
@@ -53,7 +54,7 @@ package struct VolumeList: Encodable {
         let rows = self.copies.map { row in
             [
                 row.claim.nonEmpty ?? "<unknown>", row.state, "\(row.generation)", Self.size(row.sizeBytes),
-                TextColumns.age(row.ageSeconds), row.name,
+                row.ageSeconds.map(TextColumns.age) ?? "<unknown>", row.name,
             ]
         }
         let heading = ["CLAIM", "STATE", "GENERATION", "SIZE", "AGE", "COPY"]

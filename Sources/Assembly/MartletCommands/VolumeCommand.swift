@@ -84,16 +84,18 @@ struct VolumeCommand: AsyncParsableCommand {
                 """
         )
 
-        @Argument(help: "The PVC, as NAME or pvc/NAME.") var claim: String
+        @Argument(help: "The PVC, as NAME, pvc/NAME or NAMESPACE/NAME.") var claim: String
         @Option(name: .shortAndLong, help: "Its namespace.") var namespace = "default"
         @Option(help: ArgumentHelp("The node that is to have it.", valueName: "node")) var to: String
         @OptionGroup var node: InstalledNodeFlag
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
+            let names = self.claim.parts("/")
+            let hasNamespace = names.count == 2 && !["pvc", "persistentvolumeclaim"].contains(names[0])
             try await VolumeMove.run(
-                claim: self.claim.replacing("persistentvolumeclaim/", with: "").replacing("pvc/", with: ""),
-                in: self.namespace,
+                claim: names.count == 2 ? names[1] : self.claim,
+                in: hasNamespace ? names[0] : self.namespace,
                 to: self.to,
                 options: self.node.options(),
                 logger: self.logging.logger()

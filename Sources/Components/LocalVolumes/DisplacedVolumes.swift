@@ -26,7 +26,7 @@ struct DisplacedVolumes: StateValue, Codable {
     static func entries(in directory: String) -> [Entry] { (try? Self.file(in: directory).read())?.entries ?? [] }
 
     static func add(_ copy: VolumeCopy, at time: Int64, in directory: String) throws {
-        let entries = Self.entries(in: directory) + [Entry(volume: copy.volume, claim: copy.claim, time: time)]
+        let entries = Self.entries(in: directory) + [Entry(volume: copy.volume, claim: copy.owner.claim, time: time)]
         try Files.makeDirectories(directory, mode: 0o700)
         try Self.file(in: directory).write(DisplacedVolumes(entries: entries.suffix(Self.countMax)))
     }

@@ -61,7 +61,7 @@ struct KeptVolumeSweeper: Sendable {
                     continue
                 }
             }
-            try await self.displace(remaining, weight: { _ in 1 }, while: { $0 > Self.countMax })
+            try await self.displace(remaining.map { ($0, 1) }) { $0 > Self.countMax }
             try await BlockingWork.run {
                 try DisplacedVolumes.forget(before: oldest, in: self.path)
                 self.shelves.removeIfEmpty(.kept)
@@ -70,20 +70,37 @@ struct KeptVolumeSweeper: Sendable {
     }
 
     /// Erases copies until the disk is no longer short of space.
-    /// - Parameter source: a volume or snapshot of which there must be room for one more copy.
-    func makeRoom(toCopy source: VolumeStoreItem? = nil) async throws {
-        let needed = try await BlockingWork.run { () -> Int64? in
-            Files.exists(self.path) ? source.map { DirectoryUsage.of($0.data).bytes } ?? 0 : nil
-        }
-        guard let needed else { return }
-        let isShort: (Int) async throws -> Bool = { _ in
-            let disk = try await BlockingWork.run { try self.shelves.store.usage(afterAdding: needed) }
-            return disk.isFull || self.configuration.isDiskShort(disk)
-        }
-        guard try await isShort(0) else { return }
+    /// - Parameter needed: the bytes for which there must be room, too. If there cannot be, nothing is erased.
+    func makeRoom(for needed: Int64 = 0) async throws {
+        let keepsAny = try await BlockingWork.run { Files.exists(self.path) }
+        guard keepsAny, try await self.isShort(needing: needed) else { return }
         try await self.turns.with("") {
-            try await self.displace(self.kept(), weight: self.shelves.usedBytes(of:), while: isShort)
+            // Asking is quicker than weighing, and fails at once while the API is away.
+            var erasable: [VolumeCopy] = []
+            for copy in try await self.kept() where try await self.configuration.mayErase(copy.volume) {
+                erasable.append(copy)
+            }
+            let weighed = try await BlockingWork.run { [erasable] in
+                try erasable.map { ($0, try self.shelves.usedBytes(of: $0)) }
+            }
+            let free = try await BlockingWork.run { try self.shelves.store.usage(afterAdding: 0).availableBytes }
+            guard weighed.reduce(Int64(clamping: free), { $0.plus($1.1) }) >= needed else { return }
+            try await self.displace(weighed) { _ in try await self.isShort(needing: needed) }
         }
+    }
+
+    /// Makes room for a new volume, unless its copying has begun.
+    func makeRoom(for item: VolumeStoreItem, copying source: VolumeStoreItem?) async throws {
+        let needed = try await BlockingWork.run { () -> Int64? in
+            guard Files.exists(self.path), !Files.exists(item.directory) else { return nil }
+            return source.map { DirectoryUsage.of($0.data).bytes } ?? 0
+        }
+        if let needed { try await self.makeRoom(for: needed) }
+    }
+
+    private func isShort(needing bytes: Int64) async throws -> Bool {
+        let disk = try await BlockingWork.run { try self.shelves.store.usage(afterAdding: bytes) }
+        return disk.isFull || self.configuration.isDiskShort(disk)
     }
 
     /// Returns the kept copies, the oldest first. One whose record is damaged is left to a person.
@@ -95,24 +112,21 @@ struct KeptVolumeSweeper: Sendable {
 
     /// Erases the oldest copy of the namespace that keeps the most, so that one tenant cannot displace the others'.
     /// - Parameter isNeeded: gets the number of copies, and returns true while another has to go.
-    private func displace(
-        _ copies: [VolumeCopy],
-        weight: @escaping @Sendable (VolumeCopy) throws -> Int64,
-        while isNeeded: (Int) async throws -> Bool
-    ) async throws {
-        guard try await isNeeded(copies.count) else { return }
-        var weighed = try await BlockingWork.run { try copies.map { (copy: $0, weight: try weight($0)) } }
-        repeat {
-            let totals = Dictionary(weighed.map { ($0.copy.namespace, $0.weight) }) { $0.plus($1) }
+    private func displace(_ copies: [(copy: VolumeCopy, weight: Int64)], while isNeeded: (Int) async throws -> Bool)
+        async throws
+    {
+        var weighed = copies
+        while try await isNeeded(weighed.count) {
+            let totals = Dictionary(weighed.map { ($0.copy.owner.namespace, $0.weight) }) { $0.plus($1) }
             let most = totals.values.max()
-            guard let index = weighed.firstIndex(where: { totals[$0.copy.namespace] == most }) else { return }
+            guard let index = weighed.firstIndex(where: { totals[$0.copy.owner.namespace] == most }) else { return }
             let copy = weighed.remove(at: index).copy
             guard try await self.erase(copy) else { continue }
-            self.logger.notice("erased a deleted volume to make room", metadata: ["claim": "\(copy.claim)"])
+            self.logger.notice("erased a deleted volume to make room", metadata: ["claim": "\(copy.owner.claim)"])
             let now = self.clock.now().secondsSinceEpoch
             // The disk may still be too full for this note.
             try? await BlockingWork.run { try DisplacedVolumes.add(copy, at: now, in: self.path) }
-        } while try await isNeeded(weighed.count)
+        }
     }
 
     /// Returns false if the API still wants the copy's data.

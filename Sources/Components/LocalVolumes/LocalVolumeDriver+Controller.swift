@@ -40,11 +40,8 @@ extension LocalVolumeDriver {
         var parameters = request.parameters
         let former = parameters.removeValue(forKey: LocalCSIDriver.formerVolumeKey)
         let names = [LocalCSIDriver.claimKeys.namespace, LocalCSIDriver.claimKeys.name].compactMap { parameters[$0] }
-        let owner = VolumeRecord.Owner(
-            claim: names.joined(separator: "/"),
-            tenant: parameters[LocalCSIDriver.tenantParameter] ?? "",
-            uid: parameters[VolumeBinding.claimUIDParameter] ?? ""
-        )
+        let tenant = parameters[LocalCSIDriver.tenantParameter] ?? ""
+        let owner = VolumeOwner(claim: names.joined(separator: "/"), tenant: tenant)
         try Self.check(request.volumeCapabilities)
         try Self.check(parameters: parameters)
         let requisite = request.accessibilityRequirements.requisite
@@ -53,11 +50,15 @@ extension LocalVolumeDriver {
         }
         let source = try self.source(request.volumeContentSource)
         let size = try Self.size(request.capacityRange) ?? (source == nil ? Self.defaultBytes : nil)
-        if former == nil { try? await self.sweeper.makeRoom(toCopy: source) }
+        if former == nil { try? await self.sweeper.makeRoom(for: item, copying: source) }
         let record = try await self.operations.run(writing: item, reading: source, isLengthy: source != nil) {
-            if let former { return try self.revive(former, as: item, for: owner, sizeBytes: size ?? 0) }
-            return try self.recordOfOtherCopy(of: item)
-                ?? self.store.create(item, sizeBytes: size, from: source, owner: owner)
+            guard former == nil else {
+                try self.revive(item, for: owner, as: request.parameters)
+                return try self.store.expand(item, toBytes: size ?? 0)
+            }
+            if let record = try self.recordOfOtherCopy(of: item) { return record }
+            if let source { try self.checkIsCurrent(source, as: request.parameters, toMake: item) }
+            return try self.store.create(item, sizeBytes: size, from: source, owner: owner)
         }
         return CSI.CreateVolumeResponse {
             $0.volume.volumeId = item.id
@@ -77,27 +78,44 @@ extension LocalVolumeDriver {
         }.first
     }
 
+    /// Throws if a clone or a snapshot that is still to be made would get the rows of an outdated volume.
+    private func checkIsCurrent(
+        _ source: VolumeStoreItem,
+        as parameters: [String: String],
+        toMake item: VolumeStoreItem
+    ) throws {
+        guard let generation = parameters[VolumeBinding.sourceGenerationParameter].flatMap({ Int64($0) }),
+            !Files.exists(item.recordPath)
+        else { return }
+        try self.store.checkIsCurrent(source, generation: generation)
+    }
+
     /// Makes the kept copy of a deleted volume live again, for a claim of the same owner.
-    private func revive(_ former: String, as item: VolumeStoreItem, for owner: VolumeRecord.Owner, sizeBytes: Int64)
-        throws
-        -> VolumeRecord
-    {
+    private func revive(_ item: VolumeStoreItem, for owner: VolumeOwner, as parameters: [String: String]) throws {
         // The controllers of earlier versions ask for another ID, under which no backup would find the volume.
-        guard former == item.id else { throw GRPCStatus(.invalidArgument, "a volume keeps its ID, which is \(former)") }
-        if owner.uid.isEmpty || (try? item.record())?.owner.uid != owner.uid {
-            let kept = try self.shelves.item(former, at: .kept)
-            guard let formerOwner = try kept.record()?.owner, formerOwner.claim == owner.claim,
-                formerOwner.tenant.isEmpty || formerOwner.tenant == owner.tenant,
-                let copy = try VolumeShelves.copy(kept, at: .kept)
-            else { throw self.absence(of: former, for: owner) }
-            try self.shelves.edit(kept) { $0.owner = owner }
-            try self.shelves.carryOut(CopyOrder(.activate(generation: copy.nextGeneration), for: copy))
+        guard parameters[LocalCSIDriver.formerVolumeKey] == item.id else {
+            throw GRPCStatus(.invalidArgument, "a revived volume keeps its ID, so the control plane must be upgraded")
         }
-        return try self.store.expand(item, toBytes: sizeBytes)
+        let reviver = parameters[VolumeBinding.claimUIDParameter] ?? ""
+        guard reviver.isEmpty || (try? item.record())?.reviver != reviver else { return }
+        let copies = try self.shelves.copies(of: item.id)
+        guard let kept = copies[.kept], kept.owner.admits(owner) else {
+            throw self.absence(of: item.id, for: owner, among: copies)
+        }
+        try self.shelves.edit(self.shelves.item(item.id, at: .kept)) {
+            $0.owner = owner
+            $0.reviver = reviver
+        }
+        try self.shelves.carryOut(CopyOrder(.activate(generation: kept.nextGeneration), for: kept), on: copies)
     }
 
     /// Returns the error for a deleted volume that cannot be revived, with the reason if its owner may know that.
-    private func absence(of id: String, for owner: VolumeRecord.Owner) -> GRPCStatus {
+    private func absence(of id: String, for owner: VolumeOwner, among copies: [VolumeCopy]) -> GRPCStatus {
+        let own = copies.filter { $0.owner.admits(owner) || $0.generation == VolumeCopy.unknownGeneration }
+        guard !own.contains(where: \.hasData) else {
+            let advice = "delete this claim, and have an administrator see `martlet volume list`"
+            return GRPCStatus(.failedPrecondition, "the volume \(id) has data that only a person can choose: \(advice)")
+        }
         let displaced = DisplacedVolumes.entries(in: self.shelves.directory(of: .kept))
         var reason = ""
         if displaced.contains(where: { $0.volume == id && $0.claim == owner.claim }) {
@@ -114,7 +132,8 @@ extension LocalVolumeDriver {
         let source = try self.item(.volume, request.sourceVolumeId)
         try Self.check(parameters: request.parameters)
         let record = try await self.operations.run(writing: item, reading: source, isLengthy: true) {
-            try self.store.create(item, sizeBytes: nil, from: source)
+            try self.checkIsCurrent(source, as: request.parameters, toMake: item)
+            return try self.store.create(item, sizeBytes: nil, from: source)
         }
         let created = Instant(nanosecondsSinceEpoch: record.created)
         return CSI.CreateSnapshotResponse {
@@ -147,11 +166,13 @@ extension LocalVolumeDriver {
     /// Takes a volume out of use. It is erased at once if it has no claim or has been handed to another, whose data
     /// the first one must not get, or if the disk is too full to note its deletion.
     private func keep(_ item: VolumeStoreItem, of claim: String?) throws {
-        let copies = try self.shelves.copies(of: item.id)
+        let copies = try self.shelves.copies(of: item.id).map { $0.held(self.isMoving(item.id)) }
         guard copies.mayBeDeleted else { throw GRPCStatus(.aborted, "\(item.title) is moving to another node") }
-        guard let live = copies[.live], !live.claim.isEmpty, claim == nil || claim == live.claim else {
-            return try self.store.delete(item)
-        }
+        guard let live = copies[.live] else { return try self.store.delete(item) }
+        let isOwn = !live.owner.claim.isEmpty && [nil, live.owner.claim].contains(claim)
+        // Without a claim, data that have no record are a clone that was given up.
+        let isDamaged = live.generation == VolumeCopy.unknownGeneration && claim != nil
+        guard isOwn || isDamaged else { return try self.store.delete(item) }
         do {
             try self.shelves.carryOut(CopyOrder(.keep, for: live), on: copies)
         } catch let error as SyscallError where error.isForLackOfSpace {

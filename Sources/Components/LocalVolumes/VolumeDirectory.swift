@@ -85,6 +85,12 @@ package struct VolumeDirectory: Sendable {
         return try volumes.keys.sorted() + self.items().filter(Self.isSnapshot)
     }
 
+    /// Returns the volumes whose only copy here comes from a backup, and is not live yet.
+    package func waitingVolumes() throws -> [String] {
+        Dictionary(grouping: try self.copies(), by: \.volume).filter { $0.value.map(\.place) == [.restored] }.keys
+            .sorted()
+    }
+
     /// Has `unpack` write items below a staging directory, whose path it is given. Volumes get new project quotas
     /// where the file system has them. Nothing that exists is touched.
     /// - Parameter unpack: returns the items that it could not write, with their errors.
@@ -122,11 +128,12 @@ package struct VolumeDirectory: Sendable {
     }
 
     /// Takes a staged item of a backup. A volume becomes a restored copy, which its reconciler makes live.
-    /// - Parameter replaces: true if it replaces the node's data, which no pod may use meanwhile.
+    /// - Parameters:
+    ///   - replaces: true if it replaces the node's data, which no pod may use meanwhile.
+    ///   - now: the time of the restore in seconds since the epoch, after which the place of those data is named.
     /// - Returns: the directories to which the node's data have been moved.
-    package func adopt(_ name: String, replaces: Bool) throws -> [String] {
+    package func adopt(_ name: String, replaces: Bool, now: Int64) throws -> [String] {
         let staged = try Self.item(name, in: self.staging)
-        let now = SystemWallClock().now().secondsSinceEpoch
         guard staged.kind == .volume else { return try self.adopt(snapshot: name, now: now) }
         let shelves = self.shelves
         let changes = try shelves.copies(of: name).changesBeforeRestore(isChosen: replaces, now: now)

@@ -3,16 +3,6 @@ internal import VolumeCopies
 
 /// The record of a snapshot, or of a volume's copy, beside its data.
 struct VolumeRecord: Hashable, Sendable {
-    /// The one who gets the data back after a deletion.
-    struct Owner: Hashable, Sendable {
-        /// The PVC for which the volume was made, as `NAMESPACE/NAME`; empty if there is none.
-        var claim = ""
-        /// The first UID of its namespace; empty if that is unknown.
-        var tenant = ""
-        /// The UID of the last PVC that has asked for the volume; empty if that is unknown.
-        var uid = ""
-    }
-
     var sizeBytes: Int64
     /// The volume or snapshot that it was copied from; empty for one that began empty.
     var source = ""
@@ -20,7 +10,9 @@ struct VolumeRecord: Hashable, Sendable {
     var project: UInt32 = 0
     /// Nanoseconds since the epoch.
     var created: Int64
-    var owner = Owner()
+    var owner = VolumeOwner()
+    /// The UID of the PVC that has last revived the volume, whose request may be repeated; empty if there is none.
+    var reviver = ""
     /// The time at which the copy came to its place, in seconds since the epoch; 0 if it was made there.
     var changed: Int64 = 0
     var generation = VolumeCopy.firstGeneration
@@ -28,6 +20,8 @@ struct VolumeRecord: Hashable, Sendable {
     var destination = ""
     /// True for a restored copy that is to replace all others.
     var isChosen = false
+    /// As in `VolumeCopy`.
+    var isStandIn = false
 }
 
 /// The content is lines of `name=value`, with the names that earlier versions expect, so that a node can go back.
@@ -44,18 +38,21 @@ extension VolumeRecord: StateValue {
             let created = values["created"].flatMap({ Int64($0) })
         else { throw Incomplete() }
         self.init(sizeBytes: size, source: source, project: project, created: created)
-        self.owner = Owner(claim: values["claim"] ?? "", tenant: values["tenant"] ?? "", uid: values["uid"] ?? "")
+        self.owner = VolumeOwner(claim: values["claim"] ?? "", tenant: values["tenant"] ?? "")
+        self.reviver = values["reviver"] ?? ""
         self.changed = values["deleted"].flatMap { Int64($0) } ?? 0
         self.generation = values["generation"].flatMap { Int64($0) } ?? VolumeCopy.firstGeneration
         self.destination = values["destination"] ?? ""
         self.isChosen = values["chosen"] == "true"
+        self.isStandIn = values["stand-in"] == "true"
     }
 
     func encoded() -> [UInt8] {
         let values: KeyValuePairs<String, any CustomStringConvertible> = [
             "size": self.sizeBytes, "source": self.source, "project": self.project, "created": self.created,
-            "claim": self.owner.claim, "tenant": self.owner.tenant, "uid": self.owner.uid, "deleted": self.changed,
+            "claim": self.owner.claim, "tenant": self.owner.tenant, "reviver": self.reviver, "deleted": self.changed,
             "generation": self.generation, "destination": self.destination, "chosen": self.isChosen,
+            "stand-in": self.isStandIn,
         ]
         // Some values come from annotations, and must not add lines.
         return values.flatMap { "\($0.key)=\($0.value.description.cut(at: "\n").head)\n".utf8 }

@@ -75,9 +75,10 @@ struct VolumeShelves: Sendable {
         copy.isSealed = place == .live && Files.exists(item.sealPath)
         guard let record = try? item.record() else { return copy }
         copy.generation = record.generation
-        copy.claim = record.owner.claim
+        copy.owner = record.owner
         copy.destination = place == .moved ? record.destination.nonEmpty : nil
         copy.isChosen = place == .restored && record.isChosen
+        copy.isStandIn = record.isStandIn
         copy.changed = max(record.changed, Instant(nanosecondsSinceEpoch: record.created).secondsSinceEpoch)
         copy.capacityBytes = record.sizeBytes
         return copy
@@ -105,8 +106,8 @@ struct VolumeShelves: Sendable {
         } catch {
             throw GRPCStatus(.failedPrecondition, "volume \(order.volume) stays as it is, because \(error)")
         }
-        if let tenant = order.tenant {
-            try self.edit(self.item(order.volume, at: order.place)) { $0.owner.tenant = tenant }
+        if let owner = order.owner {
+            try self.edit(self.item(order.volume, at: order.place)) { $0.owner = owner }
         }
         try self.apply(changes, to: order.volume)
     }
@@ -119,6 +120,7 @@ struct VolumeShelves: Sendable {
                     $0.generation = copy.generation
                     $0.destination = copy.destination ?? ""
                     $0.isChosen = copy.isChosen
+                    $0.isStandIn = copy.isStandIn
                     $0.changed = copy.changed
                 }
             case .rename(let source, let target):

@@ -24,7 +24,7 @@ struct VolumeStore: Sendable {
         _ item: VolumeStoreItem,
         sizeBytes: Int64?,
         from source: VolumeStoreItem?,
-        owner: VolumeRecord.Owner = .init()
+        owner: VolumeOwner = .init()
     ) throws
         -> VolumeRecord
     {
@@ -55,6 +55,14 @@ struct VolumeStore: Sendable {
             try? Files.removeTree(item.directory)
             throw error
         }
+    }
+
+    /// Throws if a volume is older than its PersistentVolume says, so that no pod, clone or snapshot gets old rows.
+    func checkIsCurrent(_ item: VolumeStoreItem, generation: Int64) throws {
+        let own = try item.requiredRecord().generation
+        guard own < generation else { return }
+        let text = "\(item.title) is of generation \(own) here, but \(generation) is the newest: see `martlet status`"
+        throw GRPCStatus(.failedPrecondition, text)
     }
 
     private func requireRoom(toCopy source: VolumeStoreItem?) throws {
@@ -154,12 +162,8 @@ struct VolumeStore: Sendable {
         var copy = VolumeCopy(volume: item.id, place: .live, generation: record.generation)
         copy.isSealed = Files.exists(item.sealPath)
         guard VolumeBinding.mayMount(copy, generation: generation) else {
-            let age =
-                "is of generation \(record.generation) here, but \(generation) is the newest: see `martlet status`"
-            throw GRPCStatus(
-                .failedPrecondition,
-                "\(item.title) \(copy.isSealed ? "is being moved to another node" : age)"
-            )
+            try self.checkIsCurrent(item, generation: generation)
+            throw GRPCStatus(.failedPrecondition, "\(item.title) is being moved to another node")
         }
         try Files.makeDirectories(target, mode: 0o750)
         // A mount's own flags replace those that it would inherit from the disk, so those are repeated.

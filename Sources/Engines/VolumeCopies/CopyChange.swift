@@ -1,6 +1,6 @@
 /// One atomic and durable change to the copies of a volume on a node's disk.
 package enum CopyChange: Hashable, Sendable {
-    /// Writes the generation, the destination, the choice and the time into the record at the copy's place.
+    /// Writes the generation, the destination, the marks and the time into the record at the copy's place.
     case write(VolumeCopy)
     case rename(CopyPlace, to: CopyPlace)
     /// Seals the live copy.

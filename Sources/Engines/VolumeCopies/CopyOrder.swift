@@ -28,8 +28,8 @@ package struct CopyOrder: Codable, Hashable, Sendable {
     package var place: CopyPlace
     package var generation: Int64
     package var action: Action
-    /// The first UID of the namespace whose claim gets a revived copy; nil to leave its owner as it is.
-    package var tenant: String?
+    /// The owner that a revived copy gets; nil to leave it as it is.
+    package var owner: VolumeOwner?
 
     /// Makes the order for a copy as it was seen.
     package init(_ action: Action, for copy: VolumeCopy) {
@@ -50,9 +50,11 @@ package struct CopyOrder: Codable, Hashable, Sendable {
         switch self.action {
         case .activate(let generation):
             guard copy.place == .live || copies[.live] == nil else { throw .changed }
+            if copy.place == .restored { copy.isStandIn = !copy.isChosen }
             return try plan.activating(copy, as: generation)
         case .revive(let generation):
             guard copies[.live]?.isInUse != true else { throw .inUse }
+            copy.isStandIn = false
             return try (copy.place == .live ? [] : plan.vacating(.live)) + plan.activating(copy, as: generation)
         case .setAside: return plan.vacating(copy.place)
         case .unchoose:

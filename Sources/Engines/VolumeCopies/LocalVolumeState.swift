@@ -5,7 +5,7 @@ internal import Core
 /// Each decision is one step, after which the nodes are asked again. So any step may fail or be interrupted, and the
 /// store may go back to a backup between any two.
 package struct LocalVolumeState: Hashable, Sendable {
-    private static let choiceGap: Int64 = 100
+    private static let leap: Int64 = 100
 
     package var binding: VolumeBinding
     package var copies: [PlacedCopy]
@@ -15,7 +15,11 @@ package struct LocalVolumeState: Hashable, Sendable {
     /// Puts together what the API and the nodes have said.
     package init(binding: VolumeBinding, copies: [PlacedCopy], silentNodes: [String]) {
         self.binding = binding
-        self.copies = copies
+        // A copy with a damaged record has no owner, and never becomes live by itself.
+        self.copies = copies.filter { placed in
+            binding.owner.map(placed.copy.owner.admits) ?? true
+                || placed.copy.generation == VolumeCopy.unknownGeneration
+        }
         self.silentNodes = silentNodes
     }
 
@@ -27,6 +31,9 @@ package struct LocalVolumeState: Hashable, Sendable {
 
     /// True if the live copy is the right one to take to another node.
     package var mayMove: Bool { self.binding.wish == nil && self.live?.generation == self.newest }
+
+    /// True while the deletion of the volume waits for the end of a move.
+    package var isDeletionBlocked: Bool { self.binding.isReclaimed && !self.own.mayBeDeleted }
 
     private var own: [VolumeCopy] { self.copies(on: self.binding.node) }
 
@@ -77,10 +84,10 @@ package struct LocalVolumeState: Hashable, Sendable {
         }
     }
 
-    /// The generation for a copy that a person has chosen. The gap to the others keeps it above
-    /// those on nodes that do not answer now, and keeps other copies from being taken for its predecessors, and erased.
-    private var chosenGeneration: Int64 {
-        self.copies.map(\.copy.generation).reduce(self.newest, max).plus(Self.choiceGap)
+    /// The generation for a copy that does not continue the live one. The leap keeps it above those on nodes and disks
+    /// that are away now, and keeps other copies from being taken for its predecessors, and erased.
+    private var leapingGeneration: Int64 {
+        self.copies.map(\.copy.generation).reduce(self.newest, max).plus(Self.leap)
     }
 
     // MARK: A person's choice
@@ -90,8 +97,9 @@ package struct LocalVolumeState: Hashable, Sendable {
     package func binding(reviving chosen: PlacedCopy) -> VolumeBinding {
         var binding = self.binding
         binding.node = chosen.node
-        binding.generation = self.chosenGeneration.plus(1)
+        binding.generation = self.leapingGeneration.plus(1)
         binding.wish = VolumeBinding.Wish(chosen.copy)
+        binding.owner = nil
         return binding
     }
 
@@ -101,13 +109,13 @@ package struct LocalVolumeState: Hashable, Sendable {
         guard let copy = self.own[wish.place], copy.generation == wish.generation, copy.hasData,
             self.live?.isInUse != true
         else { return self.write { $0.wish = nil } }
-        return self.order(.revive(generation: self.chosenGeneration), for: copy)
+        return self.order(.revive(generation: self.leapingGeneration), for: copy)
     }
 
     private func stepForChoice() -> VolumeDecision.Step? {
         guard let chosen = self.copies.first(where: { $0.copy.isChosen }) else { return nil }
         guard chosen.node == self.binding.node, self.live == nil else { return Self.order(.unchoose, for: chosen) }
-        return self.order(.activate(generation: self.chosenGeneration), for: chosen.copy)
+        return self.order(.activate(generation: self.leapingGeneration), for: chosen.copy)
     }
 
     // MARK: A live copy
@@ -121,10 +129,15 @@ package struct LocalVolumeState: Hashable, Sendable {
             guard !live.isInUse else { return VolumeDecision(.moving) }
             return VolumeDecision(.settling, self.order(.activate(generation: live.nextGeneration), for: live))
         }
-        let others = self.copies.filter { $0.node != self.binding.node }
-        let twin = others.first { $0.copy.place == .live && $0.copy.generation == newest && !$0.copy.isSealed }
+        let twin = self.copies.first { self.isTwin($0, of: live) }
         let cleanUp = self.copies.lazy.compactMap { self.cleanUp($0, beside: live) }.first
         return VolumeDecision(twin.map { .forked(other: $0) } ?? .ready, record ?? cleanUp)
+    }
+
+    /// True for another node's live copy, unless it is known to be superseded.
+    private func isTwin(_ other: PlacedCopy, of live: VolumeCopy) -> Bool {
+        guard other.node != self.binding.node, other.copy.place == .live else { return false }
+        return live.isStandIn || (other.copy.generation == live.generation && !other.copy.isSealed)
     }
 
     /// Returns the step for a copy that the volume no longer needs. Data are erased only if the live copy is their
@@ -132,9 +145,8 @@ package struct LocalVolumeState: Hashable, Sendable {
     private func cleanUp(_ other: PlacedCopy, beside live: VolumeCopy) -> VolumeDecision.Step? {
         switch other.copy.place {
         case .live:
-            guard other.node != self.binding.node, !other.copy.isInUse else { return nil }
-            return other.copy.generation < live.generation || other.copy.isSealed
-                ? Self.order(.setAside, for: other) : nil
+            let isSuperseded = other.node != self.binding.node && !self.isTwin(other, of: live)
+            return isSuperseded && !other.copy.isInUse ? Self.order(.setAside, for: other) : nil
         case .moved:
             let hasArrived = other.copy.destination == self.binding.node && other.copy.nextGeneration == live.generation
             return hasArrived && other.copy.hasData ? Self.order(.eraseData, for: other) : nil
@@ -161,7 +173,9 @@ package struct LocalVolumeState: Hashable, Sendable {
             return VolumeDecision(.settling, .order(activation, node: node))
         }
         let successors = [there[.live], there[.kept], there[.moved]].compactMap(\.self)
-        guard let generation = successors.map(\.generation).max(), generation > departed.generation else { return nil }
+        guard let generation = successors.map(\.generation).max(),
+            generation > max(departed.generation, VolumeCopy.unknownGeneration)
+        else { return nil }
         let step = self.write {
             $0.node = node
             $0.generation = max($0.generation, generation)
@@ -182,7 +196,7 @@ package struct LocalVolumeState: Hashable, Sendable {
         }
         if let restored = self.own[.restored], restored.generation == newest, rivals.count == 1 {
             guard self.silentNodes.isEmpty else { return VolumeDecision(.unconfirmed(silentNodes: self.silentNodes)) }
-            return VolumeDecision(.settling, self.order(.activate(generation: restored.nextGeneration), for: restored))
+            return VolumeDecision(.settling, self.order(.activate(generation: self.leapingGeneration), for: restored))
         }
         return VolumeDecision(self.copies.contains(where: \.copy.hasData) ? .undecided : .missing)
     }

@@ -30,6 +30,10 @@ package struct VolumeBinding: Hashable, Sendable {
     package static let generationKey = "local.martlet.io/generation"
     /// The annotation with the `wish`.
     package static let wishKey = "local.martlet.io/revive"
+    /// The annotation with the `owner`.
+    package static let ownerKey = "local.martlet.io/revived-for"
+    /// The parameter with the `generation` of the volume of which a clone or a snapshot is made.
+    package static let sourceGenerationParameter = "csi.storage.k8s.io/source-generation"
     /// The parameter of `CreateVolume` with the UID of the claim. Earlier nodes ignore those with this prefix.
     package static let claimUIDParameter = "csi.storage.k8s.io/pvc/uid"
 
@@ -38,6 +42,9 @@ package struct VolumeBinding: Hashable, Sendable {
     /// The newest generation that is known. No older copy is mounted.
     package var generation: Int64
     package var wish: Wish?
+    /// The one who has asked for a deleted volume by its ID. A node may have lied that it is theirs, so the copies of
+    /// other owners do not count. Nil for all other volumes.
+    package var owner: VolumeOwner?
     /// True if its claim is gone and its policy is `Delete`, so that its data are no longer wanted.
     package var isReclaimed = false
 

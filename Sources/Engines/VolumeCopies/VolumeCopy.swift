@@ -12,8 +12,7 @@ package struct VolumeCopy: Codable, Hashable, Sendable {
     package var place: CopyPlace
     /// The number that rises whenever a copy of the volume becomes the live one.
     package var generation: Int64
-    /// The PVC for which the volume was made, as `NAMESPACE/NAME`; empty if that is unknown.
-    package var claim = ""
+    package var owner = VolumeOwner()
     /// False once only the record is left of a copy that has moved away.
     package var hasData = true
     /// The node to which a copy has moved away; nil for all others.
@@ -22,6 +21,8 @@ package struct VolumeCopy: Codable, Hashable, Sendable {
     package var isSealed = false
     /// True for a restored copy that `martlet restore --volumes` has chosen over all others.
     package var isChosen = false
+    /// True if it descends from a backup that became live only because no other copy was found.
+    package var isStandIn = false
     /// True for a live copy that a pod has mounted, or that a running move has sealed.
     package var isInUse = false
     /// The time at which it was made or came to its place, in seconds since the epoch.
@@ -37,9 +38,6 @@ package struct VolumeCopy: Codable, Hashable, Sendable {
         self.place = place
         self.generation = generation
     }
-
-    /// The namespace of its PVC.
-    package var namespace: String { self.claim.cut(at: "/").head }
 
     /// The generation after this one.
     package var nextGeneration: Int64 { self.generation.plus(1) }

@@ -4,7 +4,7 @@ package struct VolumeDecision: Hashable, Sendable {
     package enum Condition: Hashable, Sendable {
         /// Its node has the newest copy, and pods get that.
         case ready
-        /// The same, but another node has a live copy of the same generation, which may have other rows.
+        /// The same, but another node has a live copy too, which may have newer rows.
         case forked(other: PlacedCopy)
         /// A running `martlet volume move` has sealed it.
         case moving

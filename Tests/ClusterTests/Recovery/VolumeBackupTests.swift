@@ -214,7 +214,7 @@ struct VolumeBackupTests {
         )
         try await self.fixture.wrap(items: "a b c")
         let error = await #expect(throws: BootstrapError.self) { try await self.fixture.restore() }
-        #expect(error?.message.contains("but not these volumes:\n  b of w: ") == true)
+        #expect(error?.message.contains("but not these volumes: b of w: ") == true)
         #expect(
             try await self.fixture.shell("cd restored/.restored; grep -r . */data")
                 == "a/data/f:saved\nc/data/f:saved\n"

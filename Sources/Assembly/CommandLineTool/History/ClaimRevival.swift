@@ -71,7 +71,7 @@ enum ClaimRevival {
     }
 
     /// Returns the latest version of a claim that leads to its data. The claim may have been bound only by one of the
-    /// later changes, and each undo moves the data to another volume.
+    /// later changes, and each undo hands the volume to another claim.
     private static func lastHolder(ofDataOf claim: Manifest, in changes: [PastChange]) -> CoreV1.PersistentVolumeClaim {
         var holder = CoreV1.PersistentVolumeClaim(viewing: claim.json)
         for later in changes.map({ CoreV1.PersistentVolumeClaim(viewing: $0.subject.json) }) {

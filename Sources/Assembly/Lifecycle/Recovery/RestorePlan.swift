@@ -54,13 +54,16 @@ struct RestorePlan: Equatable {
             if node == self.nodeName, own.isEmpty {
                 lines.append("\(subject) has no data on this machine, so its pods will not start")
             } else if node == self.nodeName, let destination = own[.moved]?.destination, !self.replacesVolumes {
-                lines.append("\(subject) has moved to \(destination) since the backup, and its pods follow it there")
+                lines.append("\(subject) has moved to \(destination) since the backup, and the claim follows it there")
             } else if node != self.nodeName, own[.live] != nil {
                 let remedy = "unless it has moved here since the backup, restore with --node-name \(node)"
                 lines.append("\(subject) is bound to the node \(node), but has data here: \(remedy)")
             }
         }
-        let strays = unclaimed.filter { $0.value[.live] != nil }.keys.sorted()
-        return lines + strays.map { "the backup has no PersistentVolume for \($0); its data stay on disk" }
+        let strays = unclaimed.values.compactMap { $0[.live] }.map { copy in
+            let claim = copy.owner.claim.nonEmpty.map { " of the claim \($0)" } ?? ""
+            return "the backup has no PersistentVolume for \(copy.volume)\(claim); its data stay on disk"
+        }
+        return lines + strays.sorted()
     }
 }

@@ -1,3 +1,4 @@
+internal import Core
 internal import Linux
 internal import LocalVolumes
 
@@ -48,10 +49,11 @@ final class VolumeRestoration {
 
     /// Hands the staged items to the node, and moves those that they replace aside. No pod may use the latter.
     func adopt(console: Console) {
+        let now = SystemWallClock().now().secondsSinceEpoch
         var places: Set<String> = []
         for item in self.unpacked {
             do {
-                places.formUnion(try self.directory.adopt(item, replaces: self.replaces))
+                places.formUnion(try self.directory.adopt(item, replaces: self.replaces, now: now))
             } catch {
                 self.giveUp(item, after: error)
             }
@@ -69,8 +71,8 @@ final class VolumeRestoration {
         let failures = restorations.flatMap(\.failures)
         guard !failures.isEmpty else { return nil }
         let advice = "None of their data on this machine were erased. Remove the cause, and restore again"
-        let lines = ["all else is restored, but not these volumes:"] + failures.map { "  \($0)" } + [advice]
-        return BootstrapError(.file, lines.joined(separator: "\n"))
+        let list = failures.joined(separator: "; ")
+        return BootstrapError(.file, "all else is restored, but not these volumes: \(list). \(advice)")
     }
 
     private func giveUp(_ item: String, after error: any Error) {

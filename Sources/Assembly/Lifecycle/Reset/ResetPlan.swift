@@ -3,6 +3,7 @@ internal import Kubelet
 internal import Linux
 internal import LocalVolumes
 internal import Settings
+internal import VolumeCopies
 
 /// The plan of everything `martlet reset` removes, computed before anything is touched.
 package struct ResetPlan: Sendable {
@@ -101,7 +102,8 @@ package struct ResetPlan: Sendable {
     /// One line for each directory of `volumes`.
     var volumeLines: [String] {
         self.volumes.map { path in
-            let count = (try? VolumeDirectory(root: path).items())?.count { !VolumeDirectory.isSnapshot($0) } ?? 0
+            let copies = ((try? VolumeDirectory(root: path).copies()) ?? []).filter { $0.hasData && $0.place != .kept }
+            let count = Set(copies.map(\.volume)).count
             return "\(path): the data of \(count) persistent volume\(count == 1 ? "" : "s"), retained or not"
         }
     }

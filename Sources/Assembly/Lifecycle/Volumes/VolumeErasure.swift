@@ -23,12 +23,12 @@ package struct VolumeErasure {
     package func eraseKept(of owner: String?) throws {
         let directory = VolumeDirectory(root: ClusterLayout(self.options).volumes)
         let chosen = try directory.copies().filter {
-            $0.place == .kept && [nil, $0.claim, $0.namespace].contains(owner)
+            $0.place == .kept && [nil, $0.owner.claim, $0.owner.namespace].contains(owner)
         }
         guard !chosen.isEmpty else {
             return self.console.line("This node keeps no deleted volume\(owner.map { " of \($0)" } ?? "").")
         }
-        try self.confirm(chosen.map { "\($0.claim) (\($0.volume))" })
+        try self.confirm(chosen.map { "\($0.owner.claim.nonEmpty ?? "<unknown>") (\($0.volume))" })
         for copy in chosen { try directory.erase(copy) }
     }
 
@@ -50,7 +50,15 @@ package struct VolumeErasure {
     ) {
         let report = try await VolumeReport(self.options, client: client)
         let chosen = try report.copy(named: name)
-        guard let state = report.state(of: chosen.copy.volume) else { return (report, chosen) }
+        guard let state = report.state(of: chosen.copy.volume), !state.binding.isReclaimed else {
+            return (report, chosen)
+        }
+        guard !state.silentNodes.contains(state.binding.node) else {
+            throw BootstrapError(
+                .notReady,
+                "the volume's node \(state.binding.node) does not answer, so nothing was erased"
+            )
+        }
         guard state.copies.contains(where: { $0 != chosen && report.isCurrent($0) }) else {
             let text = "the claim \(report.claim(of: chosen)) has no other live copy, so nothing was erased"
             throw BootstrapError(.badOption, "\(text). To be rid of its data, delete the claim")

@@ -55,10 +55,11 @@ package struct VolumeMove: Sendable {
         try await self.copy(source, to: target)
         try await self.depart(source, for: target, volume: name)
         let report = try await wait.settled()
-        guard report.finding(for: id) == nil, report.state(of: id)?.binding.node == target else {
+        guard report.state(of: id)?.binding.node == target else {
             let text = "the data are on \(target), but their PersistentVolume does not say so yet"
             throw BootstrapError(.notReady, "\(text). The cluster goes on trying: see `kubectl describe pv \(name)`")
         }
+        if let finding = report.finding(for: id) { throw BootstrapError(.notReady, finding) }
         self.console.line("Moved the claim \(title) from \(source.node) to \(target).")
         for pod in try await self.users(of: claim)
         where pod.spec.nodeName != target && pod.metadata.deletionTimestamp == nil {
@@ -105,7 +106,7 @@ package struct VolumeMove: Sendable {
             } against: {
                 while true {
                     try await SystemWallClock().sleep(for: Self.renewalInterval)
-                    // If the lease ends nevertheless, the departure is refused.
+                    // If the volume goes back to its pods nevertheless, the departure is refused.
                     _ = try? await self.nodes.send("PUT", "\(path)/lease", on: source.node)
                 }
             }

@@ -8,6 +8,17 @@ internal import VolumeCopies
 /// Gives a claim the data of a copy that a person has chosen (`martlet volume revive`). It writes that wish into the
 /// PersistentVolume, and waits for the volumes' reconciler. It needs no history, and erases nothing.
 package struct VolumeRevival {
+    /// The copy to revive, with all that is known of its volume.
+    private struct Plan {
+        let report: VolumeReport
+        let chosen: PlacedCopy
+        let state: LocalVolumeState
+        /// The PersistentVolume, which may still have to be created.
+        let volume: CoreV1.PersistentVolume
+        /// The first UID of the claim's namespace.
+        let tenant: String
+    }
+
     private let claim: String
     private let copy: String?
     private let confirmation: Confirmation
@@ -32,24 +43,36 @@ package struct VolumeRevival {
         }
         let key = ObjectKey(namespace: names[0], name: names[1])
         try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) { client in
-            let report = try await VolumeReport(options, client: client)
-            let chosen = try self.choose(in: report)
-            let id = chosen.copy.volume
-            let state =
-                report.state(of: id) ?? report.inventory.state(of: id, binding: VolumeBinding(node: chosen.node))
-            var volume = report.volumes[id] ?? Self.volume(for: chosen, of: key)
-            try await self.check(volume, state, for: key, client: client)
-            try self.confirm(chosen, of: state, in: report)
-            volume = volume.bound(as: state.binding(reviving: chosen), now: report.now)
+            let first = try await self.plan(for: key, options: options, client: client)
+            try self.confirm(first)
+            // The answer may have taken long, and a pod may have started meanwhile.
+            let plan = try await self.plan(for: key, options: options, client: client)
+            guard plan.chosen == first.chosen else { throw Self.error("the copy has changed meanwhile") }
+            let id = plan.chosen.copy.volume
+            var volume = plan.volume.bound(as: plan.state.binding(reviving: plan.chosen), now: plan.report.now)
             // A released volume has the UID of a claim that is gone.
             if volume.status.phase == .released { volume.spec.claimRef = Self.reference(to: key) }
             // The claim comes first, so that no workload makes one with an empty volume meanwhile.
             try await client.createIfMissing(Self.claim(key, for: volume))
-            _ = try await report.volumes[id] == nil ? client.create(volume) : client.update(volume)
+            _ = try await plan.report.volumes[id] == nil ? client.create(volume) : client.update(volume)
             let settled = try await VolumeWait(id: id, options: options, client: client).settled()
             if let finding = settled.finding(for: id) { throw BootstrapError(.notReady, finding) }
-            self.console.line("The claim \(key) has these data, on \(chosen.node).")
+            self.console.line("The claim \(key) has these data, on \(plan.chosen.node).")
         }
+    }
+
+    private func plan(for key: ObjectKey, options: ClusterOptions, client: KubernetesClient) async throws -> Plan {
+        let report = try await VolumeReport(options, client: client)
+        let chosen = try self.choose(in: report)
+        let id = chosen.copy.volume
+        let state = report.state(of: id) ?? report.inventory.state(of: id, binding: VolumeBinding(node: chosen.node))
+        let volume = report.volumes[id] ?? Self.volume(for: chosen, of: key)
+        let namespaces = try await client.list(CoreV1.Namespace.self).items
+        guard let namespace = namespaces.first(where: { $0.metadata.name == key.namespace }) else {
+            throw Self.error("there is no namespace \(key.namespace): `kubectl create namespace \(key.namespace)`")
+        }
+        try await self.check(volume, state, for: key, client: client)
+        return Plan(report: report, chosen: chosen, state: state, volume: volume, tenant: namespace.firstUID)
     }
 
     private func choose(in report: VolumeReport) throws -> PlacedCopy {
@@ -80,11 +103,12 @@ package struct VolumeRevival {
         if let used = state.copies.first(where: \.copy.isInUse) {
             throw Self.error("the claim is in use on \(used.node): scale its workload to zero, or wait for its move")
         }
-        guard !state.binding.isReclaimed, volume.metadata.deletionTimestamp == nil else {
+        guard !state.binding.isReclaimed || state.isDeletionBlocked, volume.metadata.deletionTimestamp == nil else {
             throw Self.error("the volume \(volume.metadata.name) is being deleted: run this again once it is gone")
         }
-        guard try await client.list(CoreV1.Namespace.self).items.contains(where: { $0.metadata.name == key.namespace })
-        else { throw Self.error("there is no namespace \(key.namespace): `kubectl create namespace \(key.namespace)`") }
+        if let other = volume.spec.claimRef.map({ ObjectKey($0) }), other != key {
+            throw Self.error("the PersistentVolume \(volume.metadata.name) belongs to the claim \(other)")
+        }
         let claims = try await client.list(CoreV1.PersistentVolumeClaim.self, namespace: key.namespace).items
         guard let claim = claims.first(where: { $0.metadata.name == key.name }) else { return }
         guard claim.spec.volumeName == volume.metadata.name, claim.metadata.deletionTimestamp == nil else {
@@ -93,12 +117,20 @@ package struct VolumeRevival {
         }
     }
 
-    private func confirm(_ chosen: PlacedCopy, of state: LocalVolumeState, in report: VolumeReport) throws {
-        self.console.line("This gives the claim \(self.claim) the data of \(report.describe(chosen)).")
-        if !state.isNewest(chosen) {
-            self.console.line("Warning: these may not be its newest data. The newest generation is \(state.newest).")
+    private func confirm(_ plan: Plan) throws {
+        let report = plan.report
+        self.console.line("This gives the claim \(self.claim) the data of \(report.describe(plan.chosen)).")
+        if !["", plan.tenant].contains(plan.chosen.copy.owner.tenant) {
+            self.console.line(
+                "Warning: they are from an earlier namespace of that name, which may be another tenant's."
+            )
         }
-        for other in state.candidates where other != chosen {
+        if !plan.state.isNewest(plan.chosen) {
+            self.console.line(
+                "Warning: these may not be its newest data. The newest generation is \(plan.state.newest)."
+            )
+        }
+        for other in plan.state.candidates where other != plan.chosen {
             self.console.line("The data of \(report.describe(other)) stay on their disk.")
         }
         for node in report.inventory.silentNodes {

@@ -158,6 +158,9 @@ struct ClaimProvisioning: Sendable {
             $0.parameters[LocalCSIDriver.formerVolumeKey] = self.claim.formerVolume
             $0.parameters[VolumeBinding.claimUIDParameter] = self.claim.metadata.uid
             $0.parameters[LocalCSIDriver.tenantParameter] = self.tenant
+            $0.parameters[VolumeBinding.sourceGenerationParameter] = source.flatMap {
+                self.world.generation(ofVolume: $0.volume.volumeId)
+            }
             if let source { $0.volumeContentSource = source }
         }
         return Reconciliation(calling: CSI.ControllerService.createVolume, request, on: node) { answer in
@@ -207,9 +210,13 @@ struct ClaimProvisioning: Sendable {
 
     /// Builds the PV. Only the generation is from the node's answer, which could name another's volume or node.
     private func volume(on node: String, generation: Int64) -> CoreV1.PersistentVolume {
+        var binding = VolumeBinding(node: node, generation: generation)
+        if self.claim.formerVolume != nil {
+            binding.owner = VolumeOwner(claim: "\(ObjectKey(self.claim.metadata))", tenant: self.tenant)
+        }
         var volume = CoreV1.PersistentVolume(
             local: self.claim.provisionedName,
-            binding: VolumeBinding(node: node, generation: generation),
+            binding: binding,
             policy: self.storageClass.reclaimPolicy ?? .delete
         )
         volume.spec.capacity = self.claim.spec.resources.requests.filter { $0.key == "storage" }

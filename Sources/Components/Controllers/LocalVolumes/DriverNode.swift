@@ -1,6 +1,7 @@
 internal import ControllerRuntime
 package import KubernetesAPI
 internal import KubernetesClient
+internal import VolumeCopies
 
 /// The state of a node, as far as its driver can be called.
 enum DriverNode: Hashable, Sendable {
@@ -76,6 +77,12 @@ extension LocalHandle {
 }
 
 extension World {
+    /// The generation of a local volume, as a parameter for the driver; nil if no PersistentVolume has that ID.
+    func generation(ofVolume id: String) -> String? {
+        let volume = self.list(CoreV1.PersistentVolume.self).first { LocalHandle($0)?.id == id }
+        return volume?.localBinding.map { "\($0.generation)" }
+    }
+
     /// The volume of a claim, if both say that they are bound to each other.
     func boundVolume(of claim: CoreV1.PersistentVolumeClaim) -> CoreV1.PersistentVolume? {
         let volume = self.get(CoreV1.PersistentVolume.self, ObjectKey(name: claim.spec.volumeName))

@@ -6,7 +6,7 @@ internal import KubernetesClient
 internal import VolumeCopies
 
 /// Brings the copies of local volumes on the nodes in line with their PersistentVolumes, by the steps that
-/// `LocalVolumeState` decides. It runs on the control plane, because only there can the copies of all nodes be compared.
+/// `LocalVolumeState` decides. It runs on the control plane, where the copies of all nodes can be compared.
 ///
 /// It has one key, since one round of questions to the nodes serves all volumes.
 struct LocalVolumeReconciler: Controller {
@@ -53,8 +53,9 @@ struct LocalVolumeReconciler: Controller {
             }
             let isUnsettled = outcomes.contains(where: \.isUnsettled) || !ready.isDisjoint(with: inventory.silentNodes)
             let spread = Duration.seconds(ready.count / Self.nodesPerSecondMax)
-            let pause = max(isUnsettled ? Self.retryInterval : Self.interval, spread)
-            var result = Self.again(at: now + (outcomes.contains(where: \.hasAdvanced) ? Self.stepInterval : pause))
+            let hasAdvanced = outcomes.contains(where: \.hasAdvanced)
+            let pause = hasAdvanced ? Self.stepInterval : isUnsettled ? Self.retryInterval : Self.interval
+            var result = Self.again(at: now + max(pause, spread))
             result.events = outcomes.flatMap(\.failures)
             return result
         }

@@ -29,6 +29,7 @@ extension CoreV1.PersistentVolume {
         let annotations = self.metadata.annotations
         var binding = VolumeBinding(node: handle.node, generation: VolumeBinding.generation(in: annotations))
         binding.wish = annotations[VolumeBinding.wishKey].flatMap(VolumeBinding.Wish.init(text:))
+        binding.owner = annotations[VolumeBinding.ownerKey].map(VolumeOwner.init(text:))
         binding.isReclaimed = self.spec.persistentVolumeReclaimPolicy == .delete && self.isReleased
         return binding
     }
@@ -64,5 +65,6 @@ extension CoreV1.PersistentVolume {
         let isFirst = binding.generation <= VolumeCopy.firstGeneration
         self.metadata.annotations[VolumeBinding.generationKey] = isFirst ? nil : "\(binding.generation)"
         self.metadata.annotations[VolumeBinding.wishKey] = binding.wish?.text
+        self.metadata.annotations[VolumeBinding.ownerKey] = binding.owner?.text
     }
 }

@@ -4,6 +4,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import RPC
+internal import VolumeCopies
 
 /// The csi-snapshotter of the local driver: has the node make and remove what a VolumeSnapshotContent stands for.
 struct SnapshotContentController: Controller {
@@ -93,6 +94,7 @@ extension SnapshotContentController {
                 $0.name = handle.id
                 $0.sourceVolumeId = volume
                 $0.parameters = parameters
+                $0.parameters[VolumeBinding.sourceGenerationParameter] = self.world.generation(ofVolume: volume)
             }
             return Reconciliation(calling: CSI.ControllerService.createSnapshot, request, on: handle.node) { answer in
                 switch answer {

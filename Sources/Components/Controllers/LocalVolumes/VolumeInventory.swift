@@ -1,4 +1,5 @@
 internal import Blocking
+internal import ControllerRuntime
 internal import Core
 package import KubernetesAPI
 package import KubernetesClient
@@ -17,17 +18,27 @@ package struct VolumeInventory: Sendable {
     package private(set) var copies: [String: [PlacedCopy]] = [:]
     /// The nodes with the driver that are not Ready, or have not answered.
     package private(set) var silentNodes: [String] = []
+    /// The errors of those silent nodes that are Ready, and of a version that lists its copies.
+    package private(set) var failures: [String: String] = [:]
     private var answeringNodes: Set<String> = []
 
     /// Asks those of some nodes that run the driver, all at once.
     /// - Parameter measures: true to get the sizes of the copies' data, too.
     package init(of nodes: [CoreV1.Node], measures: Bool = false, client: KubernetesClient) async {
         let drivers = nodes.filter { $0.metadata.labels[LocalCSIDriver.nodeKey] != nil }
-        let answers = await drivers.mapAtOnce { node in
-            node.status.isReady ? try? await Self.ask(node.metadata.name, measures: measures, client: client) : nil
+        let answers = await drivers.mapAtOnce { node -> Result<[VolumeCopy], any Error>? in
+            guard node.status.isReady else { return nil }
+            do {
+                return .success(try await Self.ask(node.metadata.name, measures: measures, client: client))
+            } catch {
+                return (error as? StatusError)?.isNotFound == true ? nil : .failure(error)
+            }
         }
-        for (node, copies) in zip(drivers.map(\.metadata.name), answers) {
-            guard let copies else {
+        for (node, answer) in zip(drivers.map(\.metadata.name), answers) {
+            if case .failure(let error) = answer {
+                self.failures[node] = GoSyntax.quoted(String("\(error)".prefix(300)))
+            }
+            guard case .success(let copies) = answer else {
                 self.silentNodes.append(node)
                 continue
             }
@@ -57,8 +68,11 @@ package struct VolumeInventory: Sendable {
         _ = try await client.bytes(request)
     }
 
-    private static func ask(_ node: String, measures: Bool, client: KubernetesClient) async throws -> [VolumeCopy]? {
-        try await SystemWallClock().withTimeout(measures ? Self.measuringTimeout : Self.timeout) {
+    private static func ask(_ node: String, measures: Bool, client: KubernetesClient) async throws -> [VolumeCopy] {
+        try await SystemWallClock().withTimeout(
+            measures ? Self.measuringTimeout : Self.timeout,
+            throwing: ReconcileError("it takes too long")
+        ) {
             let body = try await client.stream(Self.request(measures ? .measure : .list, on: node))
             var bytes: [UInt8] = []
             // A list that is cut off does not decode, and its node counts as silent.
@@ -71,7 +85,7 @@ package struct VolumeInventory: Sendable {
 
     /// A node's words become parts of paths, and of commands that are suggested to an administrator.
     private static func isPlain(_ copy: VolumeCopy) -> Bool {
-        let text = [copy.volume, copy.claim.replacing("/", with: ""), copy.destination ?? ""].joined()
+        let text = [copy.volume, copy.owner.claim.replacing("/", with: ""), copy.destination ?? ""].joined()
         return text.utf8.allSatisfy { byte in
             (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20) || "0123456789._-".utf8.contains(byte)
         }

@@ -56,7 +56,7 @@ struct EvictionManager: Sendable {
     func look(_ state: inout State) async {
         if state.imageFS == nil { state.imageFS = await self.images.mountPoint() }
         var usage = await self.nodeUsage(imageFS: state.imageFS)
-        if let reclaim = self.context.configuration.reclaimDisk, self.isDiskShort(usage) {
+        if let reclaim = self.context.configuration.reclaimDisk, self.isOnlyDiskShort(usage) {
             await reclaim()
             usage = await self.nodeUsage(imageFS: state.imageFS)
         }
@@ -86,11 +86,12 @@ struct EvictionManager: Sendable {
         return (try? await FileThreads.run { reader.read() }) ?? NodeUsage()
     }
 
-    private func isDiskShort(_ usage: NodeUsage) -> Bool {
-        self.context.configuration.evictionThresholds.contains { threshold in
-            threshold.signal.pressure == .disk
-                && usage.readings[threshold.signal].map { threshold.isMet(by: $0) } == true
+    /// Reclaiming disk space may take long, and must not hold up the relief of memory.
+    private func isOnlyDiskShort(_ usage: NodeUsage) -> Bool {
+        let met = self.context.configuration.evictionThresholds.filter { threshold in
+            usage.readings[threshold.signal].map { threshold.isMet(by: $0) } == true
         }
+        return !met.isEmpty && met.allSatisfy { $0.signal.pressure == .disk }
     }
 
     /// True until a pod's volumes are gone. Removing a large emptyDir takes longer than stopping the containers.

@@ -13,8 +13,14 @@ extension VolumeReport {
         var missing: [String: [String]] = [:]
         var findings: [Finding] = []
         for (id, volume) in self.volumes.sorted(by: { $0.key < $1.key }) {
-            guard let state = self.state(of: id), !state.binding.isReclaimed else { continue }
+            guard let state = self.state(of: id) else { continue }
             let claim = volume.spec.claimRef.map { "\(ObjectKey($0))" } ?? volume.metadata.name
+            guard !state.binding.isReclaimed else {
+                if state.isDeletionBlocked, state.decide().step == nil {
+                    findings.append(self.finding(forBlockedDeletion: state, claim: claim))
+                }
+                continue
+            }
             if state.decide().condition == .missing, state.copies.isEmpty {
                 missing[state.binding.node, default: []].append(claim)
             } else if let finding = self.finding(for: state, claim: claim) {
@@ -26,7 +32,27 @@ extension VolumeReport {
             }
         }
         let lost = missing.sorted { $0.key < $1.key }.map { Finding(missing: $1, on: $0, seenFrom: self.options) }
-        return lost + findings + self.strays.map(self.finding(forStray:))
+        return lost + findings + self.unlisted + self.strays.map(self.finding(forStray:))
+    }
+
+    /// The findings about nodes that have volumes, and that nothing else reports, since they are Ready.
+    private var unlisted: [Finding] {
+        let homes = Set(self.volumes.values.compactMap(\.localNode))
+        return self.inventory.failures.filter { homes.contains($0.key) }.sorted { $0.key < $1.key }.map { node, error in
+            let step = RemedyStep.wait(
+                "if this lasts, see `martlet status` and `martlet logs local-volumes` on \(node)"
+            )
+            return Finding(.volumeWaiting, "the node \(node) does not list its volumes", cause: error, steps: [step])
+        }
+    }
+
+    private func finding(forBlockedDeletion state: LocalVolumeState, claim: String) -> Finding {
+        Finding(
+            .volumeWaiting,
+            "the deleted claim \(claim) keeps its volume, because that was in the middle of a move",
+            cause: "there is \(self.list(state))",
+            remedy: "bring back the node to which it was moved, or else revive or erase the copy that has moved away"
+        )
     }
 
     /// Returns the reason why pods do not get a volume, or may get the wrong rows; nil if there is none.
@@ -87,7 +113,7 @@ extension VolumeReport {
         }
         let departures = state.copies.filter { $0.copy.nextGeneration == state.newest }
         let node = departures.compactMap(\.copy.destination).first ?? state.binding.node
-        let last = best.map(self.revival(of:)) ?? .restoreOfVolumes(seenFrom: self.options)
+        let last = best.map(self.revival(of:)) ?? .restoreOfVolumes(on: node, seenFrom: self.options)
         return [.restoreVolumeDisk(of: node, seenFrom: self.options), last.only(if: .dataLost)]
     }
 
@@ -114,21 +140,22 @@ extension VolumeReport {
     }
 
     private func finding(forStray placed: PlacedCopy) -> Finding {
-        let claim = placed.copy.claim.nonEmpty.map { " of the claim \($0)" } ?? ""
+        let claim = placed.copy.owner.claim.nonEmpty.map { " of the claim \($0)" } ?? ""
         let erasure = RemedyStep.martlet("volume erase --copy \(placed.name)", in: self.commandDirectory)
+        let what = "\(placed.node) has data\(claim) that no PersistentVolume names"
+        let cause = "they were made after the backup that was restored, or their PersistentVolume was deleted"
         var revival = self.revival(of: placed)
+        let claims = self.volumes.values.compactMap(\.spec.claimRef).map { "\(ObjectKey($0))" }
+        guard !claims.contains(placed.copy.owner.claim) else {
+            let remedy =
+                "to give the claim these data instead, scale its workload to zero, save what you need from it, "
+                + "delete it, and run `\(revival.command ?? "")`"
+            let loss = "The claim now has another volume, which lacks them"
+            return Finding(.volumeStray, what, cause: "\(cause). \(loss)", remedy: remedy)
+        }
         revival.text =
             "`\(revival.command ?? "")` brings them back; if you do not need them, `\(erasure.command ?? "")`"
-        let isReplaced = self.volumes.values.contains {
-            $0.spec.claimRef.map { "\(ObjectKey($0))" } == placed.copy.claim
-        }
-        let cause = "they were made after the backup that was restored, or their PersistentVolume was deleted"
-        return Finding(
-            .volumeStray,
-            "\(placed.node) has data\(claim) that no PersistentVolume names",
-            cause: cause + (isReplaced ? ". The claim now has another volume, which lacks them" : ""),
-            steps: [isReplaced || claim.isEmpty ? .manual(revival.text ?? "") : revival]
-        )
+        return Finding(.volumeStray, what, cause: cause, steps: [claim.isEmpty ? .manual(revival.text ?? "") : revival])
     }
 }
 
@@ -142,22 +169,30 @@ extension Finding {
             cause: "their disk is not mounted, or their files were removed",
             steps: [
                 .restoreVolumeDisk(of: node, seenFrom: options),
-                RemedyStep.restoreOfVolumes(seenFrom: options).only(if: .dataLost),
+                RemedyStep.restoreOfVolumes(on: node, seenFrom: options).only(if: .dataLost),
             ]
         )
     }
 }
 
 extension RemedyStep {
-    /// Another node's data directory is unknown, and is taken to be the default one.
+    /// Another node's data directory is unknown, so the path for programs is the default one, and people get none.
     fileprivate static func restoreVolumeDisk(of node: String, seenFrom options: ClusterOptions) -> RemedyStep {
-        let isOwn = node == options.nodeName
-        let path = ClusterLayout.volumes(in: isOwn ? options.dataDirectory : NodeSettings.defaults.dataDirectory)
-        return RemedyStep(action: .restoreDisk, node: isOwn ? nil : node, path: path)
+        guard node != options.nodeName else {
+            return RemedyStep(action: .restoreDisk, path: ClusterLayout(options).volumes)
+        }
+        let path = ClusterLayout.volumes(in: NodeSettings.defaults.dataDirectory)
+        return RemedyStep(
+            action: .restoreDisk,
+            node: node,
+            path: path,
+            text: "bring back the disk of the volumes on \(node)"
+        )
     }
 
-    fileprivate static func restoreOfVolumes(seenFrom options: ClusterOptions) -> RemedyStep {
-        let command = RemedyStep.martlet("restore BACKUP", in: options.dataDirectory).command ?? ""
+    fileprivate static func restoreOfVolumes(on node: String, seenFrom options: ClusterOptions) -> RemedyStep {
+        let own = node == options.nodeName ? options.dataDirectory : NodeSettings.defaults.dataDirectory
+        let command = RemedyStep.martlet("restore BACKUP", in: options.hostDirectory ?? own).command ?? ""
         return .manual(
             "run `\(command)` on their node, with the last backup that has them; `martlet backup verify` says what a "
                 + "backup holds"

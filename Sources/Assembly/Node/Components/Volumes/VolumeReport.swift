@@ -42,9 +42,8 @@ package struct VolumeReport: Sendable {
 
     /// All copies, in the order of their claims.
     package var copies: [PlacedCopy] {
-        self.inventory.copies.values.flatMap(\.self).sorted {
-            (self.claim(of: $0), $0.name) < (self.claim(of: $1), $1.name)
-        }
+        let keyed = self.inventory.copies.values.flatMap(\.self).map { (key: (self.claim(of: $0), $0.name), copy: $0) }
+        return keyed.sorted { $0.key < $1.key }.map(\.copy)
     }
 
     /// Returns the copy of a name.
@@ -61,7 +60,9 @@ package struct VolumeReport: Sendable {
 
     /// Returns the claim of a copy's volume, as `NAMESPACE/NAME`; empty if that is unknown.
     package func claim(of placed: PlacedCopy) -> String {
-        self.volumes[placed.copy.volume]?.spec.claimRef.map { "\(ObjectKey($0))" } ?? placed.copy.claim
+        let isBound = self.state(of: placed.copy.volume)?.copies.contains(placed) == true
+        let reference = isBound ? self.volumes[placed.copy.volume]?.spec.claimRef : nil
+        return reference.map { "\(ObjectKey($0))" } ?? placed.copy.owner.claim
     }
 
     /// True for the copy that the volume's pods get, or that is being moved.
