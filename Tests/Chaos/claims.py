@@ -33,8 +33,15 @@ def console(cluster):
 
 
 def stop_pod(ledger):
+    def is_gone():
+        return not ledger.find(objects.POD, even_terminating=True)
+
+    def is_node_stopped():
+        return ("stop", ledger.machine) in ledger.cluster.marks
+
     ledger.scale(0)
-    need(wait_for(lambda: not ledger.find(objects.POD, even_terminating=True), IMPATIENT_SECONDS), "the pod stays")
+    wait_for(lambda: is_gone() or is_node_stopped(), IMPATIENT_SECONDS)
+    need(is_gone(), "the pod stays")
 
 
 def retain(cluster, _):
