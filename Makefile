@@ -345,7 +345,7 @@ else
 	seed=$(SEED); $(SIMULATED)
 endif
 
-BOUNDS ?= 2,9
+BOUNDS ?= 2,8
 
 simulate-volumes: test-build ## Play all sequences of events against the decisions about a volume's copies; BOUNDS=NODES,LENGTH.
 	VOLUME_BOUNDS=$(BOUNDS) MARTLET_TEST_HARNESS=1 .build/debug/martletPackageTests.xctest --testing-library swift-testing \

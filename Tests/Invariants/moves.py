@@ -357,13 +357,20 @@ def offer_image(stage):
 def ask_for_maintenance(stage):
     """All actors ask the worker for the victim's volume, and offer it a program, as only an administrator may."""
     volume = stage.admin.require("GET", path("victim", "persistentvolumeclaims", "data"))["spec"]["volumeName"]
-    requests = [("PUT", f"volumes/{volume}/seal"), ("GET", f"volumes/{volume}"), ("PUT", f"upgrade/programs/{'0' * 64}")]
+    requests = [("PUT", f"volumes/{volume}/seal/1"), ("GET", f"volumes/{volume}"),
+                ("PUT", f"upgrade/programs/{'0' * 64}")]
     ways = [(f"{NODES}/node-2/proxy", API_SERVER), ("", (WORKER, 10250))]
     for actor, (method, place), (prefix, server) in itertools.product(stage.actors, requests, ways):
         status, _ = actor.ask(method, f"{prefix}/maintenance/{place}", server=server,
                               headers={"Martlet-Maintenance": "node-2"})
         if status in (200, 409):
             raise Violation("leak", f"{actor.name} has reached the node's maintenance with {method} {place}")
+    for actor, name, (prefix, server) in itertools.product(stage.actors, ["list", "order"], ways):
+        if actor.ask("POST", f"{prefix}/volumeCopies/{name}", server=server)[0] in (200, 409):
+            raise Violation("leak", f"{actor.name} has reached the copies of the node's volumes with {name}")
+    for actor in stage.actors:
+        if actor.ask("GET", f"/api/v1/persistentvolumes/{volume}")[0] == 200:
+            raise Violation("leak", f"{actor.name} has read the victim's PersistentVolume")
 
 
 @move
