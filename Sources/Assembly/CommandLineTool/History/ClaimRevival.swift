@@ -48,7 +48,8 @@ enum ClaimRevival {
             let last = present == nil ? try await session.changes(query, count: 1) { _ in true }.last : nil
             let volume = (present ?? last?.subject.json).map(CoreV1.PersistentVolume.init(viewing:))
             isReclaimed = volume.map { $0.spec.persistentVolumeReclaimPolicy == .delete } ?? true
-            node = volume?.localNode
+            // The history may have dropped the volume's versions. The claim then still names its node.
+            if let volume { node = volume.localNode }
             guard isReclaimed || present != nil else {
                 let command = "\(MctlCommand.name) undo pv/\(name)"
                 throw CommandError("\(claim.title) needs its retained volume; first run `\(command)`")
