@@ -81,7 +81,8 @@ package enum ControlGroups {
                 failure = rmdir(group) == 0 ? 0 : errno
                 return failure != EBUSY
             }
-            guard failure != 0, failure != ENOENT else { continue }
+            // A cluster without root may see the cgroups of the machine's own cluster, read-only and of the same name.
+            guard failure != 0, failure != ENOENT, failure != EROFS else { continue }
             throw BootstrapError(.file, "remove \(group): \(ErrorNumber.text(failure))")
         }
     }
