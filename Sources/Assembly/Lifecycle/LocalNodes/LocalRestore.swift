@@ -70,6 +70,7 @@ struct LocalRestore {
         try await self.operation.begin("join the other nodes", leaving: .unstartable)
         try await self.cluster.join(self.cluster.nodes.filter { $0.name != node.name }, through: node, console: console)
         try await self.operation.finish()
+        for volumes in others { try await volumes.awaitActivation(console: console) }
         try self.cluster.announce(on: console)
         let failures = [failure, VolumeRestoration.failure(among: others)].compactMap { $0?.message }
         guard failures.isEmpty else { throw BootstrapError(.file, failures.joined(separator: "\n")) }

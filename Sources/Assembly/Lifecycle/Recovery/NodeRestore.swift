@@ -128,7 +128,7 @@ package struct NodeRestore {
         try await operation.finish()
         try await options.startInBackground(console: console, logger: logger)
         if !self.volumes, !volumes.present.isEmpty { console.line(RestorePlan.keptRemark) }
-        try await Self.report(plan, options, console: console, logger: logger)
+        try await Self.report(plan, options, restored: volumes, console: console, logger: logger)
         if let failure = VolumeRestoration.failure(among: [volumes]) { throw failure }
     }
 
@@ -256,6 +256,7 @@ package struct NodeRestore {
     private static func report(
         _ plan: RestorePlan,
         _ options: ClusterOptions,
+        restored: VolumeRestoration,
         console: Console,
         logger: Logger
     ) async throws {
@@ -265,6 +266,8 @@ package struct NodeRestore {
         let copies = try VolumeDirectory(root: ClusterLayout(options).volumes).copies()
         for warning in plan.warnings(about: volumes, copies: copies) { console.line("Warning: \(warning).") }
         let others = nodes.map(\.metadata.name).filter { $0 != options.nodeName }
+        // Unless they were chosen, restored volumes wait for the other nodes, which may take the operator's help.
+        if others.isEmpty || plan.replacesVolumes { try await restored.awaitActivation(console: console) }
         guard !others.isEmpty else { return }
         console.line(
             """

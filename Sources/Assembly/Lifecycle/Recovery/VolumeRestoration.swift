@@ -1,10 +1,14 @@
 internal import Core
 internal import Linux
 internal import LocalVolumes
+internal import VolumeCopies
 
 /// Puts one node's volumes back from a backup, without deleting any data that the node has. Each volume comes back by
 /// itself, so that one that cannot be written holds up neither the others nor the store. Its methods block.
 final class VolumeRestoration {
+    /// Longer than a round of the volumes' reconciler.
+    private static let activationTimeout = Duration.seconds(15)
+
     /// The volumes and snapshots to take from the backup.
     private(set) var unpacked: [String]
     /// The volumes and snapshots that both the backup and the node have.
@@ -60,6 +64,24 @@ final class VolumeRestoration {
         }
         guard !places.isEmpty else { return }
         console.line("The former data of the volumes are kept in \(places.sorted().joined(separator: ", ")).")
+    }
+
+    /// Waits until the running cluster has made the restored volumes live, and says so if it has not.
+    func awaitActivation(console: Console) async throws {
+        let restored = Set(self.unpacked)
+        guard !restored.isEmpty else { return }
+        let isActive = try await becomesTrue(within: Self.activationTimeout, every: .milliseconds(50)) {
+            let volumes = Dictionary(
+                grouping: try self.directory.copies().filter { restored.contains($0.volume) },
+                by: \.volume
+            )
+            // The backup of a volume that has moved away only becomes one of its copies.
+            return volumes.values.allSatisfy {
+                $0[.live] != nil || ($0[.moved] != nil && $0[.restored]?.isChosen != true)
+            }
+        }
+        guard !isActive else { return }
+        console.line("Pods do not get all restored volumes yet: `martlet status` on a control plane says why.")
     }
 
     /// Removes what `stage` has written and `adopt` has not taken.

@@ -77,6 +77,9 @@ struct WorkerRestore {
         }
         try await self.operation.finish()
         if wasRunning { try await nodeToStop?.startInBackground(console: self.console, logger: self.logger) }
+        if installed.flatMap({ ProcessLock.holder(path: ClusterLayout($0).pidFile) }) != nil {
+            try await volumes.awaitActivation(console: self.console)
+        }
         if let failure = VolumeRestoration.failure(among: [volumes]) { throw failure }
     }
 
