@@ -106,17 +106,23 @@ struct PythonWatchTests {
             return led, lost
         led, lost = candidate("one")
         say("one leads", led.wait(10), holder())
-        led2, _ = candidate("two")
+        led2, lost2 = candidate("two")
         say("two leads", led2.wait(2), holder())
+        def depose():
+            record = dict(json.loads(core.read_namespaced_config_map("lock", "default").metadata.annotations[KEY]),
+                holderIdentity="nobody")
+            change = {"metadata": {"annotations": {KEY: json.dumps(record)}}}
+            core.patch_namespaced_config_map("lock", "default", change)
         # One that holds the lock no more stops, and who waited takes over once the lease is over.
-        record = dict(json.loads(core.read_namespaced_config_map("lock", "default").metadata.annotations[KEY]),
-            holderIdentity="nobody")
-        core.patch_namespaced_config_map("lock", "default", {"metadata": {"annotations": {KEY: json.dumps(record)}}})
+        depose()
         say("one lost", lost.wait(10))
         say("two leads", led2.wait(10), holder())
+        # A candidate that still ran at the exit would miss the client's temporary files, and print that.
+        depose()
+        say("two lost", lost2.wait(10))
         """##
 
     private static let electionAnswers: [Substring] = [
-        "one leads True one", "two leads False one", "one lost True", "two leads True two",
+        "one leads True one", "two leads False one", "one lost True", "two leads True two", "two lost True",
     ]
 }
