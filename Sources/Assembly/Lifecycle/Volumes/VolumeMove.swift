@@ -45,7 +45,7 @@ package struct VolumeMove: Sendable {
         guard try await self.client.get(CoreV1.Node.self, name: target).status.isReady else {
             throw BootstrapError(.notReady, "the node \(target) is not Ready")
         }
-        let wait = VolumeWait(id: id, options: self.options, client: self.client)
+        let wait = VolumeWait(id: id, options: self.options, client: self.client, target: target)
         let source = try Self.source(of: id, in: await wait.settled(), target: target)
         guard source.node != target else { return self.console.line("The claim \(title) is on \(target).") }
         if let pod = try await self.users(of: claim).first {

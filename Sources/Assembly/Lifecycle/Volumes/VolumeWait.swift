@@ -1,3 +1,4 @@
+internal import Controllers
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -11,6 +12,8 @@ struct VolumeWait {
     let id: String
     let options: ClusterOptions
     let client: KubernetesClient
+    /// The node to which the volume is to move; nil if there is none.
+    var target: String?
 
     /// Returns a report in which nothing is under way for the volume, or else the last one before the timeout.
     func settled() async throws -> VolumeReport {
@@ -25,6 +28,9 @@ struct VolumeWait {
 
     private func isSettled(in report: VolumeReport) async throws -> Bool {
         guard let state = report.state(of: self.id), let volume = report.volumes[self.id] else { return true }
+        // A node that has just come back is Ready a moment before it can be reached.
+        let failing = report.inventory.failures.keys
+        guard !failing.contains(where: { $0 == state.binding.node || $0 == self.target }) else { return false }
         let decision = state.decide()
         guard decision.step == nil, decision.condition != .moving else { return false }
         guard let reference = volume.spec.claimRef, volume.status.phase != .released else { return true }
