@@ -175,11 +175,10 @@ package struct ObjectStore: Sendable {
 
     private mutating func move(_ key: ObjectKey, in index: String, from old: [String], to new: [String]) {
         guard old != new else { return }
-        for value in old {
-            self.places[index]?.updateValue(forKey: TextKey(value)) { keys in
-                keys?.remove(key)
-                if keys?.isEmpty == true { keys = nil }
-            }
+        for value in old.map(TextKey.init) {
+            // In swift-collections 1.6.0, `updateValue(forKey:with:)` has crashed debug builds.
+            self.places[index]?[value, default: []].remove(key)
+            if self.places[index]?[value]?.isEmpty == true { self.places[index]?.removeValue(forKey: value) }
         }
         for value in new { self.places[index, default: [:]][TextKey(value), default: []].insert(key) }
     }
