@@ -157,9 +157,10 @@ final class PodManager: Sendable {
     /// The pods that have no runner because they are in `Quarantine`.
     var skippedPods: [CoreV1.Pod] { self.skipped.withLock { Array($0.values) } }
 
-    /// Finds a pod by its name.
+    /// Finds a pod by its name. A force-deleted one has none any more: its successor may have the name already.
     func pod(namespace: String, name: String) -> CoreV1.Pod? {
-        self.pods.last { $0.metadata.namespace == namespace && $0.metadata.name == name }
+        let present = self.runners.withLock { Array($0.values) }.filter { !$0.isRemoved }
+        return present.lazy.map(\.pod).first { $0.metadata.namespace == namespace && $0.metadata.name == name }
     }
 
     /// Finds a pod by its uid.

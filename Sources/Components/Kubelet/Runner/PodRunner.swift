@@ -65,9 +65,12 @@ final class PodRunner: Sendable {
     /// The pod as it is now.
     var pod: CoreV1.Pod { self.shown.withLock { $0 } }
 
+    /// True once the API no longer has the pod, whose containers may still be terminating.
+    var isRemoved: Bool { self.isGone.withLock { $0 } }
+
     /// True if the pod counts against the node's resources. A force-deleted pod does not, though it may still be
     /// terminating: the scheduler has sent others in its place.
-    var takesRoom: Bool { !self.isGone.withLock { $0 } && !self.pod.status.isOver }
+    var takesRoom: Bool { !self.isRemoved && !self.pod.status.isOver }
 
     /// Runs until the pod is fully removed or the task is cancelled; cancellation leaves its containers running. A
     /// refused pod fails before anything of it is started.
