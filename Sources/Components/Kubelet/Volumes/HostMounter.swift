@@ -78,6 +78,9 @@ struct HostMounter: Sendable {
         }
     }
 
+    /// True if a pod's volume at this path is the file system of a `local` volume.
+    static func isLocalVolume(at place: String) -> Bool { Files.parent(place).hasSuffix("~\(Self.localPlugin)") }
+
     /// Returns the block device at a path; nil for a directory. Blocking.
     private static func disk(at path: String) throws -> DeviceNode? {
         // The path is not created, because an empty directory in its place would hide that the disk is missing.

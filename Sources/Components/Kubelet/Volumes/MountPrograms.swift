@@ -89,6 +89,18 @@ struct MountPrograms: Sendable {
         try await self.mount(device, at: target, type: type, options: options + ["defaults"])
     }
 
+    /// Grows a mounted file system to the size of its disk. For a directory it does nothing.
+    /// - Parameter type: empty for ext4.
+    static func growFileSystem(on device: String, type: String, mountedAt place: String) async throws {
+        guard try await FileThreads.run({ DeviceNode(path: device)?.isBlock == true }) else { return }
+        switch type {
+        case "", "ext3", "ext4": try await Self.program("resize2fs").run([Files.absolute(device)])
+        case "xfs": try await Self.program("xfs_growfs").run(["-d", place])
+        case "btrfs": try await Self.program("btrfs").run(["filesystem", "resize", "max", place])
+        default: throw OperationError("a file system of the type \(type) cannot be grown: only ext4, XFS and Btrfs can")
+        }
+    }
+
     /// True if the disk has no file system, partition table, or other signature that `blkid` knows.
     private static func isBlank(_ device: String) async throws -> Bool {
         do {

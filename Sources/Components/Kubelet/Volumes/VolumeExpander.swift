@@ -1,8 +1,8 @@
 internal import Core
 internal import KubernetesAPI
 
-/// Expands the volumes of pods after their PersistentVolumes have grown, if the CSI driver needs a step on the
-/// node, such as growing the file system. The claim's status shows the progress (KEP-1790).
+/// Expands the volumes of pods after their PersistentVolumes have grown, if a CSI driver or a `local` volume needs a
+/// step on the node, such as growing the file system. The claim's status shows the progress (KEP-1790).
 struct VolumeExpander: Sendable {
     let context: KubeletContext
     let cluster: any PodCluster
@@ -36,24 +36,29 @@ struct VolumeExpander: Sendable {
     /// Expands a mounted volume if that is due.
     /// - Parameter isInUse: false while the volume is being mounted for the pod.
     func expand(_ volume: CoreV1.Volume, of pod: CoreV1.Pod, at place: String, isInUse: Bool) async throws {
-        guard let csi = self.csi, let name = pod.claimName(of: volume) else { return }
+        guard let name = pod.claimName(of: volume) else { return }
         let directory = PodPaths(self.context.configuration, pod.metadata).root
-        guard await csi.canExpand(at: place, ofPod: directory),
+        let hasDriver = await self.csi?.canExpand(at: place, ofPod: directory) == true
+        guard hasDriver || HostMounter.isLocalVolume(at: place),
             let claim = try await self.cluster.claim(name, namespace: pod.metadata.namespace),
             var expansion = NodeExpansion(claim), !(isInUse && expansion.needsUnusedVolume)
         else { return }
         let persistent = try await self.cluster.volume(ofClaim: name, for: pod)
         let isReadOnly = volume.volumeSource.persistentVolumeClaim?.readOnly ?? false
-        guard let size = expansion.size(given: persistent), let source = CSIVolume(persistent, isReadOnly: isReadOnly)
-        else { return }
+        guard let size = expansion.size(given: persistent) else { return }
+        let source = CSIVolume(persistent, isReadOnly: isReadOnly)
         let subject = "for volume \"\(persistent.metadata.name)\""
-        guard !source.isReadOnly else {
+        guard !(source?.isReadOnly ?? isReadOnly) else {
             let message = "MountVolume.NodeExpandVolume failed \(subject) requested read-only file system"
             return self.record(.warning("FileSystemResizeFailed", message), about: pod, and: claim)
         }
         if expansion.begin() { expansion.claim = try await self.cluster.writeStatus(of: expansion.claim) }
         do {
-            try await csi.expand(source, at: place, ofPod: directory, toBytes: size.amount.value)
+            if let source {
+                try await self.csi?.expand(source, at: place, ofPod: directory, toBytes: size.amount.value)
+            } else if let local = persistent.spec.persistentVolumeSource.local {
+                try await MountPrograms.growFileSystem(on: local.path, type: local.fsType ?? "", mountedAt: place)
+            }
         } catch {
             let failure = NodeExpansion.Failure(error)
             if expansion.fail(toReach: size, with: failure, now: self.context.clock.now()) {
