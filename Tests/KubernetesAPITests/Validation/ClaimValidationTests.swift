@@ -25,6 +25,26 @@ struct ClaimValidationTests {
         )
     }
 
+    /// The annotation takes precedence over the field, and quotas and policies have judged a claim by it.
+    @Test func theLegacyClassStaysUntilTheFieldHasIt() throws {
+        let key = VolumeAnnotation.betaStorageClass
+        func claim(annotation: String?, field: String?) -> String {
+            let text = Self.claim("5Gi", phase: "Pending", rest: field.map { #""storageClassName":"\#($0)","# } ?? "")
+            let annotations = annotation.map { #""annotations":{"\#(key)":"\#($0)"},"# } ?? ""
+            return text.replacing(#""name":"#, with: annotations + #""name":"#)
+        }
+        func refusal(of value: String) -> [String] {
+            [#"metadata.annotations.\#(key): Invalid value: "\#(value)": field is immutable"#]
+        }
+        let old = claim(annotation: "a", field: nil)
+        #expect(try self.errors(claim(annotation: "b", field: nil), from: old) == refusal(of: "b"))
+        #expect(try self.errors(claim(annotation: nil, field: nil), from: old) == refusal(of: ""))
+        #expect(try self.errors(old, from: claim(annotation: nil, field: nil)) == refusal(of: "a"))
+        #expect(try self.errors(claim(annotation: nil, field: "a"), from: old) == [])
+        #expect(try self.errors(claim(annotation: "a", field: "a"), from: old) == [])
+        #expect(try self.errors(claim(annotation: "a", field: "b"), from: old).map { $0.prefix(5) } == ["spec:"])
+    }
+
     @Test func theRestStays() throws {
         let fixed = "spec: Forbidden: spec is immutable after creation except resources.requests and "
         let pending = Self.claim("5Gi", phase: "Pending")

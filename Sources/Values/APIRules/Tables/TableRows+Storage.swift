@@ -19,7 +19,7 @@ extension TableRows {
                 .string(spec.persistentVolumeReclaimPolicy.rawValue),
                 .string(isEnding ? "Terminating" : volume.status.phase.rawValue),
                 .string(claim),
-                .string(volume.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? spec.storageClassName),
+                .string(volume.className),
                 .string(spec.volumeAttributesClassName ?? CellText.unset), .string(volume.status.reason), age,
                 .string(spec.volumeMode?.rawValue ?? CellText.unset),
             ]
@@ -38,7 +38,7 @@ extension TableRows {
                 name, .string(isEnding ? "Terminating" : claim.status.phase.rawValue), .string(spec.volumeName),
                 .string(isBound ? claim.status.capacity["storage"]?.string ?? "0" : ""),
                 .string(isBound ? Self.modes(claim.status.accessModes) : ""),
-                .string(claim.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? spec.storageClassName ?? ""),
+                .string(claim.className),
                 .string(spec.volumeAttributesClassName ?? CellText.unset), age,
                 .string(spec.volumeMode?.rawValue ?? CellText.unset),
             ]

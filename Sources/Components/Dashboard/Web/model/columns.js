@@ -5,7 +5,7 @@ import { age, bytes, quantity, sum } from '../core/format.js';
 import { objectLink } from '../widgets/parts.js';
 import { replicasOf } from './health.js';
 import { metricsOf, ruleTargets, selection } from './phrases.js';
-import { backendsOf, parentsOf, roleOf, routeBackendsOf } from './relations.js';
+import { backendsOf, parentsOf, roleOf, routeBackendsOf, storageClassOf } from './relations.js';
 
 const [narrow, wide] = ['84px', 'minmax(140px, 1.6fr)'];
 
@@ -25,7 +25,7 @@ const sizeColumn = (size) => column('Size', (object) => quantity(size(object)), 
 const addresses = ({ status }) => status?.loadBalancer?.ingress?.map(({ ip, hostname }) => ip ?? hostname).join(', ');
 const images = column('Images', ({ spec }) => spec.template.spec.containers.map(({ image }) => image).join(', '), wide);
 const statuses = (pod) => pod.status?.containerStatuses ?? [];
-const storageClass = linkColumn('Class', kinds.storageclasses, ({ spec }) => spec.storageClassName);
+const storageClass = linkColumn('Class', kinds.storageclasses, storageClassOf);
 
 const workload = [
   column('Ready', (object) => replicasOf(object).ready, narrow, (object) => {

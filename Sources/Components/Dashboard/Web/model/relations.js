@@ -4,6 +4,11 @@ import { forRouteKinds, gatewayGroup, gatewayKind, kindOfReference, kinds } from
 
 const podOwners = [kinds.deployments, kinds.statefulsets, kinds.daemonsets, kinds.replicasets, kinds.jobs];
 
+/** Returns the name of the StorageClass of a volume or a claim. The legacy annotation takes precedence. */
+export function storageClassOf({ metadata, spec }) {
+  return metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec.storageClassName;
+}
+
 /** Returns the specification of the pods that an object is or makes, if it has one. */
 export function podSpecOf(kind, { spec, template }) {
   if (kind === kinds.pods) return spec;
@@ -113,10 +118,12 @@ const referrers = {
     ...backendsOf(ingress).map((name) => [kinds.services, name]),
     ...(ingress.spec.tls ?? []).map(({ secretName }) => [kinds.secrets, secretName]),
   ],
-  persistentvolumeclaims: ({ spec }) =>
-    [[kinds.persistentvolumes, spec.volumeName], [kinds.storageclasses, spec.storageClassName]],
-  persistentvolumes: ({ spec: { claimRef = {}, storageClassName } }) =>
-    [[kinds.persistentvolumeclaims, claimRef.name, claimRef.namespace], [kinds.storageclasses, storageClassName]],
+  persistentvolumeclaims: (claim) =>
+    [[kinds.persistentvolumes, claim.spec.volumeName], [kinds.storageclasses, storageClassOf(claim)]],
+  persistentvolumes: (volume) => [
+    [kinds.persistentvolumeclaims, volume.spec.claimRef?.name, volume.spec.claimRef?.namespace],
+    [kinds.storageclasses, storageClassOf(volume)],
+  ],
   'horizontalpodautoscalers.autoscaling': ({ spec: { scaleTargetRef: target } }) =>
     [[kindOfReference(target), target.name]],
 };

@@ -2,7 +2,7 @@
 
 import { kinds } from '../api/kinds.js';
 import { nodeTerms, pairs, phrase, selection } from '../model/phrases.js';
-import { refersTo } from '../model/relations.js';
+import { refersTo, storageClassOf } from '../model/relations.js';
 import { code, lines } from '../widgets/fields.js';
 import { objectLink } from '../widgets/parts.js';
 
@@ -50,7 +50,7 @@ export const storage = {
       Parameters: 'parameters', 'Mount options': 'mountOptions',
     },
     members: ({ metadata }) => ({
-      kind: kinds.persistentvolumeclaims, query: {}, test: ({ spec }) => spec.storageClassName === metadata.name,
+      kind: kinds.persistentvolumeclaims, query: {}, test: (claim) => storageClassOf(claim) === metadata.name,
     }),
   },
   'volumeattributesclasses.storage.k8s.io': { facts: { Driver: 'driverName', Parameters: 'parameters' } },

@@ -156,12 +156,20 @@ enum VolumeClaimRules {
     ) -> [FieldError] {
         var allowed = old.spec
         if old.spec.volumeName.isEmpty { allowed.volumeName = claim.spec.volumeName }
-        if old.spec.storageClassName == nil { allowed.storageClassName = claim.spec.storageClassName }
+        let betaKey = VolumeAnnotation.betaStorageClass
+        let beta = claim.metadata.annotations[betaKey]
+        let oldBeta = old.metadata.annotations[betaKey]
+        // A claim without a class may get one, but only that which the legacy annotation has named.
+        let namesClass = old.spec.storageClassName == nil && [nil, claim.spec.storageClassName].contains(oldBeta)
+        if namesClass { allowed.storageClassName = claim.spec.storageClassName }
         let storage = claim.spec.resources.requests["storage"]
         if old.status.phase == .bound, let storage { allowed.resources.requests["storage"] = storage }
         let attributes = claim.spec.volumeAttributesClassName
         if old.status.phase == .bound { allowed.volumeAttributesClassName = attributes }
         var errors: [FieldError] = []
+        if beta ?? "" != oldBeta ?? "", !(namesClass && beta == nil) {
+            errors.append(.invalid(FieldPath("metadata.annotations").child(betaKey), beta ?? "", Check.immutable))
+        }
         if allowed != claim.spec {
             let changes = MessageDifference.paths(between: claim.spec.underlying, and: allowed.underlying, at: "spec")
             let detail =
