@@ -108,12 +108,12 @@ final class MemoryStore: KeyValueStore {
             if let expectedModRevision, (old?.modRevision ?? 0) != expectedModRevision {
                 return .conflict(current: old, revision: state.revision)
             }
-            Self.put(key, value, &state)
+            Self.put(key, value, lease: lease, &state)
             return .stored(revision: state.revision)
         }
     }
 
-    private static func put(_ key: [UInt8], _ value: [UInt8], _ state: inout State) {
+    private static func put(_ key: [UInt8], _ value: [UInt8], lease: Int64 = 0, _ state: inout State) {
         let old = state.values[key]
         state.revision += 1
         let new = StoredValue(
@@ -121,7 +121,8 @@ final class MemoryStore: KeyValueStore {
             value: value,
             createRevision: old?.createRevision ?? state.revision,
             modRevision: state.revision,
-            version: (old?.version ?? 0) + 1
+            version: (old?.version ?? 0) + 1,
+            lease: lease
         )
         state.values[key] = new
         Self.publish(StoreEvent(kind: .put, value: new, previous: old), &state)

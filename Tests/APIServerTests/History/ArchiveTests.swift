@@ -57,6 +57,24 @@ struct ArchiveTests {
         #expect(plan.bytes <= 40_000 && plan.start > 0 && plan.keys.count == 1000 - plan.start)
     }
 
+    @Test func eventsAndDeadPodsDoNotDisplaceAnEdit() async throws {
+        let store = MemoryStore()
+        let edited = Array("/registry/configmaps/default/a".utf8)
+        for byte in [UInt8(1), 2] { _ = try await store.put(edited, [byte]) }
+        let lease = try await store.grantLease(id: 1, timeToLive: 3600).id
+        for (resource, count, lease) in [("events", 300, lease), ("pods", 30, 0)] {
+            for key in (0..<count).map({ Array("/registry/\(resource)/default/\($0)".utf8) }) {
+                _ = try await store.put(key, [UInt8](repeating: 0, count: 2000), expectedModRevision: nil, lease: lease)
+                _ = try await store.delete(key, expectedModRevision: nil)
+            }
+        }
+        let archive = VersionArchive(store: store)
+        let end = try await store.currentRevision()
+        _ = try await archive.update(archive.index(at: end), to: 1..<end, complete: 1, bytesMax: 40_000)
+        let copy = try await archive.firstCopy(of: edited, replacedIn: 1...end, at: store.currentRevision())
+        #expect(copy?.value.value == [1])
+    }
+
     /// Some writes are missing in the journal, and some passes are cut off before they replace the extent.
     @Test(arguments: 1...UInt64(6)) func eachReadIsTrueOrSaysThatItsVersionIsDropped(seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)

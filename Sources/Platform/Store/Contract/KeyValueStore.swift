@@ -80,18 +80,20 @@ extension KeyValueStore {
         _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ modRevision: Int64) -> Bool
     ) async throws -> Int64? { nil }
 
-    /// Passes over all values with `start` <= key < `end`, in key order, as they are at the newest revision.
+    /// Passes over all values with `start` <= key < `end`, in key order, as they are at a revision.
     /// - Returns: that revision.
+    @discardableResult
     package func visit(
         start: [UInt8],
         end: [UInt8],
+        at revision: Int64 = ReadRevision.newest,
         _ body: (StoredValue) throws -> Void
     ) async throws -> Int64 {
         var next = start
-        var revision = ReadRevision.newest
+        var revision = revision
         while true {
             let page = try await self.list(start: next, end: end, limit: 1_000, revision: revision)
-            revision = page.revision
+            if revision == ReadRevision.newest { revision = page.revision }
             for value in page.values { try body(value) }
             guard page.more, let last = page.values.last else { return revision }
             next = last.key + [0]

@@ -11,7 +11,7 @@ struct ArchivePlan: Sendable {
         /// The revisions at which its key had it.
         var revisions: Range<Int64>
         var bytes: Int64
-        /// True if somebody has deleted the key. The expiry of an Event does not count.
+        /// True if somebody has deleted the key. The end of a pod or a Job does not count.
         var isDeleted: Bool
     }
 

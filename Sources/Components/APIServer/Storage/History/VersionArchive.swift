@@ -70,7 +70,7 @@ struct VersionArchive: Sendable {
         -> [[UInt8]]
     {
         var keys: [[UInt8]] = []
-        try await self.visit(start: Self.gapsPrefix + start, end: Self.gapsPrefix + end, at: revision) { stored in
+        try await self.store.visit(start: Self.gapsPrefix + start, end: Self.gapsPrefix + end, at: revision) { stored in
             guard Header(stored.value, count: 0)?.revisions.overlaps(revisions) == true else { return }
             keys.append(Array(stored.key.dropFirst(Self.gapsPrefix.count)))
         }
@@ -90,7 +90,8 @@ struct VersionArchive: Sendable {
     func visitCopies(start: [UInt8], end: [UInt8], at revision: Int64, _ body: (Copy) -> Void) async throws {
         // A range that ends just after a key must include the suffixes of that key's copies.
         let last = end.last == 0 ? end.dropLast() + [0xFF] : end
-        try await self.visit(start: Self.copiesPrefix + start, end: Self.copiesPrefix + last, at: revision) { stored in
+        try await self.store.visit(start: Self.copiesPrefix + start, end: Self.copiesPrefix + last, at: revision) {
+            stored in
             guard let copy = Self.copy(stored) else { return }
             let key = copy.value.key
             if !key.lexicographicallyPrecedes(start), key.lexicographicallyPrecedes(end) { body(copy) }
@@ -100,7 +101,7 @@ struct VersionArchive: Sendable {
     func index(at revision: Int64) async throws -> Index {
         let all = ResourceKeys.all
         var index = Index(extent: try await self.store.get(Self.extentKey, revision: revision).value)
-        try await self.visit(start: Self.gapsPrefix + all.start, end: Self.gapsPrefix + all.end, at: revision) {
+        try await self.store.visit(start: Self.gapsPrefix + all.start, end: Self.gapsPrefix + all.end, at: revision) {
             guard let header = Header($0.value, count: 0) else { return }
             index.gaps[Array($0.key.dropFirst(Self.gapsPrefix.count))] = (header.revisions, $0.modRevision)
         }
@@ -108,18 +109,6 @@ struct VersionArchive: Sendable {
             index.copies.append(($0.value.key, $0.version))
         }
         return index
-    }
-
-    private func visit(start: [UInt8], end: [UInt8], at revision: Int64, _ body: (StoredValue) -> Void) async throws {
-        var start = start
-        while true {
-            let page = try await self.store.list(start: start, end: end, limit: 1_000, revision: revision)
-            page.values.forEach(body)
-            guard page.more, let last = page.values.last else { return }
-            start = last.key + [0]
-            // Reads from a member in this process never suspend.
-            await Task.yield()
-        }
     }
 
     // MARK: Writing
@@ -181,10 +170,12 @@ struct VersionArchive: Sendable {
                     plan.add(gap: 0..<event.revision, of: event.value.key)
                     continue
                 }
+                // Thousands of Events expire each hour, and would take the places of all other keys.
+                guard previous.lease == 0 else { continue }
                 let version = ArchivePlan.Version(
                     revisions: previous.modRevision..<event.revision,
                     bytes: Int64(previous.value.count),
-                    isDeleted: event.kind == .delete && previous.lease == 0
+                    isDeleted: event.kind == .delete && !Self.isShortLived(event.value.key)
                 )
                 plan.add(version, of: event.value.key)
             }
@@ -192,6 +183,11 @@ struct VersionArchive: Sendable {
             await Task.yield()
         }
         throw StoreError(.stopped, "the watch of earlier versions has ended")
+    }
+
+    /// True for a pod or a Job, whose deletion is the usual end of its work and no accident.
+    private static func isShortLived(_ key: [UInt8]) -> Bool {
+        ["pods/", "jobs/"].contains { key.starts(with: ResourceKeys.all.start + $0.utf8) }
     }
 
     private func save(_ version: ArchivePlan.Version, of key: [UInt8]) async throws {
