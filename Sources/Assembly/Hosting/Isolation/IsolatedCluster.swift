@@ -96,7 +96,10 @@ package struct IsolatedCluster {
     /// Records a node's data directory, if it runs without root. Commands enter the namespaces until all are reset.
     package static func remember(dataDirectory: String) throws {
         guard PrivateNetwork.isInUse else { return }
-        try Self.dataDirectories.write((Self.dataDirectories.lines + [dataDirectory]).distinct)
+        // Nodes that start at the same time share the list, and may even have the same PID in their own namespaces.
+        try Descriptor(path: PrivateNetwork.directory, [.readOnly, .directory]).whileLocked {
+            try Self.dataDirectories.write((Self.dataDirectories.lines + [dataDirectory]).distinct)
+        }
     }
 
     /// Returns in a child process inside the namespaces, which are made if necessary. This process, which must have a
