@@ -21,16 +21,16 @@ forms_a_cluster() {
     on one 'martlet init --node-ip 192.168.77.1 && martlet up --detach --sample' &&
         on two "$(on one martlet token create --print-join-command)" && lives > "$MACHINES/lives"
 }
-# The new program differs in a byte of its ELF header that has no meaning.
 makes_programs() {
-    on one 'cp /usr/local/bin/martlet new && printf N | dd of=new bs=1 seek=15 conv=notrunc &&
+    for name in one two; do machine copy $name "$here/../Harness/another-program.sh" || return; done
+    on one 'bash another-program.sh /usr/local/bin/martlet new N &&
         printf "#!/bin/sh\n[ \$1 != up ] && exec /root/new \"\$@\"" > broken && chmod +x broken'
 }
 # runs NAME MARK: the unit runs the program that has this mark, and would start it again.
 runs() {
     on "$1" "test ! -e /run/systemd/system/martlet.service.d/zz-upgrade.conf && systemctl is-active martlet &&
         for file in /proc/\$(systemctl show -P MainPID martlet)/exe /usr/local/bin/martlet; do
-            [ \"\$(head -c 16 \$file | tail -c 1 | tr -d '\\0')\" = '$2' ] || exit; done"
+            [ \"\$(bash another-program.sh \$file)\" = '$2' ] || exit; done"
 }
 rolls_back() { grep 'the nodes run their installed programs' <<< "$(upgrade broken 2>&1 | tee /dev/stderr)" && runs one ''; }
 upgrades() { upgrade new && runs one N && runs two N && lives | diff "$MACHINES/lives" -; }

@@ -45,6 +45,7 @@ without_restarts() {
         !($3 in since) { since[$3] = $4; allowed[$3]-- }
         allowed[$3] < 0 || $4 - since[$3] > 3' $D/restarts $D/answers
 }
+data_format() { $1 --version | grep -o 'data format [0-9]*'; }
 ingresses_work() { ask_ingresses | are_right_answers -; }
 step() {
     program=$1; shift
@@ -92,6 +93,13 @@ touch $D/restarts
 begin_load
 until [ -e $D/load.end ]; do ask_ingresses; sleep 0.2; done > $D/answers &
 step $M node-{1..4}
+# The way back to an earlier data format is refused. The release notes describe the one with the former program's command.
+if [ "$(data_format $former)" != "$(data_format $M)" ]; then
+    must grep 'would misread' <(at node-4 upgrade apply $former 2>&1)
+    must grep 'would misread' <($M upgrade apply --all-nodes $former --data-dir $D/data 2>&1)
+    must is_unchanged
+    M=$former
+fi
 step $former node-{4..1}
 end_load > $D/verdict
 echo "Of $(wc -l < $D/load.acknowledged) writes: $(cat $D/verdict)"

@@ -132,6 +132,12 @@ struct UpgradeCommand: AsyncParsableCommand {
             } else if self.target.allNodes {
                 return try await self.target.run(request, as: operation)
             } else {
+                if operation.isResuming {
+                    try await NodeUpgrade.startIfStopped(
+                        self.target.node.options(),
+                        logger: self.target.logging.logger()
+                    )
+                }
                 let upgrade = try await self.target.checked(console)
                 try await upgrade.apply(timeout: request.timeout, as: operation, console: console)
                 program = upgrade.program

@@ -49,7 +49,7 @@ package struct LocalUpgrade {
                 let done = OwnedDirectory.list(self.nodes[..<index].map(\.name))
                 throw BootstrapError(
                     .process,
-                    "\(error)\nUpgraded so far: \(done). Run this command again, or with the former program to go back"
+                    "\(error)\nUpgraded so far: \(done). Run this command again. The guide on upgrades has the way back"
                 )
             }
         }

@@ -84,7 +84,9 @@ package struct ClusterUpgrade {
         self.console.line("The new program is \(version.text).")
         for program in programs { self.console.line("  SHA-256 \(program.digest) \(program.architecture ?? "")") }
         for line in TextColumns(rows: plan.rows, gap: 3).lines { self.console.line(line) }
-        var objections = plan.objections
+        let running = Set(known.compactMap { try? $0.state?.get().version })
+        let formats = running.compactMap { VersionSkew.objection(toDataFormatOf: version.text, after: $0) }
+        var objections = plan.objections + Set(formats).sorted()
         if plan.restartsControlPlane { objections += try await NodeUpgrade.quorumObjections(options, logger: logger) }
         try BootstrapError.refuseUpgrade(for: objections)
         return plan.targets

@@ -59,7 +59,9 @@ struct ClusterUpgradePlan {
         }
         if let refusal = state.refusal { return "stays: \(refusal)" }
         if let obstacle = state.obstacle { return self.refuse(node, obstacle) }
-        guard state.activity == .idle else { return self.refuse(node, "another upgrade is at work there") }
+        guard state.activity == .idle else {
+            return self.refuse(node, "another upgrade is at work there, which ends or goes back by itself")
+        }
         guard let program = programs.first(where: { [nil, node.architecture].contains($0.architecture) }) else {
             return self.refuse(node, "it needs a program for \(node.architecture), as a further argument")
         }

@@ -30,11 +30,25 @@ package struct NodeUpgrade {
         self.process = process
     }
 
+    /// Starts a node that an interrupted upgrade has left without a process, so that the upgrade can be resumed.
+    package static func startIfStopped(_ options: ClusterOptions, logger: Logger) async throws {
+        guard ProcessLock.holder(path: ClusterLayout(options).pidFile) == nil else { return }
+        try await Preflight(options: options).checkAndClaim()
+        do {
+            try await options.startInBackground(console: Console(), logger: logger)
+        } catch {
+            throw BootstrapError(.process, "\(error)\nTo go back, run `martlet up --detach` with the former program")
+        }
+    }
+
     /// The versions of both programs and of all nodes, as rows of a table, and the reasons against the upgrade.
     package func plan() async throws -> (rows: [[String]], objections: [String]) {
         let old = try await Self.version(of: self.running)
         let new = try await Self.version(of: self.program)
         var rows = [["running", old.text, Files.linkTarget(self.running) ?? ""], ["new", new.text, self.program]]
+        if let objection = VersionSkew.objection(toDataFormatOf: new.text, after: old.text) {
+            return (rows, [objection])
+        }
         if self.options.isWorker {
             // A worker reaches the API server through its own balancer.
             let balancer = ControlPlaneEndpoint(host: "127.0.0.1", port: self.options.apiServer.port)
@@ -102,6 +116,8 @@ package struct NodeUpgrade {
         try await operation.begin("backup", leaving: .settled)
         try Files.makeRestricted(self.layout.beforeUpgrade)
         guard !self.options.isWorker else { return }
+        // If the new program runs already, the backup from before it is the one to keep.
+        if operation.isResuming, Files.exists(self.backupPath), try await self.keepsVersion() { return }
         _ = try await console.step("backup") {
             let store = try StoreMembership(self.options, logger: self.logger)
             return try await BackupWriter(options: self.options, store: store).write(to: self.backupPath)

@@ -1,4 +1,4 @@
-/// Kubernetes' version skew policy, in terms of minor versions.
+/// Kubernetes' version skew policy, in terms of minor versions, and Martlet's own for its data formats.
 enum VersionSkew {
     /// The number of minor versions that a kubelet may be behind the API server.
     private static let kubeletLagMax = 3
@@ -17,6 +17,15 @@ enum VersionSkew {
         if kubelet > server { return "\(pair): the kubelet may not be newer; upgrade the control planes first" }
         guard server - kubelet > Self.kubeletLagMax else { return nil }
         return "\(pair): the kubelet may be \(Self.kubeletLagMax) minor versions behind at most; upgrade it first"
+    }
+
+    /// The reason why a node may not go from one program to another, given their `--version`; nil if it may.
+    static func objection(toDataFormatOf new: String, after old: String) -> String? {
+        let newFormat = ProgramVersion.dataFormat(in: new)
+        let oldFormat = ProgramVersion.dataFormat(in: old)
+        guard newFormat < oldFormat else { return nil }
+        return "the new program has the data format \(newFormat), and would misread what format \(oldFormat) has "
+            + "written: the release notes say what to do before going back"
     }
 
     /// The reasons why a control plane may not go from one version to another.

@@ -7,9 +7,19 @@ package enum ProgramVersion {
     /// Martlet's own version.
     package static let release = "0.1.0"
 
-    /// Martlet's own version, that of the Kubernetes API it serves, and the Git commit of its sources.
+    /// The version of what a node keeps in its files and its store. Raise it when an earlier program would misread
+    /// those: no node is then taken back to such a program.
+    package static let dataFormat = 1
+
+    /// Martlet's own version, that of the Kubernetes API it serves, its data format, and the Git commit of its sources.
     package static var text: String {
-        "martlet \(Self.release) (Kubernetes v1.36, commit \(Self.commit.withLock { $0 }))"
+        let commit = Self.commit.withLock { $0 }
+        return "martlet \(Self.release) (Kubernetes v1.36, data format \(Self.dataFormat), commit \(commit))"
+    }
+
+    /// Returns the data format in the `text` of a program; 0 for one from before there were any.
+    package static func dataFormat(in text: String) -> Int {
+        text.firstRange(of: "data format ").flatMap { Int(text[$0.upperBound...].prefix(while: \.isNumber)) } ?? 0
     }
 
     /// Sets the commit, which only the program's own target knows. It does so before anything else.

@@ -9,7 +9,7 @@ said() {
 # fake_martlet VERSION: writes the program `fake`, which can only say that it has this version of Kubernetes.
 # Its start fails, and leaves a child behind.
 fake_martlet() {
-    printf '#!/bin/sh\n[ "$1" != up ] || sleep 600 &\necho "martlet 9 (Kubernetes %s)"\n' $1 > fake && chmod +x fake
+    printf '#!/bin/sh\n[ "$1" != up ] || sleep 600 &\necho "martlet 9 (Kubernetes %s, data format %s)"\n' $1 ${2:-99} > fake && chmod +x fake
 }
 
 # with_busybox COMMAND: runs a command as on a machine whose tar and find are those of BusyBox.
