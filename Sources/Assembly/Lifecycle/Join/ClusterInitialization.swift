@@ -33,6 +33,13 @@ package struct ClusterInitialization {
     /// Checks the machine, starts the node in the background, and prints the commands with which others join.
     /// - Throws: `BootstrapError` if the machine is in a cluster already, fails a check, or does not become ready.
     package func run(_ configuration: ClusterConfiguration) async throws {
+        guard !self.dryRun else { return try await self.initialize(configuration, as: nil) }
+        try await NodeOperation.run(.initialization, in: configuration.dataDirectory) {
+            try await self.initialize(configuration, as: $0)
+        }
+    }
+
+    private func initialize(_ configuration: ClusterConfiguration, as operation: NodeOperation?) async throws {
         let record = self.record
         let key = self.key
         var configuration = configuration
@@ -41,6 +48,7 @@ package struct ClusterInitialization {
         let console = Console()
         for choice in configuration.choices { console.line("Note: \(choice)") }
         guard try await Preflight(options: options).begin(dryRun: self.dryRun, console: console) else { return }
+        try await operation?.takeNode()
         let saved = configuration.saved
         let former = (record: saved.record, file: saved.appliedFile)
         configuration.adopt(options.record, insteadOf: options.document)

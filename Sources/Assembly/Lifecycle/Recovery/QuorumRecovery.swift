@@ -29,6 +29,9 @@ package struct QuorumRecovery {
         let logger = self.logger
         let membership = try StoreMembership(options, logger: logger)
         let others = membership.others
+        if operation.isResuming, await others.isEmpty ? true : membership.hasQuorum() {
+            return console.line("Nothing is left to recover. If the node is stopped, run `martlet up --detach`.")
+        }
         guard !others.isEmpty else {
             throw BootstrapError(
                 .badOption,

@@ -36,14 +36,24 @@ package struct NodeDeparture {
         let heading = "This removes the Node \(options.nodeName) from its cluster, and for good:"
         let deletesVolumes = try self.removal.ask(about: plan, heading: heading, console: console)
         try await operation.begin("leave the cluster")
+        var isMember = true
         do {
-            if !options.isWorker {
-                try await Self.leave(others, options, console: console, logger: logger)
-            } else {
+            if options.isWorker {
                 try await console.step("Node") { try await Self.askForDeletion(options, logger: logger) }
+            } else {
+                let now = SystemWallClock().now()
+                let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
+                if options.externalStore == nil {
+                    try await console.step("store member") {
+                        try await StoreMembership(options, logger: logger).leave()
+                    }
+                }
+                isMember = false
+                try await Self.deleteNode(options, as: identity, at: others, logger: logger)
             }
         } catch {
-            if options.isWorker { operation.withdraw() }
+            // An unfinished reset would keep a control plane without a quorum from `martlet recover`.
+            if isMember { operation.withdraw() }
             let next = options.isWorker ? "try again, or \(remedy)" : "start all control planes, and try again"
             throw BootstrapError(.notReady, "the cluster did not let this node go (\(error)): \(next)")
         }
@@ -62,19 +72,15 @@ package struct NodeDeparture {
         return servers.endpoints.flatMap(\.addresses).filter { $0 != options.advertisedAddress }
     }
 
-    private static func leave(
-        _ hosts: [String],
+    private static func deleteNode(
         _ options: ClusterOptions,
-        console: Console,
+        as identity: ClusterIdentity,
+        at hosts: [String],
         logger: Logger
     ) async throws {
-        let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
-        if options.externalStore == nil {
-            try await console.step("store member") { try await StoreMembership(options, logger: logger).leave() }
-        }
         // The node is stopped first, because its kubelet would recreate the Node.
         try await ProcessLock.endHolder(path: ClusterLayout(options).pidFile)
-        try await console.step("Node") {
+        try await Console().step("Node") {
             var failure: (any Error)?
             for host in hosts {
                 var configuration = identity.clientConfiguration(.reconciler)

@@ -4,7 +4,7 @@ package struct OperationEntry: Codable, Equatable, Sendable {
     package enum Kind: String, Codable, CaseIterable, Sendable {
         case restore, volumeRestore, recovery, upgrade, clusterUpgrade, upgradeStep, storeMove
         case caRotation, storeCARotation, accountKeyRotation, encryptionKeyRotation
-        case reset, stop, join, migration
+        case reset, stop, initialization, join, migration
         /// An operation whose entry cannot be read.
         case unknown
     }
@@ -80,6 +80,7 @@ extension OperationEntry.Kind {
         case .encryptionKeyRotation: "a rotation of the encryption key"
         case .reset: "a reset"
         case .stop: "a stop"
+        case .initialization: "an initialization"
         case .join: "a join"
         case .migration: "a migration"
         case .unknown: "an operation"
@@ -88,7 +89,7 @@ extension OperationEntry.Kind {
 
     /// False if an interruption leaves nothing that other findings do not show. The entries of those kinds count only
     /// while they run, and have no command line, which for a join holds secrets.
-    var isResumable: Bool { ![.stop, .upgradeStep, .join, .migration, .unknown].contains(self) }
+    var isResumable: Bool { ![.stop, .upgradeStep, .initialization, .join, .migration, .unknown].contains(self) }
 
     /// False for the operations that must work on a disk that is full, read-only or hung.
     var needsJournal: Bool { ![.stop, .reset].contains(self) }
@@ -97,7 +98,7 @@ extension OperationEntry.Kind {
     /// the operator is never locked out. Planned work needs a node in a known state.
     func mayFollow(_ unfinished: Self) -> Bool {
         switch self {
-        case .stop, .reset, .restore, .volumeRestore, .join, .migration: true
+        case .stop, .reset, .restore, .volumeRestore, .initialization, .join, .migration: true
         case .recovery: ![.restore, .storeMove, .reset, .unknown].contains(unfinished)
         case .upgradeStep: unfinished == .clusterUpgrade
         case .upgrade, .clusterUpgrade, .storeMove, .unknown: unfinished == self
