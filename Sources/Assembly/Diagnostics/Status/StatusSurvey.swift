@@ -62,7 +62,7 @@ package struct StatusSurvey: Sendable {
             isRunning: isRunning
         )
         async let hungDirectory = self.hungDirectory()
-        async let ofComponents = isRunning ? self.componentFindings() : []
+        async let ofComponents = isRunning ? self.askedFindings() : []
         status.host = await HostFacts.settled(self.options, isRunning: isRunning)
         status.certificates = NodeCertificates(self.options).validities
         status.awaitsServingCertificate =
@@ -83,19 +83,31 @@ package struct StatusSurvey: Sendable {
             self.addManifests(to: &status) + ManifestDirectory(self.options).staticPodFindings
             + ImageArchives(directory: self.node.layout.images).findings
         let reported = FindingRecord.Topic.running.flatMap { FindingRecord(self.node.layout, $0).findings }
+        let ofFiles = isRunning ? self.options.components.flatMap { $0.findings(self.options) } : []
         let refusals = await preflight + obstacles
         // The remedy of an obstacle ends with a start, which by itself would only fail again.
         let hasRemedy = await !obstacles.isEmpty
-        let findings = status.findings(including: await ofComponents)
+        let findings = status.findings(including: (await ofComponents ?? []) + ofFiles)
         status.attention = refusals + findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
+        if status.attention.isEmpty, await ofComponents == nil { status.attention = [Self.unchecked] }
         return status
     }
 
-    private func componentFindings() async -> [Finding] {
-        let asked = try? await self.node.askAPI { [options] client in
-            await options.components.mapAtOnce { (try? await $0.findings(options, asking: client)) ?? [] }
+    /// Returns the findings for which components ask the API; nil if it has not answered in time.
+    private func askedFindings() async -> [Finding]? {
+        try? await self.node.askAPI { [options] client in
+            let all = await options.components.mapAtOnce { (try? await $0.findings(options, asking: client)) ?? [] }
+            return all.flatMap(\.self)
         }
-        return (asked ?? []).flatMap(\.self) + self.options.components.flatMap { $0.findings(self.options) }
+    }
+
+    private static var unchecked: Finding {
+        Finding(
+            .apiUnavailable,
+            "volumes and add-ons could not be checked",
+            cause: "the API has not answered within \(probeTimeLimit.components.seconds) s",
+            steps: [.wait("ask again; if this lasts, see `martlet logs` and the machine's load")]
+        )
     }
 
     /// Counts the objects of the manifests directory, and returns the findings about it.
