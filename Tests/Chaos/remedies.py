@@ -28,6 +28,9 @@ class Operator:
     def act(self, reported, without_store):
         """Follows one remedy of the findings. Returns false if there is none to follow."""
         self.without_store = without_store
+        # An upgrade can be resumed only once its step on another node has ended, for which that node says to wait.
+        if any(finding.kind == "operationRunning" for finding in reported):
+            reported = [finding for finding in reported if finding.kind != "operationUnfinished"]
         offered = findings.choices(reported, self._holds, self._is_useful)
         # A command is run only if its finding has lasted, since a node that is starting passes through several.
         ripe = [each for each in offered if each in self.offered_before or each.actions[0].action != "run"]
