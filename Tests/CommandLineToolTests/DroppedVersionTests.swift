@@ -1,5 +1,7 @@
 import ArgumentParser
+import Core
 import Documents
+import KubernetesAPI
 import KubernetesClient
 import Testing
 
@@ -75,6 +77,19 @@ struct DroppedVersionTests {
         let outcome = try await self.undo(["configmaps": Past(deleted: maps, dropped: ["noisy"])])
         #expect(outcome.created == ["configmap/later"])
         #expect(outcome.error == "")
+    }
+
+    @Test func aClaimLeadsToItsDataWithoutTheHistoryOfItsVolume() async throws {
+        let annotations: JSONValue = [
+            VolumeAnnotation.storageProvisioner: .string(LocalCSIDriver.name), VolumeAnnotation.selectedNode: "b",
+        ]
+        let json: JSONValue = ["metadata": ["name": "data", "annotations": annotations], "spec": ["volumeName": "v"]]
+        let claim = Manifest(resource: ServedResource(CoreV1.PersistentVolumeClaim.self), json: json)
+        let server = FakeServer { $0.path.contains("history=true") ? ["changes": []] : nil }
+        var revived = CoreV1.PersistentVolumeClaim()
+        try await ClaimRevival(claim, at: 5, server.session).prepare(&revived)
+        let expected = [LocalCSIDriver.formerVolumeKey: "v", VolumeAnnotation.selectedNode: "b"]
+        #expect(revived.metadata.annotations == expected)
     }
 
     @Test func aDroppedClaimHoldsBackOnlyWhatMightReplaceIt() async throws {
