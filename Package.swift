@@ -438,7 +438,7 @@ let package = Package(
             [
                 "Core", "Documents", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Signals", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers", "Runtime",
-                "Proxy", "LocalVolumes", "VolumeCopies", "Kubelet", nio, logging,
+                "Proxy", "LocalVolumes", "VolumeCopies", nio, logging,
             ]
         ),
         library(

@@ -16,10 +16,12 @@ struct LocalVolumeControllerTests {
 
     private static let key = ObjectKey(namespace: "default", name: "data")
     private static let now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
+    /// Before all claims. The search for the volumes of older ones needs real nodes.
+    private static let started = Instant(nanosecondsSinceEpoch: -1)
 
     /// The reconciler's decisions are those of `VolumeCopiesTests`, and its I/O needs real nodes.
     private static var controllers: [any Controller] {
-        LocalVolumeControllers.all.filter { !($0 is LocalVolumeReconciler) }
+        LocalVolumeControllers.all(started: Self.started).filter { !($0 is LocalVolumeReconciler) }
     }
 
     /// Two nodes with the driver, whose calls succeed, and its class.
@@ -275,7 +277,7 @@ struct LocalVolumeControllerTests {
     }
 
     @Test(arguments: ["mine", "another's"]) func onlyTheSnapshotOfAContentRestoresIt(owner: String) {
-        var simulation = Self.cluster(with: [LocalVolumeProvisioner()])
+        var simulation = Self.cluster(with: [LocalVolumeProvisioner(started: Self.started)])
         simulation.world.insert(Self.snapshot)
         simulation.world.insert(Self.content(of: owner))
         let source = CoreV1.TypedLocalObjectReference {

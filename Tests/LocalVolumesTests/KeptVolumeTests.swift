@@ -85,6 +85,15 @@ final class KeptVolumeTests {
         #expect(error?.message.contains("is of generation 1 here, but 2 is the newest") == true)
     }
 
+    @Test func anInterruptedResetLeavesNoHalfOfAVolume() throws {
+        try self.plant("a", in: ".")
+        try self.plant("b")
+        VolumeDirectory(root: self.root).prepareRemoval()
+        #expect(try self.copies() == [])
+        try self.driver().shelves.removeLeftovers()
+        #expect(try Files.names(in: self.root) == [])
+    }
+
     @Test func anInterruptedErasureIsFinished() throws {
         try self.plant(".erasing-1")
         try self.driver().shelves.removeLeftovers()

@@ -51,6 +51,16 @@ package struct BackupKey: Sendable {
         return key
     }
 
+    /// Returns the flags that give another process the same key.
+    /// - Throws: `BootstrapError` if its file cannot be read again, as a pipe cannot.
+    package func flags() throws -> [String] {
+        guard case .file(let path, _) = self.source else { return [] }
+        guard let place = Files.realPath(path), Files.kind(of: place) == .file else {
+            throw BootstrapError(.badOption, "in a cluster of --nodes, the key file \(path) must be a regular file")
+        }
+        return ["--key-file", place]
+    }
+
     /// True if it cannot open the backups that it encrypts.
     private var isPublic: Bool {
         let keys = self.ageKeys
@@ -89,6 +99,8 @@ package struct BackupKey: Sendable {
                 "has a line that is neither an X25519 recipient of age nor its identity, and a key is no passphrase"
         } else if lines.count != 1 || lines[0].utf8.count < Self.bytesMin {
             problem = "must hold recipients of age, or one line of at least \(Self.bytesMin) characters"
+        } else if lines[0].hasPrefix("# ") {
+            problem = "has only a comment"
         } else {
             return [.passphrase(lines[0])]
         }

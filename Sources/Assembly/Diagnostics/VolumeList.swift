@@ -25,7 +25,7 @@ package struct VolumeList: Encodable {
 
     /// Asks all nodes, and prints their copies.
     package static func print(_ options: ClusterOptions, output: DiagnosticOutput, logger: Logger) async throws {
-        try VolumeReport.checkIsControlPlane(options)
+        try VolumeReport.checkIsAvailable(options)
         let report = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
             try await VolumeReport(options, measures: true, client: $0)
         }
@@ -41,7 +41,7 @@ package struct VolumeList: Encodable {
                 name: placed.name,
                 node: placed.node,
                 volume: placed.copy.volume,
-                state: report.word(for: placed),
+                state: report.standing(of: placed).rawValue,
                 generation: placed.copy.generation,
                 sizeBytes: placed.copy.usedBytes ?? 0,
                 ageSeconds: placed.copy.changed > 0 ? max(0, report.now - placed.copy.changed) : nil,

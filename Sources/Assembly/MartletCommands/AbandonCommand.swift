@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Lifecycle
 internal import Node
 internal import Supervision
 
@@ -9,7 +10,8 @@ struct AbandonCommand: AsyncParsableCommand {
         abstract: "Give up an unfinished restore, recovery, upgrade, move of the store, rotation or reset.",
         discussion: """
             It undoes nothing and ends no process. The node stays as the operation has left it, and other operations \
-            can begin again. It also discards a journal that is damaged.
+            can begin again. It also discards a journal that is damaged, and the files that a restore had unpacked \
+            when it was killed.
             """
     )
 
@@ -17,7 +19,8 @@ struct AbandonCommand: AsyncParsableCommand {
 
     func run() async throws {
         try HostRequirements.check()
-        let names = try await OperationJournal(dataDirectory: self.node.dataDir).abandon().map(\.name)
+        let journal = OperationJournal(dataDirectory: self.node.dataDir)
+        let names = try await journal.abandon(tidy: NodeRestore.discardUnpackedFiles).map(\.name)
         guard !names.isEmpty else { return Console().line("No operation is unfinished in \(self.node.dataDir).") }
         let next = "`martlet status` says whether the node needs anything"
         Console().line("Abandoned \(names.joined(separator: " and ")). Nothing was undone: \(next).")

@@ -36,7 +36,7 @@ struct RestoreCommand: AsyncParsableCommand {
 
     func run() async throws {
         try HostRequirements.check()
-        let restore = NodeRestore(
+        let restore = try NodeRestore(
             path: self.path,
             keyFile: self.keyFile,
             volumes: self.volumes,

@@ -51,7 +51,7 @@ struct VolumeCommand: AsyncParsableCommand {
     struct Erase: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "erase",
-            abstract: "Erase the data that this node keeps of deleted claims, or one copy on any node."
+            abstract: "Erase the data that this machine keeps of deleted claims, or one copy on any node."
         )
 
         @Argument(help: "A claim as NAMESPACE/NAME, or a namespace. By default all are erased.") var claim: String?
@@ -69,7 +69,7 @@ struct VolumeCommand: AsyncParsableCommand {
         func run() async throws {
             let options = try self.node.options()
             let erasure = VolumeErasure(options, confirmation: self.confirmation.value, logger: self.logging.logger())
-            guard let copy else { return try erasure.eraseKept(of: self.claim) }
+            guard let copy else { return try await erasure.eraseKept(of: self.claim) }
             try await erasure.erase(copy: copy)
         }
     }

@@ -13,13 +13,14 @@ struct DisplacedVolumes: StateValue, Codable {
     }
 
     static let version = 1
+    static let fileName = ".displaced"
     private static let countMax = 100
 
     /// The oldest first.
     var entries: [Entry]
 
     private static func file(in directory: String) -> NodeStateFile<Self> {
-        NodeStateFile(path: "\(directory)/.displaced")
+        NodeStateFile(path: "\(directory)/\(Self.fileName)")
     }
 
     /// Returns no entries for a damaged note, since it only explains, and nothing is decided by it.

@@ -39,7 +39,7 @@ struct KeptVolumeSweeper: Sendable {
                     // The names cost less to read than the records.
                     if isDue || names != swept { try await self.expire(retention: retention) }
                     swept = names
-                    try await self.makeRoom()
+                    if try await !self.isLeftToKubelet() { try await self.makeRoom() }
                     self.logger.succeeded(to: "erase deleted volumes")
                 } catch {
                     self.logger.failed(to: "erase deleted volumes", cause: error, logAfter: .seconds(60))
@@ -98,6 +98,14 @@ struct KeptVolumeSweeper: Sendable {
         if let needed { try await self.makeRoom(for: needed) }
     }
 
+    /// The kubelet asks for room on its own disk, once it has removed unused images. A full disk cannot wait.
+    private func isLeftToKubelet() async throws -> Bool {
+        try await BlockingWork.run {
+            let disks = [self.path, Files.parent(self.configuration.socket)].map { Files.identity(of: $0)?.device }
+            return try disks[0] == disks[1] && !self.shelves.store.usage(afterAdding: 0).isFull
+        }
+    }
+
     private func isShort(needing bytes: Int64) async throws -> Bool {
         let disk = try await BlockingWork.run { try self.shelves.store.usage(afterAdding: bytes) }
         return disk.isFull || self.configuration.isDiskShort(disk)
@@ -122,11 +130,15 @@ struct KeptVolumeSweeper: Sendable {
             guard let index = weighed.firstIndex(where: { totals[$0.copy.owner.namespace] == most }) else { return }
             let copy = weighed.remove(at: index).copy
             guard try await self.erase(copy) else { continue }
-            self.logger.notice("erased a deleted volume to make room", metadata: ["claim": "\(copy.owner.claim)"])
-            let now = self.clock.now().secondsSinceEpoch
-            // The disk may still be too full for this note.
-            try? await BlockingWork.run { try DisplacedVolumes.add(copy, at: now, in: self.path) }
+            try await BlockingWork.run { self.noteDisplacement(of: copy) }
         }
+    }
+
+    /// Records that a copy was erased before its time, so that `status` and `undo` can say why it is gone. It blocks.
+    func noteDisplacement(of copy: VolumeCopy) {
+        self.logger.notice("erased a deleted volume to make room", metadata: ["claim": "\(copy.owner.claim)"])
+        // The disk may still be too full for this note.
+        try? DisplacedVolumes.add(copy, at: self.clock.now().secondsSinceEpoch, in: self.path)
     }
 
     /// Returns false if the API still wants the copy's data.

@@ -73,9 +73,8 @@ extension LocalVolumeDriver {
     /// empty one must not take its place. The volume's reconciler finds its data, once it has a PersistentVolume.
     private func recordOfOtherCopy(of item: VolumeStoreItem) throws -> VolumeRecord? {
         guard !Files.exists(item.recordPath) else { return nil }
-        return try [CopyPlace.kept, .moved, .restored].lazy.compactMap {
-            try self.shelves.item(item.id, at: $0).record()
-        }.first
+        let places = CopyPlace.ofExistingVolume.lazy.filter { $0 != .live }
+        return try places.compactMap { try self.shelves.item(item.id, at: $0).record() }.first
     }
 
     /// Throws if a clone or a snapshot that is still to be made would get the rows of an outdated volume.
@@ -172,11 +171,12 @@ extension LocalVolumeDriver {
         let isOwn = !live.owner.claim.isEmpty && [nil, live.owner.claim].contains(claim)
         // Without a claim, data that have no record are a clone that was given up.
         let isDamaged = live.generation == VolumeCopy.unknownGeneration && claim != nil
-        guard isOwn || isDamaged else { return try self.store.delete(item) }
+        guard isOwn || isDamaged else { return try self.shelves.carryOut(CopyOrder(.erase, for: live), on: copies) }
         do {
             try self.shelves.carryOut(CopyOrder(.keep, for: live), on: copies)
         } catch let error as SyscallError where error.isForLackOfSpace {
             try self.store.delete(item)
+            self.sweeper.noteDisplacement(of: live)
         }
     }
 

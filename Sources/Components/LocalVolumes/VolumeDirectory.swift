@@ -29,15 +29,16 @@ package struct VolumeDirectory: Sendable {
         self.staging = "\(root)/.arriving"
     }
 
-    /// True if removing the directory could lose data. Whatever is not known to be empty or deleted counts.
+    /// True if removing the directory could lose data. Whatever is not known to be empty counts, even a kept copy:
+    /// a restored cluster may have its volume again.
     package var holdsData: Bool { Files.exists(self.root) && !Self.holdsOnlyEmptyItems(self.root) }
 
     private static func holdsOnlyEmptyItems(_ directory: String) -> Bool {
         guard let names = try? Files.names(in: directory) else { return false }
         return names.allSatisfy { name in
             let path = "\(directory)/\(name)"
-            if name == VolumeShelves.name(of: .kept) { return true }
-            if [Self.snapshots, VolumeShelves.name(of: .moved)].contains(name) {
+            if name == DisplacedVolumes.fileName { return true }
+            if [Self.snapshots, VolumeShelves.name(of: .kept), VolumeShelves.name(of: .moved)].contains(name) {
                 return Self.holdsOnlyEmptyItems(path)
             }
             guard let parts = try? Files.names(in: path) else { return false }
@@ -68,6 +69,17 @@ package struct VolumeDirectory: Sendable {
 
     /// Erases a copy for good, unless it has changed since it was listed.
     package func erase(_ copy: VolumeCopy) throws { try self.shelves.carryOut(CopyOrder(.erase, for: copy)) }
+
+    /// Prepares the removal of the directory, so that an interruption leaves no half of a volume. What a link leads to
+    /// is not removed, and so stays as it is.
+    package func prepareRemoval() {
+        if Files.kind(of: self.root) == .directory { self.shelves.condemnAll() }
+    }
+
+    /// True if it has the kept copy of any deleted volume.
+    package var keepsAny: Bool {
+        (try? Files.names(in: self.shelves.directory(of: .kept)))?.contains { !$0.hasPrefix(".") } == true
+    }
 
     /// The claims whose kept copies were erased before their time, for lack of space.
     package var displacedClaims: [String] {

@@ -8,7 +8,7 @@ internal import VolumeCopies
 ///
 /// Every function blocks. The caller must ensure that only one at a time changes the copies of a volume.
 struct VolumeShelves: Sendable {
-    /// The prefix of what is being erased, in the directory of kept copies. No volume's ID begins with a dot.
+    /// The prefix of what is being erased. No volume's ID begins with a dot.
     private static let erasingPrefix = ".erasing-"
 
     let store: VolumeStore
@@ -174,11 +174,24 @@ struct VolumeShelves: Sendable {
         self.removeIfEmpty(.kept)
     }
 
+    /// Takes all volumes and snapshots out of sight, before their directory is removed. An interruption then leaves
+    /// no part of one that could be taken for a whole. It may do nothing on a full disk.
+    func condemnAll() {
+        let erasing = "\(Self.erasingPrefix)\(RandomText.token(length: 12))"
+        guard let names = try? Files.names(in: self.store.root) else { return }
+        try? Files.makeDirectories("\(self.store.root)/\(erasing)", mode: 0o700)
+        for name in names where name != "lost+found" {
+            try? Files.rename("\(self.store.root)/\(name)", to: "\(self.store.root)/\(erasing)/\(name)")
+        }
+        try? Descriptor(path: self.store.root, [.readOnly, .directory]).sync()
+    }
+
     /// Finishes the erasures that a stop or a power cut has interrupted.
     func removeLeftovers() throws {
-        let kept = self.directory(of: .kept)
-        for name in try Files.names(inOptional: kept) where name.hasPrefix(Self.erasingPrefix) {
-            try Files.removeTree("\(kept)/\(name)")
+        for directory in [self.store.root, self.directory(of: .kept)] {
+            for name in try Files.names(inOptional: directory) where name.hasPrefix(Self.erasingPrefix) {
+                try Files.removeTree("\(directory)/\(name)")
+            }
         }
     }
 

@@ -57,12 +57,15 @@ struct VolumeStore: Sendable {
         }
     }
 
-    /// Throws if a volume is older than its PersistentVolume says, so that no pod, clone or snapshot gets old rows.
+    /// Throws if a volume is older than its PersistentVolume says, so that no clone or snapshot gets old rows.
     func checkIsCurrent(_ item: VolumeStoreItem, generation: Int64) throws {
         let own = try item.requiredRecord().generation
-        guard own < generation else { return }
-        let text = "\(item.title) is of generation \(own) here, but \(generation) is the newest: see `martlet status`"
-        throw GRPCStatus(.failedPrecondition, text)
+        if own < generation { throw Self.error(forOutdated: item, of: own, newest: generation) }
+    }
+
+    private static func error(forOutdated item: VolumeStoreItem, of own: Int64, newest: Int64) -> GRPCStatus {
+        let text = "\(item.title) is of generation \(own) here, but \(newest) is the newest: see `martlet status`"
+        return GRPCStatus(.failedPrecondition, text)
     }
 
     private func requireRoom(toCopy source: VolumeStoreItem?) throws {
@@ -157,12 +160,12 @@ struct VolumeStore: Sendable {
     /// empty just because its disk is not mounted.
     /// - Parameter generation: that of its PersistentVolume. An older copy is refused.
     func publish(_ item: VolumeStoreItem, generation: Int64, at target: String, flags: MountFlags) throws {
-        let record = try item.requiredRecord()
+        let own = try item.requiredRecord().generation
         guard try !self.isMounted(target) else { return }
-        var copy = VolumeCopy(volume: item.id, place: .live, generation: record.generation)
+        var copy = VolumeCopy(volume: item.id, place: .live, generation: own)
         copy.isSealed = Files.exists(item.sealPath)
         guard VolumeBinding.mayMount(copy, generation: generation) else {
-            try self.checkIsCurrent(item, generation: generation)
+            guard copy.isSealed else { throw Self.error(forOutdated: item, of: own, newest: generation) }
             throw GRPCStatus(.failedPrecondition, "\(item.title) is being moved to another node")
         }
         try Files.makeDirectories(target, mode: 0o750)

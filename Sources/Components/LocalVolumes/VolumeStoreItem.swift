@@ -17,8 +17,7 @@ struct VolumeStoreItem: Hashable, Sendable {
 
     /// Throws for an ID that is not a plain file name, and so could refer to another path.
     init(_ kind: Kind, id: String, root: String) throws(GRPCStatus) {
-        let isPlain = id.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_.".contains($0)) }
-        guard isPlain, (1...Self.idBytesMax).contains(id.utf8.count), !id.hasPrefix(".") else {
+        guard VolumeCopy.isPlain(id), (1...Self.idBytesMax).contains(id.utf8.count), !id.hasPrefix(".") else {
             throw GRPCStatus(.invalidArgument, "\"\(id.prefix(Self.idBytesMax))\" is not a valid \(kind) name")
         }
         self.kind = kind

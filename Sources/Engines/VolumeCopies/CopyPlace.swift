@@ -16,6 +16,9 @@ package enum CopyPlace: Codable, Hashable, Sendable {
     /// The places of which a node has only one.
     package static let fixed: [CopyPlace] = [.live, .kept, .arrived, .moved, .restored]
 
+    /// The places at which a copy shows that its volume has been made already, the most telling first.
+    package static let ofExistingVolume: [CopyPlace] = [.live, .kept, .moved, .restored]
+
     /// The name in commands and annotations, such as `kept` or `replaced-1798000000`.
     package var name: String {
         switch self {

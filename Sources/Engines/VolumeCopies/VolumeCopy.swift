@@ -39,6 +39,13 @@ package struct VolumeCopy: Codable, Hashable, Sendable {
         self.generation = generation
     }
 
+    /// True if a name has only ASCII letters, digits and `._-`, so that it is safe in a path and in a shell command.
+    package static func isPlain(_ name: String) -> Bool {
+        name.utf8.allSatisfy { byte in
+            (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20) || "0123456789._-".utf8.contains(byte)
+        }
+    }
+
     /// The generation after this one.
     package var nextGeneration: Int64 { self.generation.plus(1) }
 }

@@ -98,16 +98,22 @@ final class BackupTests {
         #expect(error?.message == "it was encrypted with another key")
     }
 
-    @Test(arguments: ["", "password\n", "\(passphrase)\n\(passphrase)\n"]) func weakKeysAreRefused(text: String) throws
-    {
+    @Test(arguments: ["", "password\n", "\(passphrase)\n\(passphrase)\n"])
+    func weakKeysAreRefused(text: String) throws {
         try self.write(text, to: "key")
         #expect(throws: BootstrapError.self) { try BackupKey(path: "\(self.root)/key") }
+    }
+
+    @Test func aCommentIsNoPassphrase() throws {
+        try self.write("# The recipients of the backups of production\n", to: "key")
+        #expect(throws: BootstrapError.self) { try BackupKey.encrypting(path: "\(self.root)/key") }
     }
 
     @Test(arguments: [
         ("a/record", false), (".snapshots/s/record", false), ("a/data/rows", true), (".snapshots/s/data/rows", true),
         (".replaced-1/a/data/rows", true), (".moved/a/record", false), (".moved/a/data/rows", true),
-        (".restored/a/data/rows", true), ("notes", true),
+        (".restored/a/data/rows", true), ("notes", true), (".deleted/a/data/rows", true),
+        (".deleted/a/record", false), (".deleted/.displaced", false),
     ])
     func onlyEmptyVolumesHoldNoData(path: String, holdsData: Bool) throws {
         try Files.makeDirectories("\(self.root)/empty/data")
@@ -154,19 +160,33 @@ final class BackupTests {
         let volumes = try [("fine", "old"), ("lost", "old"), ("far", "worker"), ("stray", "worker")].map(volume)
         let copies = ["fine", "stray", "later"].map { VolumeCopy(volume: $0, place: .live, generation: 1) }
         #expect(
-            try self.plan().warnings(about: volumes, copies: copies) == [
+            try self.plan().warnings(about: volumes, copies: copies, deleting: []) == [
                 "the volume lost has no data on this machine, so its pods will not start",
-                "the volume stray is bound to the node worker, but has data here: "
-                    + "unless it has moved here since the backup, restore with --node-name worker",
-                "the backup has no PersistentVolume for later; its data stay on disk",
+                "the volume stray is bound to the node worker, but has data here: restore with --node-name worker",
+                "the backup has no PersistentVolume for later; its data stay on disk, "
+                    + "and `martlet volume list` shows them",
             ]
         )
         #expect(
-            ManualBackup.omissions(among: volumes, saved: ["old": ["fine"]]) == [
+            ManualBackup.omissions(among: volumes, saved: ["old": ["fine": 1]]) == [
                 "the volumes of the node worker are not in it: run `martlet backup --volumes` there, too",
                 "the volume lost is not in it: its node had no data for it",
             ]
         )
+        var revived = volumes[0]
+        revived.metadata.annotations[VolumeBinding.generationKey] = "2"
+        #expect(
+            ManualBackup.omissions(among: [revived], saved: ["old": ["fine": 1]]) == [
+                "it has only an outdated copy of the volume fine: see `martlet status`"
+            ]
+        )
+        revived.spec.persistentVolumeReclaimPolicy = .delete
+        revived.spec.claimRef = CoreV1.ObjectReference {
+            $0.namespace = "shop"
+            $0.name = "data"
+        }
+        let warnings = try self.plan().warnings(about: [revived], copies: [copies[0]], deleting: ["shop/data"])
+        #expect(warnings.count == 1 && warnings[0].contains("was being deleted at the time of the backup"))
     }
 
     @Test func keysThatAreTruncatedAreOfNoUseInABackup() async throws {

@@ -62,6 +62,11 @@ struct Revival {
         case "customresourcedefinition.apiextensions.k8s.io":
             let command = "\(MctlCommand.name) undo --deleted --to \(revision) -A \(deleted.name)"
             self.warnings.append("its objects are not back. `\(command)` brings them back")
+        case "helmchart.helm.cattle.io":
+            let advice = "`\(MctlCommand.name) undo pvc/NAME` in their namespace says how to get the former data back"
+            self.warnings.append(
+                "if its release was uninstalled, Helm makes the chart's PVCs anew, and empty. \(advice)"
+            )
         default: break
         }
     }

@@ -1,4 +1,3 @@
-internal import Kubelet
 internal import LocalVolumes
 internal import VolumeCopies
 
@@ -22,10 +21,11 @@ struct VolumeStatus: Codable, Sendable {
         self.kept = copies.count { $0.place == .kept }
         self.others = copies.count - self.live - self.kept
         self.displaced = directory.displacedClaims
-        let thresholds = try options.kubeletConfiguration().evictionThresholds
-        if !options.volumes.keepDeleted {
+        if !options.volumes.local {
+            self.unprotectedReason = "--local-volumes is false, and no pod can mount one either"
+        } else if !options.volumes.keepDeleted {
             self.unprotectedReason = "--keep-deleted-volumes is false"
-        } else if let disk = directory.usage, thresholds.contains(where: { $0.isMet(on: disk) }) {
+        } else if let disk = directory.usage, try KeptVolumeRules.shortageTest(options)(disk) {
             self.unprotectedReason = "their disk has less room than the kubelet's eviction threshold"
         }
     }
@@ -35,7 +35,7 @@ struct VolumeStatus: Codable, Sendable {
         guard self.live + self.kept + self.others + self.displaced.count > 0 else { return [] }
         let counts = [
             ("live here", self.live), ("deleted volumes kept here", self.kept),
-            ("other copies, which `martlet volume list` shows", self.others),
+            ("other copies here, which `martlet volume list` shows", self.others),
         ]
         let displaced = self.displaced.isEmpty ? nil : OwnedDirectory.list(self.displaced)
         return counts.filter { $0.1 > 0 }.map { "\($0): \($1)" }

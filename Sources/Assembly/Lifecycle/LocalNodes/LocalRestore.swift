@@ -13,7 +13,7 @@ struct LocalRestore {
 
     let cluster: LocalCluster
     let path: String
-    let keyFile: String?
+    let key: BackupKey?
     /// True if the backup also replaces the volumes that the nodes still have.
     let volumes: Bool
     let confirmation: Confirmation
@@ -27,12 +27,14 @@ struct LocalRestore {
         if let flag = given.entries.keys.filter({ given.value(of: $0) != own.value(of: $0) }).min()?.flag {
             throw BootstrapError(.badOption, "a cluster of --nodes keeps its settings in a restore: leave out \(flag)")
         }
-        let snapshot = "\(ClusterLayout(self.cluster.options).store).db"
+        // A node reads the key again, once all have been stopped.
+        _ = try self.key?.flags()
+        let snapshot = ClusterLayout(self.cluster.options).unpackedSnapshot
         let archive = try await console.step("archive") {
             defer { try? Files.remove(snapshot) }
             return try BackupArchive(
                 path: self.path,
-                key: self.keyFile.map(BackupKey.init),
+                key: self.key,
                 unpackingSnapshotTo: snapshot
             )
         }
@@ -44,7 +46,8 @@ struct LocalRestore {
         for line in NodeRestore.differences(of: archive, restored, from: installed, rejoinsNodes: true) {
             console.line(line)
         }
-        console.line("This stops all nodes with their pods, and takes all objects back to the backup.")
+        let scope = RestorePlan.scope(replacesVolumes: self.volumes)
+        console.line("This stops all nodes with their pods, and takes \(scope) back to the backup.")
         try self.confirmation.ask(console, refusal: "nothing was changed")
         try await self.operation.begin("unpack the backup", leaving: .settled)
         defer { for volumes in others { volumes.discardStaged() } }
@@ -59,7 +62,7 @@ struct LocalRestore {
         }
         // The rest of that report is advice on the other nodes, which is followed here.
         for line in report.split(separator: "\n\n").prefix(1).flatMap({ $0.split(separator: "\n") })
-        where line.contains(" volume") || line.hasPrefix("The former") {
+        where line.contains(" volume") && !line.hasPrefix("This stops") || line.hasPrefix("The former") {
             console.line(String(line))
         }
         for volumes in others { volumes.adopt(console: console) }
@@ -115,7 +118,7 @@ struct LocalRestore {
             ?? "--control-plane-endpoint=\(node.options.ownEndpoint)"
         let arguments =
             ["restore", Files.absolute(self.path), "--force", endpoint] + node.ownArguments
-            + (self.keyFile.map { ["--key-file", Files.absolute($0)] } ?? []) + (replacesVolumes ? ["--volumes"] : [])
+            + (try self.key?.flags() ?? []) + (replacesVolumes ? ["--volumes"] : [])
         let identity = "\(ClusterLayout(node.options).store)/identity"
         let store = Files.identity(of: identity)?.inode
         try await self.operation.begin("restore \(node.name)", leaving: .unstartable)
@@ -127,6 +130,7 @@ struct LocalRestore {
             return ("", error)
         } catch  where !self.operation.followsUnstartable && Files.identity(of: identity)?.inode == store {
             self.operation.withdraw()
+            try? await OperationJournal(dataDirectory: node.options.dataDirectory).withdraw(.restore)
             throw BootstrapError(.process, "\(error)\nNothing was restored. `martlet up` starts the cluster as it was")
         }
     }

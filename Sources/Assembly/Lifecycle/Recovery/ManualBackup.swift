@@ -4,6 +4,7 @@ internal import KubernetesClient
 internal import Linux
 internal import LocalVolumes
 package import Logging
+internal import VolumeCopies
 
 /// One backup of a running control plane or of a worker's volumes, made on request (`martlet backup`).
 package struct ManualBackup {
@@ -33,6 +34,9 @@ package struct ManualBackup {
         let store = try self.store(of: options)
         let nodes = try self.nodes(with: options)
         let key = try self.keyFile.map(BackupKey.encrypting)
+        guard key != nil || !self.path.hasSuffix(".age") else {
+            throw BootstrapError(.badOption, "\(self.path) would not be encrypted: give --key-file, or another name")
+        }
         let (path, seconds) = try self.destination(node: options.nodeName, isEncrypted: key != nil)
         let series = self.retention == nil ? nil : BackupSeries(options, directory: self.path)
         let writer = BackupWriter(options: options, store: store, nodesWithVolumes: self.volumes ? nodes : [], key: key)
@@ -61,7 +65,8 @@ package struct ManualBackup {
             ["its Secrets cannot be read without \($0), which is not in it"]
         }
         for warning in warnings + (keys ?? []) { console.line(BackupSchedule.warningPrefix + warning) }
-        if !self.volumes, nodes.contains(where: { VolumeDirectory(root: ClusterLayout($0).volumes).holdsData }) {
+        let directories = nodes.map { VolumeDirectory(root: ClusterLayout($0).volumes) }
+        if !self.volumes, directories.contains(where: { $0.holdsData && (try? $0.items()) != [] }) {
             let owner = nodes.count == 1 ? "this node's" : "the nodes'"
             console.line("The data of \(owner) volumes are not in it: --volumes includes them.")
         }
@@ -129,22 +134,38 @@ package struct ManualBackup {
             let volumes = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
                 try await $0.list(CoreV1.PersistentVolume.self).items
             }
-            let saved = nodes.map { ($0.nodeName, Set(file.volumes(of: $0.nodeName))) }
-            return Self.omissions(among: volumes, saved: Dictionary(saved) { $1 })
+            var saved: [String: [String: Int64]] = [:]
+            for node in nodes {
+                let names = Set(file.volumes(of: node.nodeName))
+                let live = try VolumeDirectory(root: ClusterLayout(node).volumes).copies().filter { $0.place == .live }
+                let generations = Dictionary(live.map { ($0.volume, $0.generation) }) { $1 }
+                // A volume that has been deleted since it was saved is not outdated.
+                saved[node.nodeName] = Dictionary(names.map { ($0, generations[$0] ?? .max) }) { $1 }
+            }
+            return Self.omissions(among: volumes, saved: saved)
         } catch {
             return ["cannot tell whether other nodes have volumes, which are not in it: \(error)"]
         }
     }
 
     /// Returns those warnings. It does no I/O.
-    /// - Parameter saved: the volumes in the backup, for each node that it covers.
-    static func omissions(among volumes: [CoreV1.PersistentVolume], saved: [String: Set<String>]) -> [String] {
+    /// - Parameter saved: the generations of the volumes in the backup, for each node that it covers.
+    static func omissions(among volumes: [CoreV1.PersistentVolume], saved: [String: [String: Int64]]) -> [String] {
         let others = Set(volumes.compactMap(\.localNode)).subtracting(saved.keys).sorted()
-        let lost = volumes.filter { volume in
-            let handle = volume.spec.persistentVolumeSource.csi?.volumeHandle ?? ""
-            return volume.localNode.flatMap { saved[$0] }?.contains(handle) == false
+        var lines = others.map {
+            "the volumes of the node \($0) are not in it: run `martlet backup --volumes` there, too"
         }
-        return others.map { "the volumes of the node \($0) are not in it: run `martlet backup --volumes` there, too" }
-            + lost.map { "the volume \($0.metadata.name) is not in it: \(BackupSchedule.lostVolumeSuffix)" }
+        for volume in volumes {
+            guard let own = volume.localNode.flatMap({ saved[$0] }) else { continue }
+            let name = volume.metadata.name
+            guard let generation = own[volume.spec.persistentVolumeSource.csi?.volumeHandle ?? ""] else {
+                lines.append("the volume \(name) is not in it: \(BackupSchedule.lostVolumeSuffix)")
+                continue
+            }
+            if generation < VolumeBinding.generation(in: volume.metadata.annotations) {
+                lines.append("it has only an outdated copy of the volume \(name): see `martlet status`")
+            }
+        }
+        return lines
     }
 }

@@ -10,16 +10,16 @@ internal import Settings
 /// confirmation, and `Restoration` writes the files.
 package struct NodeRestore {
     private let path: String
-    private let keyFile: String?
+    private let key: BackupKey?
     /// True if the backup also replaces the volumes that this machine still has.
     private let volumes: Bool
     private let confirmation: Confirmation
     private let logger: Logger
 
-    /// Takes the path of the archive and the choices of the command line. Nothing is read before `run`.
-    package init(path: String, keyFile: String?, volumes: Bool, confirmation: Confirmation, logger: Logger) {
+    /// Takes the path of the archive and the choices of the command line. It reads the key file, which may be a pipe.
+    package init(path: String, keyFile: String?, volumes: Bool, confirmation: Confirmation, logger: Logger) throws {
         self.path = path
-        self.keyFile = keyFile
+        self.key = try keyFile.map(BackupKey.init)
         self.volumes = volumes
         self.confirmation = confirmation
         self.logger = logger
@@ -29,10 +29,19 @@ package struct NodeRestore {
     /// The backup of a worker only brings its volumes back.
     /// - Throws: `BootstrapError` if the archive is unusable, contradicts the settings, or the store has a quorum.
     package func run(_ configuration: ClusterConfiguration) async throws {
-        let isOfWorker = try BackupFile.isOfWorker(self.path, key: self.keyFile.map(BackupKey.init))
+        let isOfWorker = try BackupFile.isOfWorker(self.path, key: self.key)
         try await NodeOperation.run(isOfWorker ? .volumeRestore : .restore, in: configuration.dataDirectory) {
             try await self.restore(configuration, isOfWorker: isOfWorker, as: $0)
         }
+    }
+
+    /// Removes what a killed restore has unpacked. The backup still has all of it. The caller has the node's lock.
+    package static func discardUnpackedFiles(in layout: ClusterLayout) throws {
+        // In a directory that is not a node's, files of these names are somebody else's.
+        guard DirectoryMarker.read(in: layout.dataDirectory) != nil else { return }
+        try Files.remove(layout.unpackedSnapshot)
+        try Files.removeTree(StoreDirectory(layout).staging)
+        try VolumeDirectory(root: layout.volumes).discardStaged()
     }
 
     private func restore(_ configuration: ClusterConfiguration, isOfWorker: Bool, as operation: NodeOperation)
@@ -43,7 +52,7 @@ package struct NodeRestore {
         if isOfWorker {
             return try await WorkerRestore(
                 path: self.path,
-                keyFile: self.keyFile,
+                key: self.key,
                 replaces: self.volumes,
                 confirmation: self.confirmation,
                 operation: operation,
@@ -66,7 +75,7 @@ package struct NodeRestore {
             return try await LocalRestore(
                 cluster: cluster,
                 path: self.path,
-                keyFile: self.keyFile,
+                key: self.key,
                 volumes: self.volumes,
                 confirmation: self.confirmation,
                 operation: operation
@@ -79,11 +88,10 @@ package struct NodeRestore {
         }
         let installed = try await self.installedNode(own)
         try await operation.takeNode()
-        let snapshot = "\(ClusterLayout(own).store).db"
+        let snapshot = ClusterLayout(own).unpackedSnapshot
         defer { try? Files.remove(snapshot) }
         let archive = try await console.step("archive") {
-            let key = try self.keyFile.map(BackupKey.init)
-            return try BackupArchive(path: self.path, key: key, unpackingSnapshotTo: snapshot, hashesSnapshot: false)
+            try BackupArchive(path: self.path, key: self.key, unpackingSnapshotTo: snapshot, hashesSnapshot: false)
         }
         try await archive.warnOfFaults(on: console, replacesNode: installed != nil)
         let plan = try self.plan(archive, own: own, isNamed: configuration.isAsked(\.node.$name), installed: installed)
@@ -249,7 +257,8 @@ package struct NodeRestore {
                     + "and becomes that control plane."
             )
         }
-        console.line("This stops \(installed.nodeName) with its pods, and takes all objects back to the backup.")
+        let scope = RestorePlan.scope(replacesVolumes: self.volumes)
+        console.line("This stops \(installed.nodeName) with its pods, and takes \(scope) back to the backup.")
     }
 
     /// Says what the operator has to know about the restored cluster's volumes, backups and other nodes.
@@ -260,11 +269,17 @@ package struct NodeRestore {
         console: Console,
         logger: Logger
     ) async throws {
-        let (volumes, nodes) = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
-            (try await $0.list(CoreV1.PersistentVolume.self).items, try await $0.list(CoreV1.Node.self).items)
+        let (volumes, claims, nodes) = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
+            (
+                try await $0.list(CoreV1.PersistentVolume.self).items,
+                try await $0.list(CoreV1.PersistentVolumeClaim.self).items, try await $0.list(CoreV1.Node.self).items
+            )
         }
+        let deleting = Set(claims.filter { $0.metadata.deletionTimestamp != nil }.map { "\(ObjectKey($0.metadata))" })
         let copies = try VolumeDirectory(root: ClusterLayout(options).volumes).copies()
-        for warning in plan.warnings(about: volumes, copies: copies) { console.line("Warning: \(warning).") }
+        for warning in plan.warnings(about: volumes, copies: copies, deleting: deleting) {
+            console.line("Warning: \(warning).")
+        }
         let others = nodes.map(\.metadata.name).filter { $0 != options.nodeName }
         // Unless they were chosen, restored volumes wait for the other nodes, which may take the operator's help.
         if others.isEmpty || plan.replacesVolumes { try await restored.awaitActivation(console: console) }

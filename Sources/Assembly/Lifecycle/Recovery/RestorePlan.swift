@@ -1,3 +1,4 @@
+internal import Controllers
 internal import KubernetesAPI
 internal import VolumeCopies
 
@@ -7,14 +8,16 @@ struct RestorePlan: Equatable {
     /// The sentence for a restore that has left volumes as they are.
     static let keptRemark = "The volumes on this machine kept their present data; --volumes takes the backup's instead."
 
-    /// The name of the node that made the backup.
-    let formerName: String
+    /// Returns what a restore takes back, for the question before it.
+    static func scope(replacesVolumes: Bool) -> String { replacesVolumes ? "all objects and volumes" : "all objects" }
+
     /// The name that this machine's node gets.
     let nodeName: String
     /// True for `--volumes`.
     let replacesVolumes: Bool
 
     /// - Parameters:
+    ///   - formerName: the name of the node that made the backup.
     ///   - givenName: the value of `--node-name`.
     ///   - ownName: the name under which this machine is a node of the backup's cluster already.
     ///   - saved: the volumes and snapshots in the backup.
@@ -36,33 +39,42 @@ struct RestorePlan: Equatable {
                     + "give --node-name \(formerName). Nothing was changed"
             )
         }
-        self.formerName = formerName
         self.nodeName = name
         self.replacesVolumes = replacesVolumes
     }
 
     /// Warnings about volumes whose data and whose PersistentVolume do not fit together after the restore.
-    /// - Parameter copies: those on this machine.
-    func warnings(about volumes: [CoreV1.PersistentVolume], copies: [VolumeCopy]) -> [String] {
+    /// - Parameters:
+    ///   - copies: those on this machine.
+    ///   - deleting: the claims whose deletion had begun at the time of the backup, as `NAMESPACE/NAME`.
+    func warnings(about volumes: [CoreV1.PersistentVolume], copies: [VolumeCopy], deleting: Set<String>) -> [String] {
         var unclaimed = Dictionary(grouping: copies, by: \.volume)
         var lines: [String] = []
         for volume in volumes {
             guard let source = volume.spec.persistentVolumeSource.csi, let node = volume.localNode else { continue }
-            let claim = volume.spec.claimRef.map { " of the claim \($0.namespace)/\($0.name)" } ?? ""
+            let claim = volume.claim.map { " of the claim \($0)" } ?? ""
             let subject = "the volume \(volume.metadata.name)\(claim)"
             let own = unclaimed.removeValue(forKey: source.volumeHandle) ?? []
+            if volume.claim.map(deleting.contains) == true, volume.spec.persistentVolumeReclaimPolicy == .delete {
+                let patch =
+                    "kubectl patch pv \(volume.metadata.name) -p 'spec: {persistentVolumeReclaimPolicy: Retain}'"
+                let loss = "was being deleted at the time of the backup, and goes with all its data once no pod uses it"
+                lines.append("\(subject) \(loss); `\(patch)` keeps it")
+            }
             if node == self.nodeName, own.isEmpty {
                 lines.append("\(subject) has no data on this machine, so its pods will not start")
             } else if node == self.nodeName, let destination = own[.moved]?.destination, !self.replacesVolumes {
                 lines.append("\(subject) has moved to \(destination) since the backup, and the claim follows it there")
-            } else if node != self.nodeName, own[.live] != nil {
-                let remedy = "unless it has moved here since the backup, restore with --node-name \(node)"
+            } else if node != self.nodeName, own[.live]?.generation == volume.localBinding?.generation {
+                // One that has moved here since the backup is of a later generation, and its claim follows it.
+                let remedy = "restore with --node-name \(node)"
                 lines.append("\(subject) is bound to the node \(node), but has data here: \(remedy)")
             }
         }
-        let strays = unclaimed.values.compactMap { $0[.live] }.map { copy in
+        let strays = unclaimed.values.compactMap { $0[.live] ?? $0[.restored] }.map { copy in
             let claim = copy.owner.claim.nonEmpty.map { " of the claim \($0)" } ?? ""
-            return "the backup has no PersistentVolume for \(copy.volume)\(claim); its data stay on disk"
+            return "the backup has no PersistentVolume for \(copy.volume)\(claim); its data stay on disk, "
+                + "and `martlet volume list` shows them"
         }
         return lines + strays.sorted()
     }

@@ -46,7 +46,9 @@ final class VolumeRestoration {
                 return outcome.failures
             }
         }
-        for (item, error) in failures.sorted(by: { $0.key < $1.key }) { self.giveUp(item, after: error) }
+        for (item, error) in failures.sorted(by: { $0.key < $1.key }) {
+            self.giveUp(item, after: error, console: console)
+        }
         guard let refusedAttribute else { return }
         console.line("Warning: some extended attributes in volumes were not restored: \(refusedAttribute).")
     }
@@ -59,7 +61,7 @@ final class VolumeRestoration {
             do {
                 places.formUnion(try self.directory.adopt(item, replaces: self.replaces, now: now))
             } catch {
-                self.giveUp(item, after: error)
+                self.giveUp(item, after: error, console: console)
             }
         }
         guard !places.isEmpty else { return }
@@ -70,7 +72,7 @@ final class VolumeRestoration {
     func awaitActivation(console: Console) async throws {
         let restored = Set(self.unpacked)
         guard !restored.isEmpty else { return }
-        let isActive = try await becomesTrue(within: Self.activationTimeout, every: .milliseconds(50)) {
+        let isActive = try await becomesTrue(within: Self.activationTimeout, every: .milliseconds(200)) {
             let volumes = Dictionary(
                 grouping: try self.directory.copies().filter { restored.contains($0.volume) },
                 by: \.volume
@@ -92,12 +94,16 @@ final class VolumeRestoration {
     static func failure(among restorations: [VolumeRestoration]) -> BootstrapError? {
         let failures = restorations.flatMap(\.failures)
         guard !failures.isEmpty else { return nil }
-        let advice = "None of their data on this machine were erased. Remove the cause, and restore again"
+        let advice =
+            "None of their data on this machine were erased. Remove the cause and restore again right away, "
+            + "since that also takes back all that has changed meanwhile"
         let list = failures.joined(separator: "; ")
         return BootstrapError(.file, "all else is restored, but not these volumes: \(list). \(advice)")
     }
 
-    private func giveUp(_ item: String, after error: any Error) {
+    /// The warning comes at once, since a later step may fail before `failure` is asked for.
+    private func giveUp(_ item: String, after error: any Error, console: Console) {
+        console.line("Warning: the volume \(item) of \(self.node) is not restored: \(error).")
         self.unpacked.removeAll { $0 == item }
         self.failures.append("\(item) of \(self.node): \(error)")
     }

@@ -9,7 +9,7 @@ struct WorkerRestore {
     private static let locating = NodeSettings.locating + [NodeSettings.descriptor(\.node.$name)]
 
     let path: String
-    let keyFile: String?
+    let key: BackupKey?
     /// True if the backup also replaces the volumes that the machine still has.
     let replaces: Bool
     let confirmation: Confirmation
@@ -24,7 +24,7 @@ struct WorkerRestore {
             throw BootstrapError(.badOption, "\(self.path) holds only the volumes of a worker: leave out \(flag)")
         }
         let file = try await self.console.step("archive") {
-            try BackupFile(path: self.path, key: self.keyFile.map(BackupKey.init), snapshot: nil)
+            try BackupFile(path: self.path, key: self.key, snapshot: nil)
         }
         if let warning = file.keyWarning { self.console.line(warning) }
         for fault in await file.faults() { self.console.line("Warning: the backup is incomplete: \(fault).") }
@@ -107,7 +107,7 @@ struct WorkerRestore {
         try await self.operation.begin(node.name, leaving: .settled)
         let arguments =
             ["restore", Files.absolute(self.path), "--force", "--data-dir", node.options.dataDirectory]
-            + (self.keyFile.map { ["--key-file", Files.absolute($0)] } ?? [])
+            + (try self.key?.flags() ?? [])
             + (self.replaces ? ["--volumes"] : [])
         for line in try await node.martlet(arguments).split(separator: "\n")
         where line.contains(" volume") && !["This stops", "Warning: the backup"].contains(where: line.hasPrefix) {

@@ -2,6 +2,7 @@ internal import Core
 internal import Glibc
 internal import Kubelet
 internal import Linux
+internal import LocalVolumes
 package import Logging
 internal import Proxy
 internal import Runtime
@@ -98,8 +99,12 @@ package struct ClusterTeardown {
         try await self.restoreHost(layout)
         let etcd = self.installed?.externalStore.map { ["The cluster's objects stay in \($0.name)."] } ?? []
         // Pods may have written their first data since the plan was made.
-        let kept = deletingVolumes ? [] : ResetPlan.volumes(of: self.options)
-        let files = try await self.step("files") { try self.removeFiles(keeping: kept) }
+        let volumes = ResetPlan.volumes(of: self.options)
+        let kept = deletingVolumes ? [] : volumes
+        let files = try await self.step("files") {
+            if deletingVolumes { for root in volumes { VolumeDirectory(root: root).prepareRemoval() } }
+            return try self.removeFiles(keeping: kept)
+        }
         let flags = "--data-dir \(self.options.dataDirectory) --state-dir \(self.options.stateDirectory)"
         let advice = keepsProgram ? " To delete them: martlet reset --delete-volumes \(flags)" : ""
         let left = files + kept.map { "\($0) stays, because it holds data.\(advice)" } + etcd

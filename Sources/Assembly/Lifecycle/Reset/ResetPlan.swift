@@ -102,9 +102,11 @@ package struct ResetPlan: Sendable {
     /// One line for each directory of `volumes`.
     var volumeLines: [String] {
         self.volumes.map { path in
-            let copies = ((try? VolumeDirectory(root: path).copies()) ?? []).filter { $0.hasData && $0.place != .kept }
-            let count = Set(copies.map(\.volume)).count
-            return "\(path): the data of \(count) persistent volume\(count == 1 ? "" : "s"), retained or not"
+            let copies = ((try? VolumeDirectory(root: path).copies()) ?? []).filter(\.hasData)
+            let count = Set(copies.filter { $0.place != .kept }.map(\.volume)).count
+            let kept = copies.count { $0.place == .kept }
+            let deleted = kept == 0 ? "" : ", and of \(kept) kept for an undo or a restore"
+            return "\(path): the data of \(count) persistent volume\(count == 1 ? "" : "s"), retained or not\(deleted)"
         }
     }
 

@@ -222,7 +222,7 @@ package struct StoreMove {
     }
 
     private func stage(_ etcd: EtcdStore, of external: ExternalStore, in store: StoreDirectory) async throws {
-        let path = "\(self.layout.store).db"
+        let path = self.layout.unpackedSnapshot
         defer { try? Files.remove(path) }
         // A snapshot is of one member, which this read makes catch up first.
         let seen = try await ShiftedStore(etcd, by: external.shift(of: etcd)).currentRevision()

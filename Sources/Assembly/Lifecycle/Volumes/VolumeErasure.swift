@@ -18,26 +18,62 @@ package struct VolumeErasure {
         self.logger = logger
     }
 
-    /// Erases the data that this node keeps of deleted claims. It needs no API.
+    /// Erases the data that the nodes on this machine keep of deleted claims.
     /// - Parameter owner: a claim as `NAMESPACE/NAME`, or a namespace; nil for all.
-    package func eraseKept(of owner: String?) throws {
-        let directory = VolumeDirectory(root: ClusterLayout(self.options).volumes)
-        let chosen = try directory.copies().filter {
-            $0.place == .kept && [nil, $0.owner.claim, $0.owner.namespace].contains(owner)
+    /// - Throws: `BootstrapError` if they keep none of that owner, or if a restored cluster may need any of them.
+    package func eraseKept(of owner: String?) async throws {
+        var chosen: [(directory: VolumeDirectory, copy: VolumeCopy)] = []
+        for node in self.nodes {
+            let directory = VolumeDirectory(root: ClusterLayout(node).volumes)
+            for copy in try directory.copies() where copy.place == .kept {
+                if [nil, copy.owner.claim, copy.owner.namespace].contains(owner) { chosen.append((directory, copy)) }
+            }
         }
         guard !chosen.isEmpty else {
-            return self.console.line("This node keeps no deleted volume\(owner.map { " of \($0)" } ?? "").")
+            guard let owner else { return self.console.line("This machine keeps no deleted volume.") }
+            let advice = "`martlet volume list` on a control plane shows all, with their claims as NAMESPACE/NAME"
+            throw BootstrapError(.badOption, "this machine keeps no deleted volume of \(owner): \(advice)")
         }
-        try self.confirm(chosen.map { "\($0.owner.claim.nonEmpty ?? "<unknown>") (\($0.volume))" })
-        for copy in chosen { try directory.erase(copy) }
+        try await self.checkAreStillDeleted(chosen.map(\.copy))
+        try self.confirm(chosen.map { "\($0.copy.owner.claim.nonEmpty ?? "<unknown>") (\($0.copy.volume))" })
+        // The answer may have taken long.
+        try await self.checkAreStillDeleted(chosen.map(\.copy))
+        for (directory, copy) in chosen { try directory.erase(copy) }
+    }
+
+    private var nodes: [ClusterOptions] { LocalCluster(self.options)?.nodes.map(\.options) ?? [self.options] }
+
+    /// A full disk can keep the API from starting, so `--force` does without its answer.
+    private func checkAreStillDeleted(_ copies: [VolumeCopy]) async throws {
+        for node in self.nodes { try KeptVolumeRules.checkIsNotBeingRestored(node) }
+        let questions = NodeQuestions(options: self.options, logger: self.logger)
+        for copy in copies {
+            let isDeleted: Bool
+            do {
+                isDeleted = try await questions.askAPI {
+                    try await KeptVolumeRules.isStillDeleted(copy.volume, asking: $0)
+                }
+            } catch {
+                guard !self.confirmation.force else { return }
+                let risk = "a restored cluster may have these volumes again, and the API does not say (\(error))"
+                throw BootstrapError(.notReady, "nothing was erased, since \(risk). --force erases them all the same")
+            }
+            guard isDeleted else {
+                let text = "the volume \(copy.volume) of the claim \(copy.owner.claim) is back, so nothing was erased"
+                throw BootstrapError(.badOption, "\(text). See `martlet status` on a control plane")
+            }
+        }
     }
 
     /// Erases one copy on any node.
     /// - Throws: `BootstrapError` if a PersistentVolume has no other copy that its pods get.
     package func erase(copy name: String) async throws {
-        try VolumeReport.checkIsControlPlane(self.options)
+        try VolumeReport.checkIsAvailable(self.options)
         try await KubernetesClient.with(kubeconfig: self.options.kubeconfig, logger: self.logger) { client in
             let (report, chosen) = try await self.dispensableCopy(named: name, client: client)
+            if chosen.copy.place == .moved {
+                self.console.line("Warning: a backup from before the move needs this copy's record to find the volume.")
+            }
             try self.confirm(["\(report.claim(of: chosen)): \(report.describe(chosen))"])
             // The answer may have taken long.
             _ = try await self.dispensableCopy(named: name, client: client)
@@ -48,6 +84,7 @@ package struct VolumeErasure {
     private func dispensableCopy(named name: String, client: KubernetesClient) async throws -> (
         VolumeReport, PlacedCopy
     ) {
+        try KeptVolumeRules.checkIsNotBeingRestored(self.options)
         let report = try await VolumeReport(self.options, client: client)
         let chosen = try report.copy(named: name)
         guard let state = report.state(of: chosen.copy.volume), !state.binding.isReclaimed else {

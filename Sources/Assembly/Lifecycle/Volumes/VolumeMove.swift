@@ -28,9 +28,12 @@ package struct VolumeMove: Sendable {
         options: ClusterOptions,
         logger: Logger
     ) async throws {
-        try VolumeReport.checkIsControlPlane(options)
+        try VolumeReport.checkIsAvailable(options)
         try await MaintenanceClient.with(kubeconfig: options.kubeconfig, logger: logger) { client, nodes in
-            let claim = try await client.get(CoreV1.PersistentVolumeClaim.self, namespace: namespace, name: name)
+            let claims = try await client.list(CoreV1.PersistentVolumeClaim.self, namespace: namespace).items
+            guard let claim = claims.first(where: { $0.metadata.name == name }) else {
+                throw BootstrapError(.badOption, "the namespace \(namespace) has no claim \(name): -n names another")
+            }
             try await VolumeMove(options: options, client: client, nodes: nodes).run(claim, to: target)
         }
     }

@@ -15,8 +15,8 @@ package struct VolumeRevival {
         let state: LocalVolumeState
         /// The PersistentVolume, which may still have to be created.
         let volume: CoreV1.PersistentVolume
-        /// The first UID of the claim's namespace.
-        let tenant: String
+        /// The first UID of the claim's namespace; nil if that still has to be created.
+        let tenant: String?
     }
 
     private let claim: String
@@ -36,7 +36,7 @@ package struct VolumeRevival {
     /// Revives the copy. After an interruption it can be run again.
     /// - Throws: `BootstrapError` if the copy is unclear or in use, or if the claim has another volume.
     package func run(_ options: ClusterOptions, logger: Logger) async throws {
-        try VolumeReport.checkIsControlPlane(options)
+        try VolumeReport.checkIsAvailable(options)
         let names = self.claim.parts("/")
         guard names.count == 2 else {
             throw Self.error("name the claim as NAMESPACE/NAME, and not as \"\(self.claim)\"")
@@ -47,11 +47,14 @@ package struct VolumeRevival {
             try self.confirm(first)
             // The answer may have taken long, and a pod may have started meanwhile.
             let plan = try await self.plan(for: key, options: options, client: client)
-            guard plan.chosen == first.chosen else { throw Self.error("the copy has changed meanwhile") }
+            guard plan.chosen == first.chosen, plan.tenant == first.tenant else {
+                throw Self.error("the copy or its namespace has changed meanwhile")
+            }
             let id = plan.chosen.copy.volume
             var volume = plan.volume.bound(as: plan.state.binding(reviving: plan.chosen), now: plan.report.now)
             // A released volume has the UID of a claim that is gone.
             if volume.status.phase == .released { volume.spec.claimRef = Self.reference(to: key) }
+            if plan.tenant == nil { try await client.create(CoreV1.Namespace { $0.metadata.name = key.namespace }) }
             // The claim comes first, so that no workload makes one with an empty volume meanwhile.
             try await client.createIfMissing(Self.claim(key, for: volume))
             _ = try await plan.report.volumes[id] == nil ? client.create(volume) : client.update(volume)
@@ -68,11 +71,12 @@ package struct VolumeRevival {
         let state = report.state(of: id) ?? report.inventory.state(of: id, binding: VolumeBinding(node: chosen.node))
         let volume = report.volumes[id] ?? Self.volume(for: chosen, of: key)
         let namespaces = try await client.list(CoreV1.Namespace.self).items
-        guard let namespace = namespaces.first(where: { $0.metadata.name == key.namespace }) else {
-            throw Self.error("there is no namespace \(key.namespace): `kubectl create namespace \(key.namespace)`")
+        let namespace = namespaces.first { $0.metadata.name == key.namespace }
+        guard namespace?.metadata.deletionTimestamp == nil else {
+            throw Self.error("the namespace \(key.namespace) is being deleted: run this again once it is gone")
         }
-        try await self.check(volume, state, for: key, client: client)
-        return Plan(report: report, chosen: chosen, state: state, volume: volume, tenant: namespace.firstUID)
+        try await self.check(volume, state, reviving: chosen, for: key, client: client)
+        return Plan(report: report, chosen: chosen, state: state, volume: volume, tenant: namespace?.firstUID)
     }
 
     private func choose(in report: VolumeReport) throws -> PlacedCopy {
@@ -95,6 +99,7 @@ package struct VolumeRevival {
     private func check(
         _ volume: CoreV1.PersistentVolume,
         _ state: LocalVolumeState,
+        reviving chosen: PlacedCopy,
         for key: ObjectKey,
         client: KubernetesClient
     )
@@ -102,6 +107,9 @@ package struct VolumeRevival {
     {
         if let used = state.copies.first(where: \.copy.isInUse) {
             throw Self.error("the claim is in use on \(used.node): scale its workload to zero, or wait for its move")
+        }
+        guard state.binding.wish == nil || state.binding.wish == VolumeBinding.Wish(chosen.copy) else {
+            throw Self.error("another copy is being revived: run this again once that is done")
         }
         guard !state.binding.isReclaimed || state.isDeletionBlocked, volume.metadata.deletionTimestamp == nil else {
             throw Self.error("the volume \(volume.metadata.name) is being deleted: run this again once it is gone")
@@ -120,7 +128,9 @@ package struct VolumeRevival {
     private func confirm(_ plan: Plan) throws {
         let report = plan.report
         self.console.line("This gives the claim \(self.claim) the data of \(report.describe(plan.chosen)).")
-        if !["", plan.tenant].contains(plan.chosen.copy.owner.tenant) {
+        if plan.tenant == nil {
+            self.console.line("Their namespace is gone, so this creates an empty one of that name.")
+        } else if !["", plan.tenant].contains(plan.chosen.copy.owner.tenant) {
             self.console.line(
                 "Warning: they are from an earlier namespace of that name, which may be another tenant's."
             )

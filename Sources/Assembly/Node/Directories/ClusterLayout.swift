@@ -48,6 +48,8 @@ package struct ClusterLayout: Hashable, Sendable {
     package var encryption: String { "\(self.pki)/encryption.yaml" }
     /// The store's log and state.
     package var store: String { "\(self.dataDirectory)/store" }
+    /// The snapshot from which a restore or a move of the store makes a new one.
+    package var unpackedSnapshot: String { "\(self.store).db" }
     /// The image store, and the archives that are imported into it at the start.
     package var images: String { "\(self.dataDirectory)/images" }
     /// The kubelet's root directory, which holds the pods' volumes. They are mounted below `kubeletDirectory`.

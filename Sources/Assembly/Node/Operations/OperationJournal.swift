@@ -116,6 +116,14 @@ package struct OperationJournal: Sendable {
         return self.unfinished.map { $0.unfinishedFinding(in: self.directory) }
     }
 
+    /// True while a restore is running or unfinished.
+    var isRestoring: Bool {
+        // The entry of one that was killed before it changed anything stays until the next operation.
+        self.entries.contains { entry in
+            [.restore, .volumeRestore].contains(entry.kind) && (entry.outcome != .settled || self.owner != nil)
+        }
+    }
+
     /// Throws if an operation is running. It is for commands that start or end the node without being operations.
     package func checkIsIdle() throws {
         if let owner = self.owner { throw Self.error(owner.runningFinding(in: self.directory)) }
@@ -148,15 +156,23 @@ package struct OperationJournal: Sendable {
         BootstrapError(.notReady, "nothing was changed, because \(finding.message)")
     }
 
+    /// Forgets an unfinished operation that has failed as a part of another, which reports that.
+    package func withdraw(_ kind: OperationEntry.Kind) async throws {
+        guard let lock = try await self.lock() else { return }
+        try withExtendedLifetime(lock) { try self.write(self.unfinished.filter { $0.kind != kind }) }
+    }
+
     /// Forgets the unfinished operations, also those of local nodes, and undoes nothing (`martlet abandon`).
+    /// - Parameter tidy: called for each node while its lock is held.
     /// - Returns: their kinds.
     /// - Throws: `BootstrapError` if an operation is running, or cannot be abandoned.
-    package func abandon() async throws -> [OperationEntry.Kind] {
+    package func abandon(tidy: (ClusterLayout) throws -> Void = { _ in }) async throws -> [OperationEntry.Kind] {
         guard let lock = try await self.lock() else { return [] }
         defer { withExtendedLifetime(lock) {} }
         try self.checkNone { $0.outcome == .unstartable }
         var kinds = self.unfinished.map(\.kind)
-        for node in self.localNodes { kinds += try await node.abandon() }
+        for node in self.localNodes { kinds += try await node.abandon(tidy: tidy) }
+        try tidy(self.layout)
         try self.write([])
         return OperationEntry.Kind.allCases.filter(kinds.contains)
     }

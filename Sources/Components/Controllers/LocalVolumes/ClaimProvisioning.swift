@@ -15,6 +15,8 @@ struct ClaimProvisioning: Sendable {
     let storageClass: StorageV1.StorageClass
     /// The first UID of the claim's namespace. The node records it, and gives a deleted volume's data to no other.
     let tenant: String
+    /// The start of the controller. A claim from before it may come from a backup.
+    let started: Instant
     let world: World
     let now: Instant
 
@@ -147,7 +149,25 @@ struct ClaimProvisioning: Sendable {
 
     // MARK: The volume
 
+    /// Makes the volume on a node, unless another one has it. A backup can hold a claim that had no volume yet, and its
+    /// pods must not get an empty one after a restore. Claims that are younger than the controller need no search.
     private func create(on node: String, from source: CSI.VolumeContentSource?) -> Reconciliation {
+        guard self.claim.metadata.creationTimestamp.instant <= self.started, self.claim.formerVolume == nil else {
+            return self.callDriver(on: node, from: source)
+        }
+        return .performing { client in
+            let inventory = await VolumeInventory(of: self.world.list(CoreV1.Node.self), client: client)
+            if let home = inventory.home(of: self.claim.provisionedName) {
+                return self.callDriver(on: home, from: source)
+            }
+            guard let (silent, error) = inventory.failures.min(by: <) else {
+                return self.callDriver(on: node, from: source)
+            }
+            return self.failed("node \"\(silent)\" does not say whether it has this volume already: \(error)")
+        }
+    }
+
+    private func callDriver(on node: String, from source: CSI.VolumeContentSource?) -> Reconciliation {
         let request = CSI.CreateVolumeRequest {
             $0.name = self.claim.provisionedName
             $0.capacityRange.requiredBytes = self.claim.spec.resources.requests["storage"]?.amount.value ?? 0

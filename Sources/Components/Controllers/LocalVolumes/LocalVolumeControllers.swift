@@ -1,4 +1,5 @@
 package import ControllerRuntime
+package import Core
 package import KubernetesAPI
 
 /// The controllers that do for the driver `local.martlet.io` what CSI's sidecars do for others, and their account.
@@ -6,11 +7,12 @@ package enum LocalVolumeControllers {
     /// The service account in `kube-system` that all of them have.
     package static let account = "local-volume-controller"
 
-    /// The controllers.
-    package static var all: [any Controller] {
+    /// Returns the controllers.
+    /// - Parameter started: the time at which they begin to run.
+    package static func all(started: Instant) -> [any Controller] {
         [
-            LocalVolumeProvisioner(), LocalVolumeReclaimer(), LocalVolumeReconciler(), LocalVolumeResizer(),
-            VolumeSnapshotController(), SnapshotContentController(), SnapshotSourceController(),
+            LocalVolumeProvisioner(started: started), LocalVolumeReclaimer(), LocalVolumeReconciler(),
+            LocalVolumeResizer(), VolumeSnapshotController(), SnapshotContentController(), SnapshotSourceController(),
         ]
     }
 

@@ -13,6 +13,9 @@ struct LocalVolumeProvisioner: Controller {
     /// The annotation of the same name holds the node's name.
     static let copying = "local.martlet.io/copying"
 
+    /// The time at which it began to run.
+    let started: Instant
+
     var watches: [Watch<ObjectKey>] {
         [
             .objects(CoreV1.PersistentVolumeClaim.self),
@@ -65,6 +68,7 @@ struct LocalVolumeProvisioner: Controller {
             claim: claim,
             storageClass: storageClass,
             tenant: namespace.firstUID,
+            started: self.started,
             world: copy world,
             now: now
         )

@@ -63,7 +63,7 @@ struct LocalVolumeReclaimer: Controller {
     {
         let request = CSI.DeleteVolumeRequest {
             $0.volumeId = handle.id
-            $0.secrets[LocalCSIDriver.lastClaimKey] = volume.spec.claimRef.map { ObjectKey($0).description } ?? ""
+            $0.secrets[LocalCSIDriver.lastClaimKey] = volume.claim ?? ""
         }
         return Reconciliation(calling: CSI.ControllerService.deleteVolume, request, on: handle.node) { answer in
             guard case .failure(let status) = answer else {

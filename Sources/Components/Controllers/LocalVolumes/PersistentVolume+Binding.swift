@@ -34,6 +34,9 @@ extension CoreV1.PersistentVolume {
         return binding
     }
 
+    /// The PVC of its `claimRef`, as `NAMESPACE/NAME`.
+    package var claim: String? { self.spec.claimRef.map { "\(ObjectKey($0))" } }
+
     /// True once the volume has lost its claim, or is being deleted without having had one.
     var isReleased: Bool { self.status.phase == .released || (self.metadata.isDeleting && self.spec.claimRef == nil) }
 

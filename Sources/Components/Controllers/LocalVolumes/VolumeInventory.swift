@@ -61,6 +61,12 @@ package struct VolumeInventory: Sendable {
         return LocalVolumeState(binding: binding, copies: self.copies[id] ?? [], silentNodes: silent)
     }
 
+    /// Returns the node that has the newest copy of a volume without a PersistentVolume; nil if none has one.
+    func home(of id: String) -> String? {
+        let own = self.copies[id]?.filter { CopyPlace.ofExistingVolume.contains($0.copy.place) }
+        return own?.max { $0.copy.generation < $1.copy.generation }?.node
+    }
+
     /// Has a node carry out an order.
     package static func send(_ order: CopyOrder, to node: String, client: KubernetesClient) async throws {
         var request = Self.request(.order, on: node)
@@ -86,9 +92,7 @@ package struct VolumeInventory: Sendable {
     /// A node's words become parts of paths, and of commands that are suggested to an administrator.
     private static func isPlain(_ copy: VolumeCopy) -> Bool {
         let text = [copy.volume, copy.owner.claim.replacing("/", with: ""), copy.destination ?? ""].joined()
-        return text.utf8.allSatisfy { byte in
-            (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20) || "0123456789._-".utf8.contains(byte)
-        }
+        return VolumeCopy.isPlain(text)
     }
 
     private static func request(_ name: CopyRequest, on node: String) -> APIRequest {

@@ -77,7 +77,8 @@ extension Kubelet {
         /// The handler of the control plane's `CopyRequest`s; nil if the node has no local volumes.
         package var volumeCopies: PathHandler?
         /// Frees disk space that others hold only while nobody needs it. It is called before pods suffer any pressure.
-        package var reclaimDisk: (@Sendable () async -> Void)?
+        /// Before it gives up any data, it calls its argument, which removes dead containers and unused images.
+        package var reclaimDisk: (@Sendable (_ removeGarbage: @Sendable () async -> Void) async -> Void)?
         /// The access log of the node's ingress proxy, for `/ingressLogs`.
         package var ingressLogPath: String?
         /// Returns the metrics of the node's ingress proxy, for `/metrics/ingress`, and the process that counts them.

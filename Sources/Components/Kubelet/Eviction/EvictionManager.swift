@@ -57,7 +57,7 @@ struct EvictionManager: Sendable {
         if state.imageFS == nil { state.imageFS = await self.images.mountPoint() }
         var usage = await self.nodeUsage(imageFS: state.imageFS)
         if let reclaim = self.context.configuration.reclaimDisk, self.isOnlyDiskShort(usage) {
-            await reclaim()
+            await reclaim { await self.removeGarbage() }
             usage = await self.nodeUsage(imageFS: state.imageFS)
         }
         let now = self.context.clock.steady()
@@ -105,6 +105,11 @@ struct EvictionManager: Sendable {
 
     // MARK: Shortage
 
+    private func removeGarbage() async {
+        await ContainerCollector(context: self.context, pods: self.pods).collect(isShort: true)
+        await self.images.removeAllUnused()
+    }
+
     /// Reclaims the resource that is short.
     /// - Returns: the evicted pod and its grace period; nil if no eviction was needed or possible.
     private func relieve(
@@ -114,8 +119,7 @@ struct EvictionManager: Sendable {
         let resource = shortage.resource
         self.announce("Attempting to reclaim \(resource)")
         if shortage.threshold.signal.pressure == .disk {
-            await ContainerCollector(context: self.context, pods: self.pods).collect(isShort: true)
-            await self.images.removeAllUnused()
+            await self.removeGarbage()
             let threshold = shortage.threshold
             let reading = await self.nodeUsage(imageFS: self.images.mountPoint()).readings[threshold.signal]
             guard let reading, threshold.isMet(by: reading) else { return nil }

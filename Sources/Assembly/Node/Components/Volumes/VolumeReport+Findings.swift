@@ -14,16 +14,17 @@ extension VolumeReport {
         var findings: [Finding] = []
         for (id, volume) in self.volumes.sorted(by: { $0.key < $1.key }) {
             guard let state = self.state(of: id) else { continue }
-            let claim = volume.spec.claimRef.map { "\(ObjectKey($0))" } ?? volume.metadata.name
+            let claim = volume.claim ?? volume.metadata.name
+            let decision = state.decide()
             guard !state.binding.isReclaimed else {
-                if state.isDeletionBlocked, state.decide().step == nil {
+                if state.isDeletionBlocked, decision.step == nil {
                     findings.append(self.finding(forBlockedDeletion: state, claim: claim))
                 }
                 continue
             }
-            if state.decide().condition == .missing, state.copies.isEmpty {
+            if decision.condition == .missing, state.copies.isEmpty {
                 missing[state.binding.node, default: []].append(claim)
-            } else if let finding = self.finding(for: state, claim: claim) {
+            } else if let finding = self.finding(for: state, in: decision.condition, claim: claim) {
                 findings.append(finding)
             }
             guard volume.movedAt != nil else { continue }
@@ -58,12 +59,13 @@ extension VolumeReport {
     /// Returns the reason why pods do not get a volume, or may get the wrong rows; nil if there is none.
     package func finding(for id: String) -> Finding? {
         guard let state = self.state(of: id) else { return nil }
-        return self.finding(for: state, claim: self.volumes[id]?.spec.claimRef.map { "\(ObjectKey($0))" } ?? id)
+        return self.finding(for: state, in: state.decide().condition, claim: self.volumes[id]?.claim ?? id)
     }
 
-    private func finding(for state: LocalVolumeState, claim: String) -> Finding? {
+    private func finding(for state: LocalVolumeState, in condition: VolumeDecision.Condition, claim: String) -> Finding?
+    {
         let waiting = "pods cannot get the volume of the claim \(claim)"
-        switch state.decide().condition {
+        switch condition {
         case .ready: return nil
         case .missing where state.copies.isEmpty:
             return Finding(missing: [claim], on: state.binding.node, seenFrom: self.options)
@@ -81,11 +83,9 @@ extension VolumeReport {
         case .unconfirmed(let nodes):
             let cause =
                 "\(OwnedDirectory.list(nodes)) may have newer data than \(self.list(state)), and does not answer"
-            let revival = state.candidates.prefix(1).map { self.revival(of: $0).only(if: .machineLost) }
-            let steps = nodes.map { RemedyStep(action: .restoreMachine, node: $0) } + revival
-            return Finding(.volumeWaiting, waiting, cause: cause, steps: steps)
+            return Finding(.volumeWaiting, waiting, cause: cause, steps: self.steps(toHearFrom: nodes, about: state))
         case .forked(let other):
-            let erasure = RemedyStep.martlet("volume erase --copy \(other.name)", in: self.commandDirectory)
+            let erasure = self.erasure(of: other)
             let choice = "compare their data; `\(self.revival(of: other).command ?? "")` takes the other one"
             let remedy = "\(choice), and if you do not need it, `\(erasure.command ?? "")` erases it"
             let what = "the volume of the claim \(claim) has two copies that may each have newer data"
@@ -94,14 +94,18 @@ extension VolumeReport {
         case .unknown where !state.candidates.contains(where: state.isNewest): return nil
         case .unknown:
             let cause = "\(state.binding.node) does not answer. Elsewhere there is \(self.list(state))"
-            let revival = state.candidates.prefix(1).map { self.revival(of: $0).only(if: .machineLost) }
-            let steps = [RemedyStep(action: .restoreMachine, node: state.binding.node)] + revival
+            let steps = self.steps(toHearFrom: [state.binding.node], about: state)
             return Finding(.volumeWaiting, waiting, cause: cause, steps: steps)
         case .undecided, .missing:
             let cause =
                 "\(state.binding.node) has no live copy of generation \(state.newest). There is \(self.list(state))"
             return Finding(.volumeOutdated, waiting, cause: cause, steps: self.steps(toChooseFor: state))
         }
+    }
+
+    private func steps(toHearFrom nodes: [String], about state: LocalVolumeState) -> [RemedyStep] {
+        let revival = state.candidates.prefix(1).map { self.revival(of: $0).only(if: .machineLost) }
+        return nodes.map { RemedyStep(action: .restoreMachine, node: $0) } + revival
     }
 
     private func steps(toChooseFor state: LocalVolumeState) -> [RemedyStep] {
@@ -133,7 +137,7 @@ extension VolumeReport {
     private var strays: [PlacedCopy] {
         self.copies.filter { placed in
             // Without a record, it is a clone that is being made, or what is left of an erased volume.
-            self.volumes[placed.copy.volume] == nil && self.word(for: placed) == "stray"
+            self.volumes[placed.copy.volume] == nil && self.standing(of: placed) == .stray
                 && placed.copy.generation != VolumeCopy.unknownGeneration
                 && self.now.plus(-max(placed.copy.changed, 0)).magnitude > Self.provisioningSeconds
         }
@@ -141,12 +145,14 @@ extension VolumeReport {
 
     private func finding(forStray placed: PlacedCopy) -> Finding {
         let claim = placed.copy.owner.claim.nonEmpty.map { " of the claim \($0)" } ?? ""
-        let erasure = RemedyStep.martlet("volume erase --copy \(placed.name)", in: self.commandDirectory)
+        let erasure = self.erasure(of: placed)
         let what = "\(placed.node) has data\(claim) that no PersistentVolume names"
-        let cause = "they were made after the backup that was restored, or their PersistentVolume was deleted"
+        let cause =
+            placed.copy.place == .restored
+            ? "they come from a backup, and their PersistentVolume is gone"
+            : "they were made after the backup that was restored, or their PersistentVolume was deleted"
         var revival = self.revival(of: placed)
-        let claims = self.volumes.values.compactMap(\.spec.claimRef).map { "\(ObjectKey($0))" }
-        guard !claims.contains(placed.copy.owner.claim) else {
+        guard !self.volumes.values.contains(where: { $0.claim == placed.copy.owner.claim }) else {
             let remedy =
                 "to give the claim these data instead, scale its workload to zero, save what you need from it, "
                 + "delete it, and run `\(revival.command ?? "")`"

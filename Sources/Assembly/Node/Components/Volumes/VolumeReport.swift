@@ -7,6 +7,12 @@ package import VolumeCopies
 /// The local volumes of a cluster with their copies on all nodes, for `martlet status` and `martlet volume`. Only
 /// its initializer does I/O.
 package struct VolumeReport: Sendable {
+    /// The state of a copy as people see it. The guide's page on storage explains each.
+    package enum Standing: String, Sendable {
+        case live, moving, outdated, stray, kept, arriving, restored, replaced
+        case movedAway = "moved away"
+    }
+
     /// The options of the control plane that has asked.
     package let options: ClusterOptions
     package let inventory: VolumeInventory
@@ -19,9 +25,7 @@ package struct VolumeReport: Sendable {
 
     /// Asks the API and the nodes.
     /// - Parameter measures: true to get the sizes of the copies' data, too.
-    /// - Throws: `BootstrapError` on a worker, which may not ask the other nodes.
     package init(_ options: ClusterOptions, measures: Bool = false, client: KubernetesClient) async throws {
-        try Self.checkIsControlPlane(options)
         let nodes = try await client.list(CoreV1.Node.self).items
         let listed = try await client.list(CoreV1.PersistentVolume.self).items
         self.inventory = await VolumeInventory(of: nodes, measures: measures, client: client)
@@ -35,9 +39,15 @@ package struct VolumeReport: Sendable {
         self.now = SystemWallClock().now().secondsSinceEpoch
     }
 
-    /// Throws a `BootstrapError` on a worker.
-    package static func checkIsControlPlane(_ options: ClusterOptions) throws {
+    /// Throws a `BootstrapError` that says why a command cannot make a report on this node.
+    package static func checkIsAvailable(_ options: ClusterOptions) throws {
         guard !options.isWorker else { throw BootstrapError(.badOption, "run this on a control plane") }
+        guard options.volumes.local else {
+            throw BootstrapError(.badOption, "no node lists its volumes while --local-volumes is false")
+        }
+        guard options.localShape != nil || ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil else {
+            throw BootstrapError(.notReady, "the control plane is not running: `martlet up --detach` starts it")
+        }
     }
 
     /// All copies, in the order of their claims.
@@ -61,8 +71,7 @@ package struct VolumeReport: Sendable {
     /// Returns the claim of a copy's volume, as `NAMESPACE/NAME`; empty if that is unknown.
     package func claim(of placed: PlacedCopy) -> String {
         let isBound = self.state(of: placed.copy.volume)?.copies.contains(placed) == true
-        let reference = isBound ? self.volumes[placed.copy.volume]?.spec.claimRef : nil
-        return reference.map { "\(ObjectKey($0))" } ?? placed.copy.owner.claim
+        return (isBound ? self.volumes[placed.copy.volume]?.claim : nil) ?? placed.copy.owner.claim
     }
 
     /// True for the copy that the volume's pods get, or that is being moved.
@@ -71,18 +80,24 @@ package struct VolumeReport: Sendable {
         return placed.node == state.binding.node && placed.copy.place == .live && placed.copy.generation == state.newest
     }
 
-    /// Returns a copy's state in a word or two.
-    package func word(for placed: PlacedCopy) -> String {
+    /// Returns a copy's state.
+    package func standing(of placed: PlacedCopy) -> Standing {
         let isKnown = self.volumes[placed.copy.volume] != nil
         return switch placed.copy.place {
-        case .live where self.isCurrent(placed): placed.copy.isSealed ? "moving" : "live"
-        case .live where self.state(of: placed.copy.volume)?.binding.node == placed.node: "outdated"
-        case .live: "stray"
-        case .kept: "kept"
-        case .moved: "moved away"
-        case .arrived: isKnown ? "arriving" : "stray"
-        case .restored: isKnown ? "restored" : "stray"
-        case .replaced: "replaced"
+        case .live where self.isCurrent(placed): placed.copy.isSealed ? .moving : .live
+        case .live where self.state(of: placed.copy.volume)?.binding.node == placed.node: .outdated
+        case .live: .stray
+        case .kept: .kept
+        case .moved: .movedAway
+        case .arrived: isKnown ? .arriving : .stray
+        case .restored: isKnown || self.hasNewerCopy(thanBackup: placed.copy) ? .restored : .stray
+        case .replaced: .replaced
+        }
+    }
+
+    private func hasNewerCopy(thanBackup backup: VolumeCopy) -> Bool {
+        self.inventory.copies[backup.volume, default: []].contains {
+            $0.copy.hasData && $0.copy.place != .restored && $0.copy.generation >= backup.generation
         }
     }
 
@@ -92,13 +107,18 @@ package struct VolumeReport: Sendable {
         return .martlet("volume revive \(claim) --copy \(placed.name)", in: self.commandDirectory)
     }
 
+    /// Returns the command that erases a copy.
+    func erasure(of placed: PlacedCopy) -> RemedyStep {
+        .martlet("volume erase --copy \(placed.name)", in: self.commandDirectory)
+    }
+
     /// The data directory for commands. Those of a local node are run on its host.
-    var commandDirectory: String { self.options.hostDirectory ?? self.options.dataDirectory }
+    private var commandDirectory: String { self.options.hostDirectory ?? self.options.dataDirectory }
 
     /// Returns a copy's name with its state and generation.
     package func describe(_ placed: PlacedCopy) -> String {
         let generation = placed.copy.generation
         let number = generation == VolumeCopy.unknownGeneration ? "its record is damaged" : "generation \(generation)"
-        return "\(placed.name) (\(self.word(for: placed)), \(number))"
+        return "\(placed.name) (\(self.standing(of: placed).rawValue), \(number))"
     }
 }

@@ -1,5 +1,6 @@
 package import ControllerRuntime
 internal import Controllers
+internal import Core
 internal import Documents
 package import Kubelet
 internal import KubernetesAPI
@@ -25,7 +26,6 @@ package struct VolumesComponent: NodeComponent {
 
     /// The time for which the kubelet waits for kept volumes to give way, before it goes on to evict pods.
     private static let reclaimTimeout = Duration.seconds(30)
-    private static let questionTimeout = Duration.seconds(5)
 
     package var logNames: [String] { ["local-volumes"] }
 
@@ -41,7 +41,7 @@ package struct VolumesComponent: NodeComponent {
     }
 
     package func controllers(_ options: ClusterOptions) -> [any Controller] {
-        self.local ? LocalVolumeControllers.all : []
+        self.local ? LocalVolumeControllers.all(started: SystemWallClock().now()) : []
     }
 
     package func tasks(on node: NodeContext) -> [ComponentTask] {
@@ -55,7 +55,11 @@ package struct VolumesComponent: NodeComponent {
         kubelet.volumeCopies = {
             try await Self.forward($0, to: "/\(CopyRequest.segment)/\($1)", on: node, answering: $2)
         }
-        kubelet.reclaimDisk = {
+        kubelet.reclaimDisk = { removeGarbage in
+            guard (try? await abandonable { VolumeDirectory(root: node.layout.volumes).keepsAny }) == true else {
+                return
+            }
+            await removeGarbage()
             // The driver logs its own failures.
             _ = try? await node.clock.withTimeout(Self.reclaimTimeout) {
                 let head = HTTPRequestHead(
@@ -81,19 +85,6 @@ package struct VolumesComponent: NodeComponent {
         let driver = try Self.driver(on: node)
         _ = try await driver.shuttingDown {
             try await UpgradeProxy.forward(request, response, to: driver, method: request.head.method, path: path)
-        }
-    }
-
-    /// Asks the API whether a deleted volume is still deleted. The node may not read one that is on another node.
-    private static func mayErase(_ id: String, on node: NodeContext) async throws -> Bool {
-        let silence = BootstrapError(.notReady, "the API server does not say whether \(id) is still deleted")
-        return try await node.clock.withTimeout(Self.questionTimeout, throwing: silence) {
-            do {
-                let volume = try await node.registration.client.get(CoreV1.PersistentVolume.self, name: id)
-                return VolumeBinding.mayErase(volume.localBinding)
-            } catch let error as StatusError where error.isNotFound || error.isForbidden {
-                return error.isNotFound
-            }
         }
     }
 
@@ -125,10 +116,12 @@ package struct VolumesComponent: NodeComponent {
             socket: Self.socket(node.options)
         )
         if self.keepDeleted { configuration.retention = { try await Self.historyRetention(node.registration.client) } }
-        let thresholds = try node.options.kubeletConfiguration().evictionThresholds
         configuration.keepsDeleted = self.keepDeleted
-        configuration.mayErase = { try await Self.mayErase($0, on: node) }
-        configuration.isDiskShort = { disk in thresholds.contains { $0.isMet(on: disk) } }
+        configuration.mayErase = { id in
+            try await abandonable { try KeptVolumeRules.checkIsNotBeingRestored(node.options) }
+            return try await KeptVolumeRules.isStillDeleted(id, asking: node.registration.client)
+        }
+        configuration.isDiskShort = try KeptVolumeRules.shortageTest(node.options)
         try await LocalVolumeDriver(configuration, clock: node.clock, logger: node.logger.of("local-volumes")).run()
     }
 }
