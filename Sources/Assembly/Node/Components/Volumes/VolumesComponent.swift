@@ -26,6 +26,8 @@ package struct VolumesComponent: NodeComponent {
 
     /// The time for which the kubelet waits for kept volumes to give way, before it goes on to evict pods.
     private static let reclaimTimeout = Duration.seconds(30)
+    /// The time from the deletion of a claim until its volume is kept, if its pod was deleted without a grace period.
+    private static let deletionTime = Duration.seconds(5)
 
     package var logNames: [String] { ["local-volumes"] }
 
@@ -56,9 +58,7 @@ package struct VolumesComponent: NodeComponent {
             try await Self.forward($0, to: "/\(CopyRequest.segment)/\($1)", on: node, answering: $2)
         }
         kubelet.reclaimDisk = { removeGarbage in
-            guard (try? await abandonable { VolumeDirectory(root: node.layout.volumes).keepsAny }) == true else {
-                return
-            }
+            guard (try? await self.keepsAnySoon(on: node)) == true else { return }
             await removeGarbage()
             // The driver logs its own failures.
             _ = try? await node.clock.withTimeout(Self.reclaimTimeout) {
@@ -70,6 +70,20 @@ package struct VolumesComponent: NodeComponent {
                 return try await driver.shuttingDown { try await driver.execute(head).status }
             }
         }
+    }
+
+    /// True if the node keeps a deleted volume. A claim is gone seconds before its pod has let go of the volume, which
+    /// is only then kept. So while there are live volumes, this waits for another one to be kept.
+    private func keepsAnySoon(on node: NodeContext) async throws -> Bool {
+        let directory = VolumeDirectory(root: node.layout.volumes)
+        let before = try await abandonable { directory.keptVolumes }
+        guard self.keepDeleted, try await abandonable({ try !directory.items().isEmpty }) else {
+            return !before.isEmpty
+        }
+        let hasAnother = try await becomesTrue(within: Self.deletionTime, every: .milliseconds(200)) {
+            try await abandonable { !directory.keptVolumes.isSubset(of: before) }
+        }
+        return hasAnother || !before.isEmpty
     }
 
     private static func driver(on node: NodeContext) throws -> HTTPClient {
