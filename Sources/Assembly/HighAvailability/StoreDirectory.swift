@@ -91,7 +91,7 @@ package struct StoreDirectory {
         try self.record.expectAnotherStore()
         guard Files.exists(self.path) else { return }
         let names = try Files.names(in: self.path).filter { name in
-            ![TreeRemoval.lostAndFound, Self.stagingName].contains(name) && !name.hasPrefix(Self.asidePrefix)
+            ![Files.lostAndFound, Self.stagingName].contains(name) && !name.hasPrefix(Self.asidePrefix)
         }
         try Self.move(names.filter { $0 == Self.identity }, from: self.path, to: aside)
         try Self.move(names.filter { $0 != Self.identity }, from: self.path, to: aside)

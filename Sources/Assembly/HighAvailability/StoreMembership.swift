@@ -122,9 +122,9 @@ package struct StoreMembership: Sendable {
     /// asks to be promoted when it runs and has caught up, and the leader removes one that never runs.
     package func join(at url: String, identity: ClusterIdentity) async throws {
         let members = try await self.withClient(of: [url]) { client in
+            // An interrupted join, or an earlier installation of this machine, may have left a member behind.
+            try await self.removeOwn(client)
             while true {
-                // An interrupted join, or an earlier installation of this machine, may have left a member behind.
-                try await self.removeOwn(client)
                 do {
                     return try await client.addLearner(peerURL: self.options.storePeerURL)
                 } catch let error as StoreError where Self.passesSoon(error) {
@@ -148,7 +148,7 @@ package struct StoreMembership: Sendable {
     /// Another learner is soon promoted. A member's ID is made of its URL and the present second, as in etcd, so that
     /// of one which was just removed is in the way only for that long.
     private static func passesSoon(_ error: StoreError) -> Bool {
-        error.code == .tooManyLearners || error.message.contains("member ID already exist")
+        error.code == .tooManyLearners || error.code == .memberExists
     }
 
     /// Removes this machine's member, through the others. It does nothing if they have no such member.

@@ -180,7 +180,7 @@ struct VolumeShelves: Sendable {
         let erasing = "\(Self.erasingPrefix)\(RandomText.token(length: 12))"
         guard let names = try? Files.names(in: self.store.root) else { return }
         try? Files.makeDirectories("\(self.store.root)/\(erasing)", mode: 0o700)
-        for name in names where name != "lost+found" {
+        for name in names where name != Files.lostAndFound {
             try? Files.rename("\(self.store.root)/\(name)", to: "\(self.store.root)/\(erasing)/\(name)")
         }
         try? Descriptor(path: self.store.root, [.readOnly, .directory]).sync()

@@ -2,6 +2,9 @@ internal import Glibc
 
 /// Small whole-file operations, blocking.
 package enum Files {
+    /// The directory that every new ext4 file system has in its root.
+    package static let lostAndFound = "lost+found"
+
     /// The file type of a path, without following a final symlink.
     package enum Kind: Sendable {
         case file, directory, link, other

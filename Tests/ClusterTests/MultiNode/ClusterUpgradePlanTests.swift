@@ -23,7 +23,13 @@ import Testing
     }
 
     private static func plan(_ nodes: [Machine], to minor: Int = 36) -> ClusterUpgradePlan {
-        ClusterUpgradePlan(nodes, programs: [Self.program], minor: minor, own: "c1")
+        ClusterUpgradePlan(nodes, programs: [Self.program], version: ("new", minor), own: "c1")
+    }
+
+    @Test func noNodeGoesBackToAnEarlierDataFormat() {
+        let nodes = ["c1", "w"].map { name in Self.node(name) { $0.version = "martlet (data format 1)" } }
+        let objections = Self.plan(nodes).objections
+        #expect(objections.count == 1 && objections[0].contains("would misread what format 1 has written"))
     }
 
     @Test func noKubeletIsEverNewerThanAnAPIServer() {

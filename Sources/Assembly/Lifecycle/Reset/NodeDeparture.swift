@@ -36,29 +36,48 @@ package struct NodeDeparture {
         let heading = "This removes the Node \(options.nodeName) from its cluster, and for good:"
         let deletesVolumes = try self.removal.ask(about: plan, heading: heading, console: console)
         try await operation.begin("leave the cluster")
-        var isMember = true
-        do {
-            if options.isWorker {
+        if options.isWorker {
+            try await Self.askingCluster(as: operation, orElse: "try again, or \(remedy)") {
                 try await console.step("Node") { try await Self.askForDeletion(options, logger: logger) }
-            } else {
-                let now = SystemWallClock().now()
-                let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
-                if options.externalStore == nil {
-                    try await console.step("store member") {
-                        try await StoreMembership(options, logger: logger).leave()
-                    }
-                }
-                isMember = false
-                try await Self.deleteNode(options, as: identity, at: others, logger: logger)
             }
-        } catch {
-            // An unfinished reset would keep a control plane without a quorum from `martlet recover`.
-            if isMember { operation.withdraw() }
-            let next = options.isWorker ? "try again, or \(remedy)" : "start all control planes, and try again"
-            throw BootstrapError(.notReady, "the cluster did not let this node go (\(error)): \(next)")
+        } else {
+            try await self.removeControlPlane(options, through: others, as: operation)
         }
         try await ClusterTeardown(options: options, plan: plan, as: operation, console: console, logger: logger)
             .reset(deletingVolumes: deletesVolumes)
+    }
+
+    private func removeControlPlane(_ options: ClusterOptions, through others: [String], as operation: NodeOperation)
+        async throws
+    {
+        let logger = self.logger
+        let identity = try await Self.askingCluster(as: operation, orElse: "start all control planes, and try again") {
+            let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
+            guard options.externalStore == nil else { return identity }
+            try await Console().step("store member") { try await StoreMembership(options, logger: logger).leave() }
+            return identity
+        }
+        do {
+            try await Self.deleteNode(options, as: identity, at: others, logger: logger)
+        } catch {
+            let text = "this control plane has stopped, but its Node is still there (\(error))"
+            throw BootstrapError(.notReady, "\(text): start all other control planes, and try again")
+        }
+    }
+
+    /// Takes the first step, whose failure changes nothing. It then withdraws the operation, since an unfinished reset
+    /// would keep a control plane without a quorum from `martlet recover`.
+    private static func askingCluster<Value>(
+        as operation: NodeOperation,
+        orElse remedy: String,
+        _ step: () async throws -> Value
+    ) async throws -> Value {
+        do {
+            return try await step()
+        } catch {
+            operation.withdraw()
+            throw BootstrapError(.notReady, "the cluster did not let this node go (\(error)): \(remedy)")
+        }
     }
 
     /// The addresses of the other control planes.

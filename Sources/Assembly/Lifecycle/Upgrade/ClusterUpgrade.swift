@@ -80,13 +80,11 @@ package struct ClusterUpgrade {
         }
         var known: [ClusterUpgradePlan.Node] = []
         for node in all { known.append(await self.survey(node, own: options.nodeName)) }
-        let plan = ClusterUpgradePlan(known, programs: programs, minor: version.minor, own: options.nodeName)
+        let plan = ClusterUpgradePlan(known, programs: programs, version: version, own: options.nodeName)
         self.console.line("The new program is \(version.text).")
         for program in programs { self.console.line("  SHA-256 \(program.digest) \(program.architecture ?? "")") }
         for line in TextColumns(rows: plan.rows, gap: 3).lines { self.console.line(line) }
-        let running = Set(known.compactMap { try? $0.state?.get().version })
-        let formats = running.compactMap { VersionSkew.objection(toDataFormatOf: version.text, after: $0) }
-        var objections = plan.objections + Set(formats).sorted()
+        var objections = plan.objections
         if plan.restartsControlPlane { objections += try await NodeUpgrade.quorumObjections(options, logger: logger) }
         try BootstrapError.refuseUpgrade(for: objections)
         return plan.targets

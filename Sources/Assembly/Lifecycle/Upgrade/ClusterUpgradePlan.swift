@@ -32,9 +32,10 @@ struct ClusterUpgradePlan {
     private(set) var restartsControlPlane = false
 
     /// - Parameters:
-    ///   - minor: the minor version of Kubernetes that the programs have.
+    ///   - version: the text and the minor version of Kubernetes that the programs report.
     ///   - own: the name of this machine's node. It is the last control plane, since the others are watched through it.
-    init(_ nodes: [Node], programs: [ProgramFile], minor: Int, own: String) {
+    init(_ nodes: [Node], programs: [ProgramFile], version: (text: String, minor: Int), own: String) {
+        let minor = version.minor
         // No kubelet may be newer than an API server.
         let isDowngrade = nodes.filter(\.isControlPlane).compactMap(\.minor).contains { $0 > minor }
         func rank(_ node: Node) -> Int {
@@ -42,11 +43,14 @@ struct ClusterUpgradePlan {
             return (isInFirstGroup ? 0 : 2) + (node.name == own ? 1 : 0)
         }
         for node in nodes.sorted(by: { (rank($0), $0.name) < (rank($1), $1.name) }) {
-            let version = (try? node.state?.get().version) ?? node.minor.map { "Kubernetes v1.\($0)" } ?? ""
+            let running = (try? node.state?.get().version) ?? node.minor.map { "Kubernetes v1.\($0)" } ?? ""
             let verdict = self.add(node, programs: programs)
-            self.rows.append([node.name, node.isControlPlane ? "control plane" : "worker", version, verdict])
+            self.rows.append([node.name, node.isControlPlane ? "control plane" : "worker", running, verdict])
         }
         self.objections += self.skewObjections(nodes, to: minor)
+        let running = nodes.compactMap { try? $0.state?.get().version }
+        self.objections +=
+            running.compactMap { VersionSkew.objection(toDataFormatOf: version.text, after: $0) }.distinct
     }
 
     /// Decides about a node, and returns that in words.

@@ -46,22 +46,27 @@ package struct VolumeErasure {
     /// A full disk can keep the API from starting, so `--force` does without its answer.
     private func checkAreStillDeleted(_ copies: [VolumeCopy]) async throws {
         for node in self.nodes { try KeptVolumeRules.checkIsNotBeingRestored(node) }
-        let questions = NodeQuestions(options: self.options, logger: self.logger)
-        for copy in copies {
-            let isDeleted: Bool
-            do {
-                isDeleted = try await questions.askAPI {
-                    try await KeptVolumeRules.isStillDeleted(copy.volume, asking: $0)
-                }
-            } catch {
-                guard !self.confirmation.force else { return }
-                let risk = "a restored cluster may have these volumes again, and the API does not say (\(error))"
-                throw BootstrapError(.notReady, "nothing was erased, since \(risk). --force erases them all the same")
+        let returned: VolumeCopy?
+        do {
+            returned = try await self.firstReturned(of: copies)
+        } catch {
+            guard !self.confirmation.force else { return }
+            let risk = "a restored cluster may have these volumes again, and the API does not say (\(error))"
+            throw BootstrapError(.notReady, "nothing was erased, since \(risk). --force erases them all the same")
+        }
+        guard let returned else { return }
+        let text = "the volume \(returned.volume) of the claim \(returned.owner.claim) is back, so nothing was erased"
+        throw BootstrapError(.badOption, "\(text). See `martlet status` on a control plane")
+    }
+
+    /// Returns the first copy whose volume the API has again.
+    private func firstReturned(of copies: [VolumeCopy]) async throws -> VolumeCopy? {
+        let configuration = try NodeQuestions(options: self.options, logger: self.logger).clientConfiguration()
+        return try await KubernetesClient.with(configuration, logger: self.logger) { client in
+            for copy in copies where try await !KeptVolumeRules.isStillDeleted(copy.volume, asking: client) {
+                return copy
             }
-            guard isDeleted else {
-                let text = "the volume \(copy.volume) of the claim \(copy.owner.claim) is back, so nothing was erased"
-                throw BootstrapError(.badOption, "\(text). See `martlet status` on a control plane")
-            }
+            return nil
         }
     }
 

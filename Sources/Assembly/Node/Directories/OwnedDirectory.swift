@@ -42,7 +42,7 @@ package struct OwnedDirectory: Sendable {
         }
         // An operation writes its journal before it knows whose directory this is.
         let names = try Files.names(in: self.path).filter {
-            $0 != TreeRemoval.lostAndFound && !$0.hasPrefix(OperationJournal.fileName)
+            $0 != Files.lostAndFound && !$0.hasPrefix(OperationJournal.fileName)
         }
         if let marker = DirectoryMarker.read(in: self.path) {
             return .cluster(marker, foreign: names.filter { !self.isOwn($0) })
@@ -63,7 +63,7 @@ package struct OwnedDirectory: Sendable {
     private func isEmptyPlace(_ name: String) -> Bool {
         guard self.names.contains(name) else { return false }
         let content = try? Files.names(in: "\(self.path)/\(name)")
-        return content?.allSatisfy { $0 == TreeRemoval.lostAndFound } ?? false
+        return content?.allSatisfy { $0 == Files.lostAndFound } ?? false
     }
 
     /// True for a name that Martlet uses, or for a rotated or temporary variant of it, such as `martlet.log.1`.

@@ -31,7 +31,7 @@ package struct ImageArchives: Sendable {
 
     /// The names of the directory's other entries; nil if it cannot be read.
     package var otherNames: [String]? {
-        let known = self.names + [TreeRemoval.lostAndFound, ImageStore.cacheLink, ImageStore.modelLink]
+        let known = self.names + [Files.lostAndFound, ImageStore.cacheLink, ImageStore.modelLink]
         return (try? Files.names(in: self.directory))?.filter { !known.contains($0) }
     }
 

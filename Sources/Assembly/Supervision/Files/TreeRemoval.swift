@@ -3,9 +3,6 @@ internal import Linux
 /// Removes files and directories, even across file systems. A mount point is emptied and stays mounted, unless it is a
 /// pod's volume. Symbolic links are removed, not followed.
 package struct TreeRemoval: Sendable {
-    /// The directory that every new ext4 file system has in its root.
-    package static let lostAndFound = "lost+found"
-
     /// The mount points.
     package let mountPoints: Set<String>
     /// The paths that stay with all that lies below them.
@@ -24,7 +21,7 @@ package struct TreeRemoval: Sendable {
         }
         guard self.holdsMount(path) || self.holdsKept(path) else { return try Files.removeTree(path) }
         guard Files.kind(of: path) == .directory else { return }
-        for name in try Files.names(in: path) where !self.mountPoints.contains(path) || name != Self.lostAndFound {
+        for name in try Files.names(in: path) where !self.mountPoints.contains(path) || name != Files.lostAndFound {
             try self.remove("\(path)/\(name)")
         }
     }

@@ -1,3 +1,5 @@
+internal import KubernetesAPI
+
 /// One step of a finding's remedy, in a form that a program can follow. It does no I/O.
 package struct RemedyStep: Codable, Hashable, Sendable {
     /// The thing to do.
@@ -133,9 +135,7 @@ package struct RemedyStep: Codable, Hashable, Sendable {
 extension RemedyStep {
     /// Returns a path as a shell reads it.
     package static func quoted(_ path: String) -> String {
-        let isPlain = path.utf8.allSatisfy { byte in
-            (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20) || "0123456789/._-".utf8.contains(byte)
-        }
+        let isPlain = path.utf8.allSatisfy { NameRules.isAlphanumeric($0) || "/._-".utf8.contains($0) }
         return isPlain ? path : "'\(path.replacing("'", with: "'\\''"))'"
     }
 }

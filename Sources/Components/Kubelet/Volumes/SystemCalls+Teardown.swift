@@ -39,8 +39,7 @@ extension MountTable.Entry {
 
     /// True at the places that `PodPaths` gives to `local` volumes and subpaths.
     fileprivate var isBoundFromVolume: Bool {
-        let names = self.names
-        return names.dropLast().last == "kubernetes.io~local-volume" || names.dropLast(3).last == "volume-subpaths"
+        HostMounter.isLocalVolume(at: self.target) || self.names.dropLast(3).last == "volume-subpaths"
     }
 
     /// True if this is a pod's bind mount as it shows at a second path of the kubelet's directory.

@@ -32,6 +32,7 @@ extension StoreError {
         case EtcdText.tooManyRequests: .tooManyRequests
         case EtcdText.noSpace: .noSpace
         case EtcdText.tooManyLearners: .tooManyLearners
+        case EtcdText.memberExists: .memberExists
         default: Self.code(status.code)
         }
     }

@@ -95,8 +95,7 @@ package enum QuotaUsage {
 
     private static func claim(_ claim: CoreV1.PersistentVolumeClaim) -> [String: Quantity] {
         var usage: [String: Quantity] = [:]
-        let annotated = claim.metadata.annotations[VolumeAnnotation.betaStorageClass]
-        let storageClass = annotated ?? claim.spec.storageClassName ?? ""
+        let storageClass = claim.className
         if !storageClass.isEmpty {
             usage["\(storageClass)\(Self.classMark)persistentvolumeclaims"] = Quantity(1)
         }
