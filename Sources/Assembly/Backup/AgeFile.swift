@@ -19,9 +19,15 @@ enum AgeFile {
     private static let nonceBytes = 16
 
     /// True if the file at a path is of this format.
-    static func isEncrypted(_ path: String) throws -> Bool {
-        let start = Array(Self.version.utf8)
-        return try Descriptor(path: path, .readOnly).read(upTo: start.count) == start
+    static func isEncrypted(_ path: String) throws -> Bool { try Self.file(path, beginsWith: Self.version) }
+
+    /// True if the file at a path is in age's ASCII armor, which Martlet neither writes nor reads.
+    static func isArmored(_ path: String) throws -> Bool {
+        try Self.file(path, beginsWith: "-----BEGIN AGE ENCRYPTED FILE-----")
+    }
+
+    private static func file(_ path: String, beginsWith text: String) throws -> Bool {
+        try Descriptor(path: path, .readOnly).read(upTo: text.utf8.count) == Array(text.utf8)
     }
 
     /// The header of an existing file, which is not yet authenticated.

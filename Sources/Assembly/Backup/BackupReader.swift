@@ -39,6 +39,9 @@ package final class BackupReader {
         guard Files.kind(of: "\(path)/.") != .directory else {
             throw BootstrapError(.badOption, "\(path) is a directory: name one of the backups in it")
         }
+        guard try !AgeFile.isArmored(path) else {
+            throw BootstrapError(.badOption, "\(path) is in age's ASCII armor: decrypt it with `age --decrypt` first")
+        }
         guard try AgeFile.isEncrypted(path) == (key != nil) else {
             let problem = key == nil ? "is encrypted: name its key with" : "is not encrypted: leave out"
             throw BootstrapError(.badOption, "\(path) \(problem) --key-file")

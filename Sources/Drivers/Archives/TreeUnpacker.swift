@@ -131,9 +131,12 @@ package final class TreeUnpacker {
     private func place(_ parts: [RawPath]) throws -> (directory: Descriptor, name: [CChar]) {
         let above = Array(parts.dropLast())
         let name = parts.last?.terminated ?? [0]
-        if let last = self.lastParent, last.parts == above { return (last.directory, name) }
-        var directory = self.root
-        for part in above {
+        // The way from the last directory is short however deep the tree is. Nobody else can move that directory.
+        let last = self.lastParent ?? ([], self.root)
+        let shared = zip(last.parts, above).prefix { $0 == $1 }.count
+        let upwards = Array(repeating: RawPath(text: ".."), count: last.parts.count - shared)
+        var directory = last.directory
+        for part in upwards + above[shared...] {
             let number = openat(directory.number, part.terminated, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
             try Self.check(number, "openat", at: parts)
             directory = Descriptor(takingOwnership: number)

@@ -16,9 +16,9 @@ package struct MissingProgram: Error, Sendable, CustomStringConvertible {
         (["timeout"], "coreutils", [:]),
         (["nsenter", "unshare", "blkid"], "util-linux", [:]),
         (["mount", "umount"], "mount", [.fedora: "util-linux", .suse: "util-linux", .arch: "util-linux"]),
-        (["mkfs.ext2", "mkfs.ext3", "mkfs.ext4"], "e2fsprogs", [:]),
-        (["mkfs.xfs"], "xfsprogs", [:]),
-        (["mkfs.btrfs"], "btrfs-progs", [.suse: "btrfsprogs"]),
+        (["mkfs.ext2", "mkfs.ext3", "mkfs.ext4", "resize2fs"], "e2fsprogs", [:]),
+        (["mkfs.xfs", "xfs_growfs"], "xfsprogs", [:]),
+        (["mkfs.btrfs", "btrfs"], "btrfs-progs", [.suse: "btrfsprogs"]),
         (["iscsiadm"], "open-iscsi", [.fedora: "iscsi-initiator-utils"]),
         (["busybox"], "busybox-static", [.fedora: "busybox", .arch: "busybox"]),
         (

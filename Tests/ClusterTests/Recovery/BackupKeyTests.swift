@@ -60,6 +60,16 @@ import Testing
         #expect(try await fixture.verify(keyFile: "\(fixture.root)/a").hasSuffix("1 volume of the node w"))
     }
 
+    @Test func anArmoredFileIsNotCalledUnencrypted() async throws {
+        let fixture = try await self.makeFixture()
+        try await fixture.backUp()
+        try await fixture.shell("age --armor -R a.pub -o sealed backup.tar; mv sealed backup.tar")
+        let error = await #expect(throws: BootstrapError.self) {
+            try await fixture.verify(keyFile: "\(fixture.root)/a")
+        }
+        #expect(error?.message.contains("age --decrypt") == true)
+    }
+
     @Test(arguments: [
         ssh, "restrict \(ssh)", "age1pq1" + String(repeating: "q", count: 1952),
         "age1yubikey1" + String(repeating: "q", count: 59), "AGE-PLUGIN-YUBIKEY-1" + String(repeating: "Q", count: 40),

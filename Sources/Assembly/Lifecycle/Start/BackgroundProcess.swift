@@ -50,8 +50,8 @@ package struct BackgroundProcess {
                 self.show(&follower)
                 throw BootstrapError(
                     .process,
-                    "the cluster exited during startup: mend the error above, and run this command again. Its log "
-                        + "is \(self.layout.logFile)"
+                    "the cluster exited during startup: mend the error at the end of its log, and run this command "
+                        + "again. Its log is \(self.layout.logFile)"
                 )
             }
             if let timeout = self.timeout, clock.steady() - begin >= timeout {
