@@ -41,15 +41,22 @@ struct AddedReplicas {
         for claim in claims.items where self.includes(claim) {
             let isOwnedByPod = claim.metadata.ownerReferences.contains { $0.kind == "Pod" }
             guard claim.isBeingDeleted || isOwnedByPod || self.isOwnedByDeletedSet(claim) else { continue }
-            throw CommandError(
-                "\(self.set.title) was not undone, since \(claim.title) is about to be deleted. "
-                    + "Repeat the command once that is gone, to get its data back"
-            )
+            throw CommandError(undoing: self.set, beforeDeletionOf: claim)
         }
     }
 
     private func isOwnedByDeletedSet(_ claim: some NamedObject) -> Bool {
         self.present == nil && claim.ownerUIDs.contains(self.set.uid)
+    }
+}
+
+extension CommandError {
+    /// Makes the error for an undo that has to wait until a PVC is gone.
+    init(undoing object: Manifest, beforeDeletionOf claim: CoreV1.PersistentVolumeClaim) {
+        self.init(
+            "\(object.title) was not undone, since \(claim.title) is about to be deleted. "
+                + "Repeat the command once that is gone, to get its data back"
+        )
     }
 }
 

@@ -63,10 +63,8 @@ struct Revival {
             let command = "\(MctlCommand.name) undo --deleted --to \(revision) -A \(deleted.name)"
             self.warnings.append("its objects are not back. `\(command)` brings them back")
         case "helmchart.helm.cattle.io":
-            let advice = "`\(MctlCommand.name) undo pvc/NAME` in their namespace says how to get the former data back"
-            self.warnings.append(
-                "if its release was uninstalled, Helm makes the chart's PVCs anew, and empty. \(advice)"
-            )
+            let advice = "`\(MctlCommand.name) undo pvc/NAME` says how to get their former data back"
+            self.warnings.append("any PVCs of its release that have not come back with it are made anew. \(advice)")
         default: break
         }
     }

@@ -46,10 +46,19 @@ struct Reviver {
         "`\(MctlCommand.name) undo --deleted --to \(revision) -n \(namespace)`"
     }
 
-    /// Returns the deleted PVCs that a StatefulSet needs back; none for other kinds.
+    /// Returns the deleted PVCs that a StatefulSet or a HelmChart needs back; none for other kinds.
     /// - Parameter live: the version that the object replaces; nil if there is none.
     /// - Throws: `CommandError` if the history has dropped one of them.
     func deletedClaims(of object: Manifest, replacing live: Manifest?) async throws -> [Manifest] {
+        if live == nil, let release = ChartRelease(of: object) {
+            let scope = Scope(namespace: release.namespace, includesLaterOnes: true)
+            let objects = try await self.compare([], in: scope)
+            if let claim = objects.droppedClaims.first {
+                throw Self.failure(of: object, lacking: claim, "and then undo \(object.title)")
+            }
+            let claims = try await release.claims(among: objects.gone, self.writer.session)
+            return claims.filter { !self.triedClaims.contains($0.key) }
+        }
         guard let replicas = AddedReplicas(object, replacing: live) else { return [] }
         try await replicas.checkNoClaimIsAboutToGo(self.writer.session)
         let scope = Scope(namespace: object.namespace, includesLaterOnes: true)
@@ -196,9 +205,8 @@ struct Reviver {
         let session = self.writer.session
         let revision = self.revision(of: object)
         let remark = remark ?? " as of revision \(revision)"
-        if Revival.mayMakePods(object),
-            let claim = self.missingClaims.first(where: { $0.namespace == object.namespace })
-        {
+        let namespace = ChartRelease(of: object)?.namespace ?? object.namespace
+        if Revival.mayMakePods(object), let claim = self.missingClaims.first(where: { $0.namespace == namespace }) {
             let command = Self.command(finishing: claim.namespace ?? "", at: self.revision)
             throw CommandError("\(object.title) is left out until \(claim.title) can come back; then run \(command)")
         }
@@ -242,7 +250,7 @@ struct Reviver {
         let title = Cause.clean(claim.title)
         return CommandError(
             "\(object.title) was not undone, since the history has dropped \(title), which might be made anew, "
-                + "and empty. Bring that back with `\(MctlCommand.name) undo \(title) -n \(object.namespace ?? "")` "
+                + "and empty. Bring that back with `\(MctlCommand.name) undo \(title) -n \(claim.namespace ?? "")` "
                 + "or `martlet volume revive`, or create it yourself, \(ending)"
         )
     }
