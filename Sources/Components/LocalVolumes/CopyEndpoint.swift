@@ -48,6 +48,7 @@ struct CopyEndpoint: HTTPHandler {
                 throw GRPCStatus(.permissionDenied, "only an administrator can move a volume")
             }
             try await self.driver.carryOut(order)
+        case .awaitDeletions: try await self.driver.refusedDeletions.awaitAll(on: self.driver.clock)
         case .reclaim: try await self.driver.sweeper.makeRoom()
         case nil: throw GRPCStatus(.unimplemented, "the driver does not know this request")
         }

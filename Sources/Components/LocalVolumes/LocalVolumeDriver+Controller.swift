@@ -159,6 +159,7 @@ extension LocalVolumeDriver {
         try await self.operations.run(writing: item, isLengthy: true) {
             try item.kind == .volume ? self.keep(item, of: claim) : self.store.delete(item)
         }
+        self.refusedDeletions.remove(item.id)
         self.deletions.continuation.yield()
     }
 
@@ -168,6 +169,7 @@ extension LocalVolumeDriver {
         let copies = try self.shelves.copies(of: item.id).map { $0.held(self.isMoving(item.id)) }
         guard copies.mayBeDeleted else { throw GRPCStatus(.aborted, "\(item.title) is moving to another node") }
         guard let live = copies[.live] else { return try self.store.delete(item) }
+        if live.isInUse { self.refusedDeletions.add(item.id, now: self.clock.steady()) }
         let isOwn = !live.owner.claim.isEmpty && [nil, live.owner.claim].contains(claim)
         // Without a claim, data that have no record are a clone that was given up.
         let isDamaged = live.generation == VolumeCopy.unknownGeneration && claim != nil

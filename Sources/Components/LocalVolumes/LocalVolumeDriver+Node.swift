@@ -28,6 +28,7 @@ extension LocalVolumeDriver {
             try await self.operations.run(reading: item) {
                 try self.store.publish(item, generation: generation, at: target, flags: flags)
             }
+            self.refusedDeletions.remove(item.id)
             return CSI.NodePublishVolumeResponse()
         }
         router.register(Service.nodeUnpublishVolume) { request, _ in

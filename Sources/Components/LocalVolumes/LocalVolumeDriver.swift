@@ -41,6 +41,7 @@ package final class LocalVolumeDriver: Sendable {
     let deletions = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
     let operations = VolumeOperations()
     let moves = MoveLeases()
+    let refusedDeletions = RefusedDeletions()
     private let sweeps = KeyedLock()
     let clock: any WallClock
     let logger: Logger

@@ -76,9 +76,9 @@ package struct VolumeDirectory: Sendable {
         if Files.kind(of: self.root) == .directory { self.shelves.condemnAll() }
     }
 
-    /// The IDs of the deleted volumes that it keeps.
-    package var keptVolumes: Set<String> {
-        Set(((try? Files.names(in: self.shelves.directory(of: .kept))) ?? []).filter { !$0.hasPrefix(".") })
+    /// True if it has the kept copy of any deleted volume.
+    package var keepsAny: Bool {
+        (try? Files.names(in: self.shelves.directory(of: .kept)))?.contains { !$0.hasPrefix(".") } == true
     }
 
     /// The claims whose kept copies were erased before their time, for lack of space.

@@ -8,6 +8,8 @@ package enum CopyRequest: String, Sendable {
     case measure
     /// Carries out a `CopyOrder`.
     case order
+    /// Answers once the volumes whose deletion only waits for a pod's end are kept, or that has taken too long.
+    case awaitDeletions
     /// Erases kept copies while the disk is short of space.
     case reclaim
 

@@ -26,8 +26,6 @@ package struct VolumesComponent: NodeComponent {
 
     /// The time for which the kubelet waits for kept volumes to give way, before it goes on to evict pods.
     private static let reclaimTimeout = Duration.seconds(30)
-    /// The time from the deletion of a claim until its volume is kept, if its pod was deleted without a grace period.
-    private static let deletionTime = Duration.seconds(5)
 
     package var logNames: [String] { ["local-volumes"] }
 
@@ -58,32 +56,22 @@ package struct VolumesComponent: NodeComponent {
             try await Self.forward($0, to: "/\(CopyRequest.segment)/\($1)", on: node, answering: $2)
         }
         kubelet.reclaimDisk = { removeGarbage in
-            guard (try? await self.keepsAnySoon(on: node)) == true else { return }
-            await removeGarbage()
-            // The driver logs its own failures.
-            _ = try? await node.clock.withTimeout(Self.reclaimTimeout) {
-                let head = HTTPRequestHead(
-                    method: "POST",
-                    path: "/\(CopyRequest.segment)/\(CopyRequest.reclaim.rawValue)"
-                )
-                let driver = try Self.driver(on: node)
-                return try await driver.shuttingDown { try await driver.execute(head).status }
+            await Self.send(.awaitDeletions, on: node)
+            guard (try? await abandonable { VolumeDirectory(root: node.layout.volumes).keepsAny }) == true else {
+                return
             }
+            await removeGarbage()
+            await Self.send(.reclaim, on: node)
         }
     }
 
-    /// True if the node keeps a deleted volume. A claim is gone seconds before its pod has let go of the volume, which
-    /// is only then kept. So while there are live volumes, this waits for another one to be kept.
-    private func keepsAnySoon(on node: NodeContext) async throws -> Bool {
-        let directory = VolumeDirectory(root: node.layout.volumes)
-        let before = try await abandonable { directory.keptVolumes }
-        guard self.keepDeleted, try await abandonable({ try !directory.items().isEmpty }) else {
-            return !before.isEmpty
+    /// Sends the driver a request of the kubelet's. The driver logs its own failures.
+    private static func send(_ request: CopyRequest, on node: NodeContext) async {
+        _ = try? await node.clock.withTimeout(Self.reclaimTimeout) {
+            let head = HTTPRequestHead(method: "POST", path: "/\(CopyRequest.segment)/\(request.rawValue)")
+            let driver = try Self.driver(on: node)
+            return try await driver.shuttingDown { try await driver.execute(head).status }
         }
-        let hasAnother = try await becomesTrue(within: Self.deletionTime, every: .milliseconds(200)) {
-            try await abandonable { !directory.keptVolumes.isSubset(of: before) }
-        }
-        return hasAnother || !before.isEmpty
     }
 
     private static func driver(on node: NodeContext) throws -> HTTPClient {
