@@ -87,25 +87,25 @@ package struct StatusSurvey: Sendable {
         let refusals = await preflight + obstacles
         // The remedy of an obstacle ends with a start, which by itself would only fail again.
         let hasRemedy = await !obstacles.isEmpty
-        let findings = status.findings(including: (await ofComponents ?? []) + ofFiles)
+        let findings = status.findings(including: await ofComponents.compactMap(\.self).flatMap(\.self) + ofFiles)
         status.attention = refusals + findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
-        if status.attention.isEmpty, await ofComponents == nil { status.attention = [Self.unchecked] }
+        if status.attention.isEmpty, await ofComponents.contains(nil) { status.attention = [Self.unchecked] }
         return status
     }
 
-    /// Returns the findings for which components ask the API; nil if it has not answered in time.
-    private func askedFindings() async -> [Finding]? {
-        try? await self.node.askAPI { [options] client in
-            let all = await options.components.mapAtOnce { (try? await $0.findings(options, asking: client)) ?? [] }
-            return all.flatMap(\.self)
+    /// Returns the findings for which each component asks the API; nil for one that has had no answer.
+    private func askedFindings() async -> [[Finding]?] {
+        let answers = try? await self.node.askAPI { [options] client in
+            await options.components.mapAtOnce { try? await $0.findings(options, asking: client) }
         }
+        return answers ?? [nil]
     }
 
     private static var unchecked: Finding {
         Finding(
             .apiUnavailable,
             "volumes and add-ons could not be checked",
-            cause: "the API has not answered within \(probeTimeLimit.components.seconds) s",
+            cause: "the API has failed, or not answered within \(probeTimeLimit.components.seconds) s",
             steps: [.wait("ask again; if this lasts, see `martlet logs` and the machine's load")]
         )
     }

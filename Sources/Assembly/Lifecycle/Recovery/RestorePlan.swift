@@ -56,10 +56,8 @@ struct RestorePlan: Equatable {
             let subject = "the volume \(volume.metadata.name)\(claim)"
             let own = unclaimed.removeValue(forKey: source.volumeHandle) ?? []
             if volume.claim.map(deleting.contains) == true, volume.spec.persistentVolumeReclaimPolicy == .delete {
-                let patch =
-                    "kubectl patch pv \(volume.metadata.name) -p 'spec: {persistentVolumeReclaimPolicy: Retain}'"
                 let loss = "was being deleted at the time of the backup, and goes with all its data once no pod uses it"
-                lines.append("\(subject) \(loss); `\(patch)` keeps it")
+                lines.append("\(subject) \(loss); `\(volume.retainingCommand)` keeps it")
             }
             if node == self.nodeName, own.isEmpty {
                 lines.append("\(subject) has no data on this machine, so its pods will not start")

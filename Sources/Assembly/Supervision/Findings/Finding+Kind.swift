@@ -21,7 +21,7 @@ extension Finding {
         case nodeNotReady, nodeUnreachable, nodePressure, podStuck, manifest, imageImport, ingress
 
         // Local volumes
-        case volumeMissing, volumeOutdated, volumeWaiting, volumeStray
+        case volumeMissing, volumeOutdated, volumeWaiting, volumeStray, volumeDeleting
 
         // `martlet check`
         case podNetwork, trialFailed

@@ -15,8 +15,7 @@ struct ClaimProvisioning: Sendable {
     let storageClass: StorageV1.StorageClass
     /// The first UID of the claim's namespace. The node records it, and gives a deleted volume's data to no other.
     let tenant: String
-    /// The start of the controller. A claim from before it may come from a backup.
-    let started: Instant
+    let doubt: ProvisioningDoubt
     let world: World
     let now: Instant
 
@@ -149,21 +148,27 @@ struct ClaimProvisioning: Sendable {
 
     // MARK: The volume
 
-    /// Makes the volume on a node, unless another one has it. A backup can hold a claim that had no volume yet, and its
-    /// pods must not get an empty one after a restore. Claims that are younger than the controller need no search.
+    /// Makes the volume on a node, unless another one has it already.
     private func create(on node: String, from source: CSI.VolumeContentSource?) -> Reconciliation {
-        guard self.claim.metadata.creationTimestamp.instant <= self.started, self.claim.formerVolume == nil else {
+        let created = self.claim.metadata.creationTimestamp.instant
+        guard created <= self.doubt.started, self.claim.formerVolume == nil else {
             return self.callDriver(on: node, from: source)
         }
+        let isFromBackup = self.doubt.restored.map { created <= $0 } == true
         return .performing { client in
             let inventory = await VolumeInventory(of: self.world.list(CoreV1.Node.self), client: client)
             if let home = inventory.home(of: self.claim.provisionedName) {
                 return self.callDriver(on: home, from: source)
             }
-            guard let (silent, error) = inventory.failures.min(by: <) else {
-                return self.callDriver(on: node, from: source)
+            if let (silent, error) = inventory.failures.min(by: <) {
+                return self.failed("node \"\(silent)\" does not say whether it has this volume already: \(error)")
             }
-            return self.failed("node \"\(silent)\" does not say whether it has this volume already: \(error)")
+            let down = inventory.silentNodes.first { DriverNode(named: $0, self.world) == .notReady }
+            guard isFromBackup, let down else { return self.callDriver(on: node, from: source) }
+            let remedy = "bring it back, or delete its Node if it is lost"
+            return self.failed(
+                "node \"\(down)\" is not ready, and may have this volume from before a restore: \(remedy)"
+            )
         }
     }
 

@@ -1,5 +1,4 @@
 package import ControllerRuntime
-package import Core
 package import KubernetesAPI
 
 /// The controllers that do for the driver `local.martlet.io` what CSI's sidecars do for others, and their account.
@@ -8,10 +7,9 @@ package enum LocalVolumeControllers {
     package static let account = "local-volume-controller"
 
     /// Returns the controllers.
-    /// - Parameter started: the time at which they begin to run.
-    package static func all(started: Instant) -> [any Controller] {
+    package static func all(doubt: ProvisioningDoubt) -> [any Controller] {
         [
-            LocalVolumeProvisioner(started: started), LocalVolumeReclaimer(), LocalVolumeReconciler(),
+            LocalVolumeProvisioner(doubt: doubt), LocalVolumeReclaimer(), LocalVolumeReconciler(),
             LocalVolumeResizer(), VolumeSnapshotController(), SnapshotContentController(), SnapshotSourceController(),
         ]
     }

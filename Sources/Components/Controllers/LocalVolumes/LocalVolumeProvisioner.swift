@@ -13,8 +13,7 @@ struct LocalVolumeProvisioner: Controller {
     /// The annotation of the same name holds the node's name.
     static let copying = "local.martlet.io/copying"
 
-    /// The time at which it began to run.
-    let started: Instant
+    let doubt: ProvisioningDoubt
 
     var watches: [Watch<ObjectKey>] {
         [
@@ -68,7 +67,7 @@ struct LocalVolumeProvisioner: Controller {
             claim: claim,
             storageClass: storageClass,
             tenant: namespace.firstUID,
-            started: self.started,
+            doubt: self.doubt,
             world: copy world,
             now: now
         )

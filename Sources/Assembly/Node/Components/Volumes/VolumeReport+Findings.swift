@@ -1,5 +1,5 @@
 internal import Controllers
-internal import KubernetesAPI
+package import KubernetesAPI
 internal import KubernetesClient
 internal import Settings
 internal import VolumeCopies
@@ -8,8 +8,31 @@ extension VolumeReport {
     /// A new volume is on its node a moment before it has a PersistentVolume.
     private static let provisioningSeconds: Int64 = 30
 
-    /// The findings about all volumes.
-    var findings: [Finding] {
+    /// Returns the findings about all volumes. It asks the API only for the few claims that matter.
+    func findings(asking client: KubernetesClient) async throws -> [Finding] {
+        var findings = self.findingsOfBindings + self.unlisted
+        for stray in self.strays where try await !self.isBeingProvisioned(stray.copy, client) {
+            findings.append(self.finding(forStray: stray))
+        }
+        for id in self.volumes.keys.sorted() {
+            if let finding = try await self.finding(forRepeatedDeletionOf: id, client) { findings.append(finding) }
+        }
+        return findings
+    }
+
+    /// Returns the PVC that is named as `NAMESPACE/NAME`; nil if there is none.
+    private static func claim(_ title: String, _ client: KubernetesClient) async throws -> CoreV1.PersistentVolumeClaim?
+    {
+        let names = title.parts("/")
+        guard names.count == 2 else { return nil }
+        do {
+            return try await client.get(CoreV1.PersistentVolumeClaim.self, namespace: names[0], name: names[1])
+        } catch let error as StatusError where error.isNotFound {
+            return nil
+        }
+    }
+
+    private var findingsOfBindings: [Finding] {
         var missing: [String: [String]] = [:]
         var findings: [Finding] = []
         for (id, volume) in self.volumes.sorted(by: { $0.key < $1.key }) {
@@ -33,7 +56,7 @@ extension VolumeReport {
             }
         }
         let lost = missing.sorted { $0.key < $1.key }.map { Finding(missing: $1, on: $0, seenFrom: self.options) }
-        return lost + findings + self.unlisted + self.strays.map(self.finding(forStray:))
+        return lost + findings
     }
 
     /// The findings about nodes that have volumes, and that nothing else reports, since they are Ready.
@@ -53,6 +76,22 @@ extension VolumeReport {
             "the deleted claim \(claim) keeps its volume, because that was in the middle of a move",
             cause: "there is \(self.list(state))",
             remedy: "bring back the node to which it was moved, or else revive or erase the copy that has moved away"
+        )
+    }
+
+    /// A restore brings back a claim's deletion that had begun at the time of the backup, even if it was undone since.
+    private func finding(forRepeatedDeletionOf id: String, _ client: KubernetesClient) async throws -> Finding? {
+        guard let volume = self.volumes[id], volume.spec.persistentVolumeReclaimPolicy == .delete,
+            let live = self.state(of: id)?.live, live.generation > VolumeCopy.firstGeneration,
+            let name = volume.claim, let claim = try await Self.claim(name, client),
+            claim.spec.volumeName == volume.metadata.name,
+            let asked = claim.metadata.deletionTimestamp?.seconds, asked < live.changed
+        else { return nil }
+        return Finding(
+            .volumeDeleting,
+            "the claim \(name) is being deleted, and goes with its data once no pod uses it",
+            cause: "that was asked for before its volume was last brought back or moved",
+            remedy: "to keep the data, run `\(volume.retainingCommand)`"
         )
     }
 
@@ -139,8 +178,14 @@ extension VolumeReport {
             // Without a record, it is a clone that is being made, or what is left of an erased volume.
             self.volumes[placed.copy.volume] == nil && self.standing(of: placed) == .stray
                 && placed.copy.generation != VolumeCopy.unknownGeneration
-                && self.now.plus(-max(placed.copy.changed, 0)).magnitude > Self.provisioningSeconds
         }
+    }
+
+    private func isBeingProvisioned(_ copy: VolumeCopy, _ client: KubernetesClient) async throws -> Bool {
+        guard self.now.plus(-max(copy.changed, 0)).magnitude <= Self.provisioningSeconds,
+            let claim = try await Self.claim(copy.owner.claim, client)
+        else { return false }
+        return ["", copy.volume].contains(claim.spec.volumeName)
     }
 
     private func finding(forStray placed: PlacedCopy) -> Finding {
@@ -178,6 +223,13 @@ extension Finding {
                 RemedyStep.restoreOfVolumes(on: node, seenFrom: options).only(if: .dataLost),
             ]
         )
+    }
+}
+
+extension CoreV1.PersistentVolume {
+    /// The command that keeps the volume when its claim is deleted.
+    package var retainingCommand: String {
+        "kubectl patch pv \(self.metadata.name) -p 'spec: {persistentVolumeReclaimPolicy: Retain}'"
     }
 }
 

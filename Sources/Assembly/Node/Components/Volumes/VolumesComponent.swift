@@ -41,7 +41,9 @@ package struct VolumesComponent: NodeComponent {
     }
 
     package func controllers(_ options: ClusterOptions) -> [any Controller] {
-        self.local ? LocalVolumeControllers.all(started: SystemWallClock().now()) : []
+        guard self.local else { return [] }
+        let doubt = ProvisioningDoubt(started: SystemWallClock().now(), restored: options.restoredAt)
+        return LocalVolumeControllers.all(doubt: doubt)
     }
 
     package func tasks(on node: NodeContext) -> [ComponentTask] {
@@ -106,9 +108,9 @@ package struct VolumesComponent: NodeComponent {
     }
 
     package func findings(_ options: ClusterOptions, asking client: KubernetesClient) async throws -> [Finding] {
-        guard self.local else { return [] }
+        guard self.local else { return try await WaitingClaims.findingsWithoutDriver(options, client: client) }
         guard !options.isWorker else { return try await WaitingClaims.findings(options, client: client) }
-        return try await VolumeReport(options, client: client).findings
+        return try await VolumeReport(options, client: client).findings(asking: client)
     }
 
     private func runDriver(on node: NodeContext) async throws {

@@ -12,7 +12,9 @@ enum WaitingClaims {
 
     /// Returns the findings about the claims for which this node's pods wait in vain.
     static func findings(_ options: ClusterOptions, client: KubernetesClient) async throws -> [Finding] {
-        let wanted = try await Self.volumes(of: options, client: client)
+        let wanted = try await Self.volumes(of: options, client: client) { pod in
+            !pod.status.conditions.contains { $0.type == .ready && $0.status == .true }
+        }
         guard !wanted.isEmpty else { return [] }
         // An earlier listing would lack a volume that has been made meanwhile.
         let copies = try await abandonable { try VolumeDirectory(root: ClusterLayout(options).volumes).copies() }
@@ -28,15 +30,33 @@ enum WaitingClaims {
             + waiting.map { Finding(.volumeWaiting, "pods wait for the volume of the claim \($0)", steps: [advice]) }
     }
 
-    /// Returns the local volumes of this node's pods that are not ready, with their claims as `NAMESPACE/NAME`. It
-    /// starts at the pods, since a worker may read only their claims.
-    private static func volumes(of options: ClusterOptions, client: KubernetesClient) async throws
-        -> [(claim: String, id: String, generation: Int64)]
+    /// Returns the findings of a node that does not run the driver, although it has volumes.
+    static func findingsWithoutDriver(_ options: ClusterOptions, client: KubernetesClient) async throws -> [Finding] {
+        guard try await abandonable({ VolumeDirectory(root: ClusterLayout(options).volumes).holdsData }) else {
+            return []
+        }
+        // A pod that has started keeps its mount.
+        let wanted = try await Self.volumes(of: options, client: client) { pod in
+            let containers = pod.status.initContainerStatuses + pod.status.containerStatuses
+            return !pod.status.hasTerminalPhase && !containers.contains { $0.state.running != nil }
+        }
+        return wanted.map { volume in
+            Finding(
+                .volumeWaiting,
+                "pods wait for the volume of the claim \(volume.claim)",
+                cause: "--local-volumes is false",
+                remedy: "start the control planes with --local-volumes true"
+            )
+        }
+    }
+
+    /// Returns the local volumes of this node's waiting pods, with their claims as `NAMESPACE/NAME`. It starts at the
+    /// pods, since a worker may read only their claims.
+    private static func volumes(of options: ClusterOptions, client: KubernetesClient, isWaiting: (CoreV1.Pod) -> Bool)
+        async throws -> [(claim: String, id: String, generation: Int64)]
     {
         let own = ListOptions(fieldSelector: "spec.nodeName=\(options.nodeName)")
-        let waiting = try await client.list(CoreV1.Pod.self, own).items.filter { pod in
-            !pod.status.conditions.contains { $0.type == .ready && $0.status == .true }
-        }
+        let waiting = try await client.list(CoreV1.Pod.self, own).items.filter(isWaiting)
         let keys = waiting.flatMap { pod in
             pod.spec.volumes.compactMap(pod.claimName).map { ObjectKey(namespace: pod.metadata.namespace, name: $0) }
         }
