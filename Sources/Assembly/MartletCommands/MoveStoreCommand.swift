@@ -23,15 +23,17 @@ struct MoveStoreCommand: AsyncParsableCommand {
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
-        let source = try self.node.nodeOptions()
+        let directory = try self.node.nodeOptions().dataDirectory
         var given = NodeDocument()
-        given[\.$dataDirectory] = source.dataDirectory
+        given[\.$dataDirectory] = directory
         for (flag, text) in self.store.texts {
             try given.add(flag: flag, text: text, directory: CurrentProcess.directory ?? "/")
         }
-        let configuration = try ClusterConfiguration(commandLine: given)
         let logger = self.logging.logger()
-        try await NodeOperation.run(.storeMove, in: source.dataDirectory) { operation in
+        try await NodeOperation.run(.storeMove, in: directory) { operation in
+            // Another move may have ended since the options were first read.
+            let source = try self.node.nodeOptions()
+            let configuration = try ClusterConfiguration(commandLine: given)
             try await StoreMove(from: source, to: configuration, toBuiltIn: self.builtIn, as: operation, logger: logger)
                 .run(self.confirmation.value)
         }

@@ -39,8 +39,15 @@ package final class NodeOperation {
     ) async throws -> Result {
         let operation = NodeOperation(kind, in: dataDirectory)
         defer { operation.lock = nil }
+        let settings = SavedSettings(dataDirectory: dataDirectory)
+        let known = settings.record.text
         try await operation.takeNode()
         do {
+            // The caller has read them before, and the lock may have been another operation's since.
+            guard settings.record.text == known else {
+                let cause = "another operation has just changed the node's settings"
+                throw BootstrapError(.notReady, "nothing was changed, because \(cause); run this command again")
+            }
             let result = try await body(operation)
             operation.settle()
             try await operation.save(isRunning: false)
