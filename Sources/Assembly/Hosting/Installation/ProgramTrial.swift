@@ -45,7 +45,9 @@ package struct ProgramTrial {
         switch step {
         case .try:
             let upgrade = try NodeUpgrade(self.options, to: self.program, logger: self.logger)
-            let objections = try await upgrade.plan().objections
+            var objections = try await upgrade.plan().objections
+            // The node may have been started from another place since the upgrade was planned.
+            if let obstacle = UpgradeDirectory.obstacle(toInstallingAt: installed) { objections.append(obstacle) }
             guard objections.isEmpty else { throw BootstrapError(.badOption, objections.joined(separator: "; ")) }
             try await upgrade.prepare(as: operation, console: self.console)
             try await upgrade.restart(timeout: timeout, as: operation, console: self.console) {

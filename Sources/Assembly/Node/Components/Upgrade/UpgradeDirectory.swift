@@ -1,3 +1,4 @@
+internal import Glibc
 internal import Linux
 internal import Runtime
 
@@ -81,6 +82,12 @@ package struct UpgradeDirectory: Sendable {
 
     /// True if the distribution's package manager is in charge of a program.
     package static func isPackaged(_ program: String) -> Bool { program.hasPrefix("/usr/bin/") }
+
+    /// Returns the reason why a program that has passed its trial could not be installed at a path; nil if it could.
+    package static func obstacle(toInstallingAt path: String) -> String? {
+        let isReadOnly = access(Files.parent(path), W_OK) != 0 && errno == EROFS
+        return isReadOnly ? "its program \(path) is on a read-only file system" : nil
+    }
 
     /// Removes the programs that do not run, and the marker of a step that was interrupted. It needs the lock.
     func removeAll(except running: String) throws {

@@ -96,7 +96,8 @@ final class UpgradeEndpoint: Sendable {
         var state = ProgramState(digest: try self.digest(), version: ProgramVersion.text)
         state.refusal = self.refusal
         state.obstacle =
-            self.obstacle ?? OperationJournal(dataDirectory: self.options.dataDirectory).upgradeBlocker?.message
+            self.obstacle ?? UpgradeDirectory.obstacle(toInstallingAt: self.installed)
+            ?? OperationJournal(dataDirectory: self.options.dataDirectory).upgradeBlocker?.message
         state.isOnTrial = self.directory.isOnTrial(self.running)
         state.availableBytes = UInt64(
             clamping: try LinuxSystemCalls().usage(ofFileSystemAt: self.options.dataDirectory).availableBytes
