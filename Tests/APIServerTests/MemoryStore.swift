@@ -15,6 +15,8 @@ final class MemoryStore: KeyValueStore {
         var laggingKey: [UInt8]?
         /// Each deletion drops the history, as happens in a store that is full.
         var isFull = false
+        /// A compaction overtakes the watches, so that their events lack the former values.
+        var losesFormerValues = false
     }
 
     let state = Mutex(State())
@@ -175,6 +177,8 @@ final class MemoryStore: KeyValueStore {
     private static func publish(_ event: StoreEvent, _ state: inout State) {
         state.history.append(event)
         if event.value.key == state.laggingKey, event.previous != nil { return }
+        var event = event
+        if state.losesFormerValues { event.previous = nil }
         for watch in state.watches {
             // Those whom it does not concern have seen everything up to it, too.
             watch.push(watch.covers(event) ? [event] : [], revision: event.revision)

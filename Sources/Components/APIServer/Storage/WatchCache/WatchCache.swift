@@ -92,6 +92,9 @@ final class WatchCache: Sendable {
         for waiter in waiters { waiter.resume(returning: nil) }
         if self.isOver { return }
         for try await batch in watch {
+            guard batch.hasFormerStates else {
+                throw StoreError(.compacted, "an object's state before revision \(batch.revision) is lost")
+            }
             let woken = self.fanOut(batch)
             if woken >= Self.crowdMin { self.state.withLock { $0.isCrowded = true } }
             if !batch.events.isEmpty, let pause = Self.pause(afterWaking: woken) { try await clock.sleep(for: pause) }
@@ -250,8 +253,7 @@ final class WatchCache: Sendable {
             // Without this, a range that has not changed would give no answer.
             watch.requestProgress()
             for try await batch in watch where batch.revision > cursor {
-                // A compaction may have taken an object's former state, which a `DELETED` event must carry.
-                guard batch.events.allSatisfy({ $0.isCreation || $0.previous != nil }) else { break }
+                guard batch.hasFormerStates else { break }
                 return (batch.events.map { WatchCacheEvent($0, codec: self.codec) }, batch.revision)
             }
         } catch {
@@ -278,4 +280,10 @@ final class WatchCache: Sendable {
             self.state.withLock { $0.waiters.take(id: id) }?.resume(returning: nil)
         }
     }
+}
+
+extension StoreWatchBatch {
+    /// False if a compaction has taken an object's former state. A `DELETED` event must carry that, and a selector
+    /// needs it to tell that an object no longer matches, so watchers have to list again.
+    fileprivate var hasFormerStates: Bool { self.events.allSatisfy { $0.isCreation || $0.previous != nil } }
 }
