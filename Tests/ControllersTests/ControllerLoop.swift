@@ -3,6 +3,7 @@ import Controllers
 import Core
 import KubernetesAPI
 import KubernetesClient
+import Testing
 
 /// One controller of a simulation with its queue.
 protocol Loop {
@@ -40,7 +41,10 @@ struct ControllerLoop<C: Controller>: Loop {
 
     mutating func step(_ world: World, now: Instant, answer: (Inquiry) -> Reconciliation) -> Reconciliation? {
         guard case .key(let key) = self.queue.next(now: now) else { return nil }
-        var result = self.controller.reconcile(key, world, now: now)
+        // A controller waits only for the informers of its watches, so any other cache may still be empty.
+        let check = ReadCheck(watched: self.controller.watches.compactMap { $0.scope() })
+        defer { #expect(check.unwatchedKind == nil, "\(C.name) reads what it does not watch") }
+        var result = self.controller.reconcile(key, world.checked(by: check), now: now)
         while let inquiry = result.inquiry {
             let events = result.events
             result = answer(inquiry)

@@ -15,6 +15,8 @@ final class ControllerRunner<C: Controller>: Sendable {
     private let scopes: [InformerScope]
     /// The scopes that the controller may read; nil if its reads are not checked.
     private let readable: [InformerScope]?
+    /// The scopes that must be listed before the controller starts, and those that must only have been tried.
+    private let awaited: (required: Set<InformerScope>, optional: Set<InformerScope>)
     private let informers: SharedInformers
     private let executor: WriteExecutor
     private let recorder: EventRecorder
@@ -52,6 +54,12 @@ final class ControllerRunner<C: Controller>: Sendable {
         self.scopes = (reconciled.isEmpty ? Array(watches.prefix(1)) : reconciled).compactMap {
             $0.scope(in: namespace)
         }
+        // The CRDs say which custom resources there are.
+        let definitions = InformerScope(APIExtensionsV1.CustomResourceDefinition.resource)
+        self.awaited = (
+            Set(watches.filter(\.isRequired).map { $0.scope(in: namespace) ?? definitions }),
+            Set(watches.compactMap { $0.scope(in: namespace) })
+        )
         for watch in watches {
             let handler: SharedInformers.CustomHandler = { [unowned self] resource, change in
                 guard let work = change.latest.map({ GuardedWork(C.name, on: $0) }) else { return }
@@ -80,9 +88,14 @@ final class ControllerRunner<C: Controller>: Sendable {
         return self.queue.withLock { $0.statistics(now: now) }
     }
 
+    /// Waits for the controller's own informers. Another's may never list its objects.
+    func waitForSync() async {
+        await self.informers.waitForSync(of: self.awaited.required, trying: self.awaited.optional)
+    }
+
     /// Works until cancelled.
     func run() async {
-        await self.informers.waitForSync()
+        await self.waitForSync()
         await withDiscardingTaskGroup { group in
             await self.loop.run {
                 guard self.queue.withLock({ $0.processingCount }) < Self.workersMax else { return .onChange }

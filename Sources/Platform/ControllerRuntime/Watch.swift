@@ -16,6 +16,8 @@ public struct Watch<Key: Hashable & Comparable & Sendable>: Sendable {
     package private(set) var needsWhole: @Sendable (Message) -> Bool = { _ in true }
     private(set) var role = Role.read
     private(set) var versions: [String] = []
+    /// False if the controller starts even while the objects cannot be listed.
+    private(set) var isRequired = true
 
     /// Creates a watch of objects that others depend on, such as the Secrets they name. The operator may read them.
     ///
@@ -69,6 +71,14 @@ public struct Watch<Key: Hashable & Comparable & Sendable>: Sendable {
     package func served(inAnyOf versions: [String]) -> Watch {
         var watch = self
         watch.versions = versions
+        return watch
+    }
+
+    /// Returns this watch for a controller that heeds `World.unlisted`, or asks the server before it relies on an
+    /// object's absence. One kind that cannot be listed then does not keep it from all others.
+    package func evenIfUnlisted() -> Watch {
+        var watch = self
+        watch.isRequired = false
         return watch
     }
 

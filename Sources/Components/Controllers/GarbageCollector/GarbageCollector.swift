@@ -12,8 +12,6 @@ package struct GarbageCollector: Controller {
     static let orphan = "orphan"
     /// Retry interval for an owner whose kind is not served.
     private static let unknownPeriod = Duration.seconds(30)
-    /// Retry interval while the dependents are not yet fully listed.
-    private static let listingPeriod = Duration.milliseconds(100)
 
     private let graph: OwnerGraph
 
@@ -28,7 +26,7 @@ package struct GarbageCollector: Controller {
 
     package var watches: [Watch<GarbageKey>] {
         self.graph.builtIn.map { resource in
-            Watch(resource, indexes: [.owner]) { self.work(resource, change: $0, in: $1) }.outlines()
+            Watch(resource, indexes: [.owner]) { self.work(resource, change: $0, in: $1) }.outlines().evenIfUnlisted()
         } + [.custom(indexes: [.owner]) { self.work($0, change: $1, in: $2) }]
     }
 
@@ -76,7 +74,7 @@ package struct GarbageCollector: Controller {
             guard isOrphaning || finalizers.contains(Self.foreground) else { return Reconciliation() }
             var result = Reconciliation()
             guard world.unlisted.isEmpty else {
-                result.requeue(at: now + Self.listingPeriod)
+                result.requeue(at: now + world.listingPause)
                 return result
             }
             result.writes =
@@ -149,6 +147,8 @@ package struct GarbageCollector: Controller {
             guard !gone.isEmpty else { return [] }
             return checks + [Self.withoutOwners(node) { gone.contains($0.uid) }]
         }
+        // Its own dependents may not be known yet. The owner that waits for it comes back to it then.
+        guard !isWaitedFor || world.unlisted.isEmpty else { return [] }
         let dependents = self.graph.dependents(of: metadata.uid, world)
         guard isWaitedFor, !dependents.isEmpty else {
             return checks + [Self.delete(node, metadata.finalizers.contains(Self.orphan) ? .orphan : .background)]

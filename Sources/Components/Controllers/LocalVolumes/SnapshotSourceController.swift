@@ -11,6 +11,7 @@ struct SnapshotSourceController: Controller {
         [
             .objects(CoreV1.PersistentVolumeClaim.self),
             .reading(CoreV1.PersistentVolume.self),
+            .reading(APIExtensionsV1.CustomResourceDefinition.self).outlines(),
             Watch(VolumeSnapshot.self) { snapshot, world in
                 let claims = world.list(CoreV1.PersistentVolumeClaim.self, namespace: snapshot.metadata.namespace)
                 return claims.map(\.metadata).filter { $0.finalizers.contains(SnapshotContract.claimFinalizer) }

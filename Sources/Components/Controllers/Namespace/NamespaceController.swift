@@ -28,7 +28,9 @@ package struct NamespaceController: Controller {
 
     package var watches: [Watch<ObjectKey>] {
         [.objects(CoreV1.Namespace.self), .custom { Self.work($1, $2) }, Watch(CoreV1.Pod.resource, keys: Self.work)]
-            + self.contents.filter { $0 != CoreV1.Event.resource }.map { Watch($0, keys: Self.work).outlines() }
+            + self.contents.filter { $0 != CoreV1.Event.resource }.map {
+                Watch($0, keys: Self.work).outlines().evenIfUnlisted()
+            }
     }
 
     /// Maps a deleted object to its namespace: it may have been the last one blocking the namespace's deletion.

@@ -24,6 +24,8 @@ package struct TaintEvictionController: Controller {
     package var watches: [Watch<ObjectKey>] {
         [
             .objects(CoreV1.Pod.self, indexes: [.nodeName]),
+            // It must not start before the controller that takes taints back, which needs the Leases.
+            .reading(CoordinationV1.Lease.self),
             Watch(CoreV1.Node.resource) { change, world in
                 func taints(_ object: Message?) -> [CoreV1.Taint] {
                     object.map { CoreV1.Node(underlying: $0).spec.taints.filter { $0.effect == .noExecute } } ?? []

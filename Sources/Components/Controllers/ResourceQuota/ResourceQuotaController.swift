@@ -30,8 +30,8 @@ package struct ResourceQuotaController: Controller {
     static let resyncInterval = Duration.seconds(300)
     /// The time within which a new quota has normally been counted.
     private static let firstCountSeconds: Int64 = 10
-    /// Retry interval for counting objects that are not yet fully listed.
-    private static let listingPeriod = Duration.milliseconds(100)
+    /// Retry interval while a quota's first count is due.
+    private static let firstCountPeriod = Duration.milliseconds(100)
 
     private let builtIn: [CountedKind]
     private let clock: any WallClock
@@ -54,7 +54,10 @@ package struct ResourceQuotaController: Controller {
                 world.list(CoreV1.ResourceQuota.self).map { .recount(ObjectKey($0.metadata)) }
             },
             .custom { self.work(CountedKind(resource: $0), change: $1, in: $2) },
-        ] + self.builtIn.map { kind in Watch(kind.resource) { self.work(kind, change: $0, in: $1) }.outlines() }
+        ]
+            + self.builtIn.map { kind in
+                Watch(kind.resource) { self.work(kind, change: $0, in: $1) }.outlines().evenIfUnlisted()
+            }
     }
 
     private func work(_ kind: CountedKind, change: ObjectChange, in world: borrowing World) -> [Key] {
@@ -100,13 +103,13 @@ package struct ResourceQuotaController: Controller {
         if case .raise = work {
             // If this were the first count, the recount that is still due could lose the charges made in between.
             guard hasLimits else {
-                result.requeue(at: now + Self.listingPeriod)
+                result.requeue(at: now + Self.firstCountPeriod)
                 return result
             }
             used = used.filter { quota.status.used[$0.key] != nil }
             for (name, charged) in quota.status.used { used[name] = used[name].map { max($0, charged.amount) } }
         } else {
-            result.requeue(at: now + (awaited.isEmpty ? Self.resyncInterval : Self.listingPeriod))
+            result.requeue(at: now + (awaited.isEmpty ? Self.resyncInterval : world.listingPause))
         }
         let status = CoreV1.ResourceQuotaStatus {
             $0.hard = quota.spec.hard

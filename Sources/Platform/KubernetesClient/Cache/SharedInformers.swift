@@ -32,6 +32,8 @@ public final class SharedInformers: Sendable {
         var transforms: [InformerScope: Transform] = [:]
         var scopes: Set<InformerScope> = []
         var unsynced: Set<InformerScope> = []
+        /// The scopes whose first list has neither succeeded nor failed.
+        var untried: Set<InformerScope> = []
         var syncWaiters: [CheckedContinuation<Void, Never>] = []
     }
 
@@ -69,7 +71,10 @@ public final class SharedInformers: Sendable {
     /// Registers a scope to be watched. Call it before `run`.
     package func require(_ scope: InformerScope, indexes: [ObjectIndex] = []) {
         self.state.withLock { state in
-            if state.scopes.insert(scope).inserted { state.unsynced.insert(scope) }
+            if state.scopes.insert(scope).inserted {
+                state.unsynced.insert(scope)
+                state.untried.insert(scope)
+            }
             for index in indexes { state.world[scope].add(index) }
         }
     }
@@ -133,16 +138,24 @@ public final class SharedInformers: Sendable {
     public var hasSynced: Bool { self.state.withLock { $0.unsynced.isEmpty } }
 
     /// Suspends until every informer has listed its objects, or the task is cancelled.
-    public func waitForSync() async {
-        // The cancellation of one waiter releases all.
-        while !self.hasSynced, !Task.isCancelled { await self.waitForRelease() }
+    public func waitForSync() async { await self.wait { $0.unsynced.isEmpty } }
+
+    /// Suspends until some informers have listed their objects, or the task is cancelled.
+    /// - Parameter optional: further ones, for which a failed attempt is enough. `World.unlisted` then names them.
+    package func waitForSync(of required: Set<InformerScope>, trying optional: Set<InformerScope>) async {
+        await self.wait { $0.unsynced.isDisjoint(with: required) && $0.untried.isDisjoint(with: optional) }
     }
 
-    private func waitForRelease() async {
+    private func wait(until isOver: (State) -> Bool) async {
+        // Each first list releases all waiters, and so does the cancellation of one.
+        while !self.state.withLock({ isOver($0) }), !Task.isCancelled { await self.waitForRelease(unless: isOver) }
+    }
+
+    private func waitForRelease(unless isOver: (State) -> Bool) async {
         await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in
                 let isReady = self.state.withLock { state -> Bool in
-                    if state.unsynced.isEmpty || Task.isCancelled { return true }
+                    if isOver(state) || Task.isCancelled { return true }
                     state.syncWaiters.append(continuation)
                     return false
                 }
@@ -243,11 +256,18 @@ public final class SharedInformers: Sendable {
         for handler in handlers { handler(change) }
     }
 
-    /// One attempt is enough: controllers must not wait for a resource that cannot be listed.
+    /// For optional and custom resources one attempt is enough: no controller must wait for one that cannot be listed.
     private func triedToList(_ scope: InformerScope) {
         if self.state.withLock({ $0.availability[scope]?.versions.isEmpty == false }) { self.synced(scope) }
-        guard scope.customType == nil else { return }
-        self.state.withLock { _ = $0.world.unlisted.remove(scope.resource) }
+        let isFirst = self.state.withLock { state in
+            if scope.customType == nil, state.unsynced.contains(scope) {
+                state.world.unlisted.insert(scope.resource)
+            } else if scope.customType == nil {
+                state.world.unlisted.remove(scope.resource)
+            }
+            return state.untried.remove(scope) != nil
+        }
+        if isFirst { self.releaseWaiters() }
     }
 
     /// Caches an object that this process wrote, without waiting for the watch. Later decisions then see the write, so
@@ -310,10 +330,7 @@ public final class SharedInformers: Sendable {
     }
 
     private func synced(_ scope: InformerScope) {
-        let isLast = self.state.withLock { state in
-            state.unsynced.remove(scope) != nil && state.unsynced.isEmpty
-        }
-        if isLast { self.releaseWaiters() }
+        if self.state.withLock({ $0.unsynced.remove(scope) != nil }) { self.releaseWaiters() }
     }
 
     private func releaseWaiters() {

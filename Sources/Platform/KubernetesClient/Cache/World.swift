@@ -9,7 +9,7 @@ public struct World: Sendable {
     private var stores = TreeDictionary<InformerScope, ObjectStore>()
     /// The resources that CRDs add, sorted by CRD name.
     package private(set) var customResources: [DefinedResource] = []
-    /// The custom resources whose first list has not finished yet.
+    /// The custom resources whose first list has not finished yet, and the built-in ones whose lists have all failed.
     package internal(set) var unlisted: Set<GroupVersionResource> = []
     private var readCheck: ReadCheck?
 
