@@ -42,6 +42,17 @@ struct LongListTests {
 
     private static let json: HTTPHeaders = ["content-type": "application/json"]
 
+    @Test func aPageOfLargeObjectsEndsBeforeItsLimit() async throws {
+        try await Self.withObjects(of: ObjectReader.pageBytesMax / 140) { server in
+            let headers: HTTPHeaders = ["accept": "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"]
+            let page = try await server.send("GET", Self.path + "?limit=5000", headers: headers)
+            #expect(page["items"]?.array?.count == 140 && page["metadata.remainingItemCount"] == 10)
+            let token = try #require(page["metadata.continue"]?.string)
+            let rest = try await server.send("GET", Self.path + "?limit=5000&continue=" + token, headers: headers)
+            #expect(rest["items"]?.array?.count == 10 && rest["metadata.continue"] == nil)
+        }
+    }
+
     /// Written piece by piece, a list is the same as in one piece, with a limit and without.
     @Test func readsAsIfItWereWhole() async throws {
         let forms = [

@@ -9,6 +9,9 @@ struct ObjectReader: Sendable {
     /// The approximate size of one batch in bytes, large enough to make each read efficient.
     private static let pieceBytes = ListPage.bytesMax
     private static let countMax = 10_000
+    /// The stored size at which a list with a `limit` ends early, with a `continue` token. A limit of objects is none
+    /// of bytes, and clients cannot hold a page of any size.
+    static let pageBytesMax = 64 << 20
 
     let call: ResourceCall
     let selector: ObjectSelector
@@ -29,6 +32,8 @@ struct ObjectReader: Sendable {
     let isLimited: Bool
     /// The number of objects left before the limit.
     private var left: Int
+    /// The size of the objects that have been returned.
+    private var listedBytes = 0
     /// The `continue` token, once the limit is reached.
     private(set) var token: ContinueToken?
     /// The `remainingItemCount` at the limit, if known.
@@ -80,7 +85,8 @@ struct ObjectReader: Sendable {
                 guard try self.filter.selects(value) else { continue }
                 selected.append(value)
                 bytes += value.value.count
-                self.left -= 1
+                self.listedBytes += value.value.count
+                self.left = self.isLimited && self.listedBytes >= Self.pageBytesMax ? 0 : self.left - 1
             }
             if passed > 0 { self.start = page.values[passed - 1].key + [0] }
             let read = page.values.reduce(1) { $0 + $1.value.count }
