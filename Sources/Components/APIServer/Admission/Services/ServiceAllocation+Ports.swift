@@ -17,16 +17,16 @@ extension ServiceAllocation {
                 byPort[port.port] = port.nodePort
             }
         }
-        for index in service.spec.ports.indices {
-            let port = service.spec.ports[index]
+        var ports = service.spec.ports
+        for (index, port) in service.spec.ports.enumerated() {
             if port.nodePort == 0 {
                 guard service.spec.wantsNodePorts else { continue }
                 if let shared = byPort[port.port] {
-                    service.spec.ports[index].nodePort = shared
+                    ports[index].nodePort = shared
                     continue
                 }
                 let number = try await self.freePort("nodePort", &attributes)
-                service.spec.ports[index].nodePort = number
+                ports[index].nodePort = number
                 own.insert(number)
                 if old == nil { byPort[port.port] = number }
             } else if own.insert(port.nodePort).inserted {
@@ -35,6 +35,7 @@ extension ServiceAllocation {
                 throw Self.invalid(service, .invalid(path, .integer(Int(port.nodePort)), cause))
             }
         }
+        service.spec.ports = ports
     }
 
     /// Sets the `healthCheckNodePort`, at which load balancers ask a node whether it has endpoints of the Service.

@@ -28,17 +28,21 @@ enum ServiceRetention {
 
     /// Restores omitted node ports, matching ports by name. A number that another port now uses is not restored.
     private static func keepNodePorts(_ spec: inout CoreV1.ServiceSpec, _ old: CoreV1.ServiceSpec) {
-        let used = Set(spec.ports.map(\.nodePort))
-        for index in spec.ports.indices where spec.ports[index].nodePort == 0 {
-            let held = old.ports.last { $0.name == spec.ports[index].name }?.nodePort ?? 0
-            if !used.contains(held) { spec.ports[index].nodePort = held }
+        var ports = spec.ports
+        let used = Set(ports.map(\.nodePort))
+        let held = Dictionary(old.ports.map { ($0.name, $0.nodePort) }) { $1 }
+        for index in ports.indices where ports[index].nodePort == 0 {
+            if let number = held[ports[index].name], !used.contains(number) { ports[index].nodePort = number }
         }
+        spec.ports = ports
     }
 
     /// Clears the fields of the old Service type that the client left unchanged. Validation rejects the changed ones.
     private static func dropWhatIsOfTheOldType(_ spec: inout CoreV1.ServiceSpec, _ old: CoreV1.ServiceSpec) {
         if old.hasNodePorts, !spec.hasNodePorts, spec.ports.map(\.nodePort) == old.ports.map(\.nodePort) {
-            for index in spec.ports.indices { spec.ports[index].nodePort = 0 }
+            var ports = spec.ports
+            for index in ports.indices { ports[index].nodePort = 0 }
+            spec.ports = ports
         }
         if old.needsHealthCheck, !spec.needsHealthCheck, spec.healthCheckNodePort == old.healthCheckNodePort {
             spec.healthCheckNodePort = 0
