@@ -91,17 +91,29 @@ extension ControlPlaneNode {
         // A power cut just after the first join must not make this pass for the only control plane.
         if self.layout.peers.isEmpty { await self.logger.attempt { try self.saveOthers(of: member) } }
         self.store.set(member)
+        var failure: (any Error)?
+        do {
+            try await member.serve {
+                if self.options.isMultiNode { try await self.servePeers(of: member) }
+            } while: {
+                try await self.watch(member, running: body)
+            }
+        } catch {
+            failure = error
+        }
+        self.store.set(nil)
+        damagedKey = member.damagedKeys.first
+        await member.shutdown()
+        if let failure { throw failure }
+    }
+
+    /// Runs `body` once the store has a quorum, until it ends or the store has a fault.
+    private func watch(_ member: StoreMember, running body: @escaping Body) async throws {
+        let record = StoreRecord(self.layout)
         let (firstLook, didLook) = AsyncStream.makeStream(of: Void.self)
         let successors = SuccessorWatch(self.identity, member: member, logger: self.logger.of("store"))
-        let (peerFailure, failed) = AsyncThrowingStream.makeStream(of: Void.self)
-        // An unstructured task outlives cancellation: requests that the API server is finishing need the other members.
-        let peers = Task {
-            guard self.options.isMultiNode else { return }
-            do { try await self.servePeers(of: member) } catch { failed.finish(throwing: error) }
-        }
-        let result = await withThrowingTaskGroup(of: Void.self) { group in
+        try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("store") { try await Self.waitForEnd(of: member) }
-            group.addPart("store's peers") { for try await _ in peerFailure {} }
             group.addPart("quota watch") { try await member.reclaimSpace(clock: self.clock) }
             group.addPart("directory watch") {
                 // Open files outlive their directory, and would take writes that no start can find again.
@@ -132,15 +144,8 @@ extension ControlPlaneNode {
                 try await body(member)
             }
             defer { group.cancelAll() }
-            return await group.nextResult()
+            try await group.next()
         }
-        await member.resign()
-        peers.cancel()
-        await peers.value
-        self.store.set(nil)
-        damagedKey = member.damagedKeys.first
-        await member.shutdown()
-        try result?.get()
     }
 
     /// Saves the list of the store's other members.

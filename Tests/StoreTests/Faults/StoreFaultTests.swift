@@ -43,6 +43,18 @@ struct StoreFaultTests {
         }
     }
 
+    /// Only a member that still has its peers can tell them who is to lead. Without that, they wait for their timeout.
+    @Test func aLeaderThatIsStoppedHandsOverBeforeItDropsItsPeers() async throws {
+        try await StoreCluster(3, flags: ["--heartbeat-interval", "100", "--election-timeout", "5000"]).running {
+            cluster in
+            let leader = try await cluster.leader()
+            let term = try #require(try await cluster.status(of: [leader]).first).status.raftTerm
+            try await leader.stop()
+            let others = try await cluster.status(of: cluster.members.filter { $0 !== leader })
+            #expect(others.contains { $0.status.raftTerm > term })
+        }
+    }
+
     @Test(.long) func aLeadThatIsHandedOnConfusesNobody() async throws {
         try await Self.withClients { cluster, ledger in
             for _ in 0..<4 {

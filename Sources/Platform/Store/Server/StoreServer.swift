@@ -58,6 +58,8 @@ package final class StoreServer: Sendable {
         EtcdElectionService(member: member, clock: clock).register(on: router)
         var limits = HTTPLimits()
         limits.acceptsAnyAuthority = true
+        // Watches and leases' streams never end by themselves, and their clients turn to another member only then.
+        limits.drainTimeout = .seconds(2)
         let handler = StoreHTTPHandler(
             member: member,
             router: router,
@@ -129,13 +131,17 @@ package final class StoreServer: Sendable {
     ) async throws {
         let member = try await StoreMember.open(memberConfiguration, logger: logger)
         do {
-            try await withThrowingTaskGroup(of: Void.self) { group in
-                if !configuration.listenToPeers.isEmpty {
-                    group.addPart("peers") { try await Self.servePeers(configuration, member: member, logger: logger) }
+            try await member.serve {
+                guard !configuration.listenToPeers.isEmpty else { return }
+                try await Self.servePeers(configuration, member: member, logger: logger)
+            } while: {
+                try await withThrowingTaskGroup(of: Void.self) { group in
+                    group.addPart("client server") {
+                        try await Self.serve(configuration, member: member, logger: logger)
+                    }
+                    group.addPart("member") { try await member.waitForEnd() }
+                    try await group.next()
                 }
-                group.addPart("client server") { try await Self.serve(configuration, member: member, logger: logger) }
-                group.addPart("member") { try await member.waitForEnd() }
-                try await group.next()
             }
         } catch {
             await member.shutdown()
