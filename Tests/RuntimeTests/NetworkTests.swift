@@ -128,6 +128,24 @@ import Wire
         #expect(second["prevResult"]?["ips"]?.array?.count == 1)
     }
 
+    @Test func aPluginThatWasUninstalledHoldsNoPod() throws {
+        let directory = try self.scratch()
+        defer { try? Files.removeTree(directory) }
+        try self.plugin(directory, "one", self.result)
+        let list = NetworkList(name: "net", version: "1.0.0", plugins: [["type": "one"], ["type": "gone"]])
+        let configurations = NetworkConfigurations(directory: directory)
+        #expect(configurations.uninstalledPlugins(of: list) == [])
+        try Files.write(Array(#"{"name":"new","type":"other"}"#.utf8), to: directory + "/05-new.conf")
+        try Files.write(Array(#"{"name":"net","type":"one"}"#.utf8), to: directory + "/10-net.conf")
+        let uninstalled = configurations.uninstalledPlugins(of: list)
+        #expect(uninstalled == ["gone"])
+        let plugins = NetworkPlugins(directories: [directory])
+        #expect(try plugins.delete(list, self.pod(), result: nil, uninstalled: uninstalled).count == 1)
+        #expect(Files.line(directory + "/calls") == "one DEL")
+        // A program may also be missing only while it is upgraded.
+        #expect(throws: RuntimeError.self) { try plugins.delete(list, self.pod(), result: nil) }
+    }
+
     @Test func aFailureUndoesWhatWasDoneAndSaysWhy() throws {
         let directory = try self.scratch()
         defer { try? Files.removeTree(directory) }

@@ -34,6 +34,13 @@ package struct NetworkConfigurations: Sendable {
         }
     }
 
+    /// Returns the types of those of a list's plugins that no configuration has any more. Without any configuration, as
+    /// while a provider restarts, none counts as uninstalled.
+    func uninstalledPlugins(of list: NetworkList) -> Set<String> {
+        let present = self.names.flatMap { (try? self.list($0))?.plugins ?? [] }.compactMap { $0["type"]?.string }
+        return present.isEmpty ? [] : Set(list.plugins.compactMap { $0["type"]?.string }).subtracting(present)
+    }
+
     /// The first list or single configuration by file name; files that are not valid are passed over, as libcni's users
     /// do.
     func current() throws -> NetworkList {

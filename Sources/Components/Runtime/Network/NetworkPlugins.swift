@@ -23,12 +23,12 @@ struct NetworkPlugins: Sendable {
                 )
             }
         } catch {
-            try? self.delete(list, pod, result: previous)
+            _ = try? self.delete(list, pod, result: previous)
             throw error
         }
         let addresses = Self.addresses(in: previous)
         guard !addresses.isEmpty else {
-            try? self.delete(list, pod, result: previous)
+            _ = try? self.delete(list, pod, result: previous)
             throw RuntimeError(.internal, "CNI network \(list.name) assigned the pod no IP")
         }
         var result = NetworkResult(addresses: addresses, result: previous ?? .null, list: list)
@@ -39,7 +39,14 @@ struct NetworkPlugins: Sendable {
     }
 
     /// Detaches a pod; repeating it is no error. Blocks.
-    func delete(_ list: NetworkList, _ pod: NetworkPod, result: JSONValue?) throws {
+    /// - Parameter uninstalled: the types of the plugins that may have lost their programs or agents for good. They get
+    ///   their turn, but their failures must not hold the pod.
+    /// - Returns: those failures.
+    @discardableResult
+    func delete(_ list: NetworkList, _ pod: NetworkPod, result: JSONValue?, uninstalled: Set<String> = []) throws
+        -> [any Error]
+    {
+        var ignored: [any Error] = []
         var failure: (any Error)?
         for plugin in list.plugins.reversed() where !Self.isIdle(plugin, pod) {
             do {
@@ -56,10 +63,11 @@ struct NetworkPlugins: Sendable {
                 )
             } catch {
                 // The other plugins must still release their resources.
-                failure = failure ?? error
+                if uninstalled.contains(Self.type(plugin)) { ignored.append(error) } else { failure = failure ?? error }
             }
         }
         if let failure { throw failure }
+        return ignored
     }
 
     /// Reports a failure of `BuiltInBridge` as one of the plugin that it stands in for.

@@ -67,7 +67,13 @@ final class PodNetworks: Sendable {
             let isPinned =
                 (try? self.context.system.usage(ofFileSystemAt: path))?.type == FileSystemUsage.namespaceHandle
             let pod = try Self.pod(record.id, record.config, path: isPinned ? path : "")
-            try self.plugins.delete(list, pod, result: record.network?.result)
+            let uninstalled = self.configurations.uninstalledPlugins(of: list)
+            for error in try self.plugins.delete(list, pod, result: record.network?.result, uninstalled: uninstalled) {
+                self.context.logger.warning(
+                    "released a pod's network without a plugin that was uninstalled",
+                    metadata: ["sandbox.id": "\(record.id)", "\(LogKey.error)": "\(error)"]
+                )
+            }
         }
         self.observer?.didRelease(sandbox: record.id)
         try self.context.system.unmount(path)
@@ -147,14 +153,19 @@ final class PodNetworks: Sendable {
         pod.addresses = old.addresses
         let wanted = pod
         let network = try await BlockingWork.run(.plugins) {
-            try? self.plugins.delete(old.list, wanted, result: old.result)
+            _ = try? self.plugins.delete(old.list, wanted, result: old.result)
+            // The first plugin makes the pod's interface, so only those that are chained to it can be left out.
+            let uninstalled = self.configurations.uninstalledPlugins(of: old.list)
+            var list = old.list
+            let chained = list.plugins.dropFirst().filter { !uninstalled.contains($0["type"]?.string ?? "") }
+            list.plugins = list.plugins.prefix(1) + chained
             do {
-                return try self.plugins.add(old.list, wanted)
+                return try self.plugins.add(list, wanted)
             } catch {
                 // Another pod may have its address by now.
                 var other = wanted
                 other.addresses = []
-                return try self.plugins.add(old.list, other)
+                return try self.plugins.add(list, other)
             }
         }
         self.records.sandboxes.note(id) { $0.network = network }
