@@ -226,6 +226,20 @@ extension RoutingTests {
         }
     }
 
+    @Test func theBackEndGetsNothingBeyondTheLimit() async throws {
+        try await LiveProxy.run { proxy in
+            try proxy.scene.serve("large.test", ["proxy-body-size": "20k"])
+            try proxy.scene.serve("free.test")
+            try await proxy.apply()
+            let body = String(repeating: "x", count: 60_000)
+            for version in ["--http1.1", "--http2-prior-knowledge"] {
+                #expect(try proxy.get("large.test", version, "-HTransfer-Encoding: chunked", "-d", body) == "413")
+            }
+            let received = try #require(Int(try proxy.get("free.test/count")))
+            #expect(received <= 2 * 20 * 1024)
+        }
+    }
+
     @Test func aPostThatHasBeenSentIsNotRetried() async throws {
         try await LiveProxy.run { proxy in
             try proxy.scene.serve("web.test", ["proxy-next-upstream-tries": "3"])
