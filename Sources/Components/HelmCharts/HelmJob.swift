@@ -149,10 +149,15 @@ struct HelmJob {
         return volumes
     }
 
+    /// The user and group of the Jobs. An account of the machine with the same ID could read their token through
+    /// `/proc`, so it is from a range that distributions reserve (Debian Policy 9.2.2).
+    private static let userID: Int64 = 65_521
+
     /// Enough for the Pod Security level `restricted`.
     private static var confinement: CoreV1.SecurityContext {
         CoreV1.SecurityContext {
-            $0.runAsUser = 1000
+            $0.runAsUser = Self.userID
+            $0.runAsGroup = Self.userID
             $0.runAsNonRoot = true
             $0.allowPrivilegeEscalation = false
             $0.readOnlyRootFilesystem = true

@@ -44,11 +44,23 @@ package struct ClusterHome: Sendable {
         } else {
             throw BootstrapError(.badOption, "HOME is not set: name a directory for the clusters in \(Self.variable)")
         }
+        try self.checkOwner()
+    }
+
+    /// Throws if the directory, or a link in its place, is another user's, who could exchange the programs in it.
+    private func checkOwner() throws {
+        let owners = [self.directory, self.directory + "/."].compactMap { try? FileStatus($0).user }
+        guard let other = owners.first(where: { $0 != geteuid() }) else { return }
+        let remedy = "run this as that user, or name a directory for your own clusters in \(Self.variable)"
+        throw BootstrapError(.notPermitted, "\(self.directory) belongs to the user \(other): \(remedy)")
     }
 
     /// Makes the directories. The outer one is closed to other users, since images have set-user-ID programs.
     func make() throws {
         try Files.makeDirectories(Files.parent(self.directory))
+        try Files.makeDirectories(self.directory, mode: 0o700)
+        // Somebody else may have made it meanwhile.
+        try self.checkOwner()
         try Files.makeRestricted(self.directory)
         for path in [self.clusters, self.saved, self.unfinished, self.imageCache] { try Files.makeRestricted(path) }
         try Files.makeRestricted(self.bundle, mode: 0o755)
