@@ -21,9 +21,7 @@ struct LocalVolumeControllerTests {
 
     /// The reconciler's decisions are those of `VolumeCopiesTests`, and its I/O needs real nodes.
     private static var controllers: [any Controller] {
-        LocalVolumeControllers.all(doubt: ProvisioningDoubt(started: Self.started)).filter {
-            !($0 is LocalVolumeReconciler)
-        }
+        LocalVolumeControllers.all(started: Self.started).filter { !($0 is LocalVolumeReconciler) }
     }
 
     /// Two nodes with the driver, whose calls succeed, and its class.
@@ -279,7 +277,7 @@ struct LocalVolumeControllerTests {
     }
 
     @Test(arguments: ["mine", "another's"]) func onlyTheSnapshotOfAContentRestoresIt(owner: String) {
-        var simulation = Self.cluster(with: [LocalVolumeProvisioner(doubt: ProvisioningDoubt(started: Self.started))])
+        var simulation = Self.cluster(with: [LocalVolumeProvisioner(started: Self.started)])
         simulation.world.insert(Self.snapshot)
         simulation.world.insert(Self.content(of: owner))
         let source = CoreV1.TypedLocalObjectReference {

@@ -1,11 +1,9 @@
-package import Core
+internal import Core
 internal import Linux
 internal import Runtime
 
 /// The facts about a control plane's store that are kept outside of it, since they matter when it cannot be read.
 package struct StoreRecord: Sendable {
-    private static let restoreMarkName = "restored"
-
     private let layout: ClusterLayout
     /// A line for each of the `numbers`.
     private var file: CheckedFile { CheckedFile(path: "\(self.layout.store).id") }
@@ -36,17 +34,6 @@ package struct StoreRecord: Sendable {
 
     /// The time at which the store was last rebuilt from its peers, in seconds since the epoch.
     var rebuiltAt: Int64? { self.numbers.rebuiltAt }
-
-    /// The time at which the store was made from a backup; nil if it was made in another way.
-    package var restoredAt: Instant? {
-        let mark = try? FileStatus("\(self.layout.store)/\(Self.restoreMarkName)")
-        return mark.map { Instant(nanosecondsSinceEpoch: 0) + .seconds($0.modifiedSeconds) }
-    }
-
-    /// Marks the store in a directory as one that has just been made from a backup.
-    package static func markAsRestored(_ directory: String) throws {
-        try Files.replace("\(directory)/\(Self.restoreMarkName)", with: [])
-    }
 
     /// The fault that the store has met since it last had a quorum, which is kept until the next boot. Its remedy is
     /// not recorded, since that depends on the state of the other members at the time when it is followed.

@@ -51,7 +51,7 @@ struct Restoration {
     private func stage(_ store: StoreDirectory, as options: ClusterOptions) throws {
         do {
             try store.stage(self.snapshot, as: options)
-            try StoreRecord.markAsRestored(store.staging)
+            try Files.replace(ClusterLayout.restoreMark(in: store.staging), with: [])
         } catch let error as SnapshotError where [.missingHash, .wrongHash, .damaged].contains(error.code) {
             throw BackupReader.damage(of: self.archive.file.path, error)
         }

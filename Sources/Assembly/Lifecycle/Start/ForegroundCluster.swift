@@ -71,7 +71,6 @@ package struct ForegroundCluster {
         try supervisor.run { role in
             var options = supervisor.options
             if !isFirst { options.forcesNewCluster = false }
-            options.restoredAt = StoreRecord(ClusterLayout(options)).restoredAt
             if let listener { InheritedListeners.add(descriptor: listener, port: options.apiServer.port) }
             let process = NodeProcess(role: role, board: board, console: self.console, logger: self.logger)
             let jail = try process.prepare(options, log: self.rotation, listener: listener)

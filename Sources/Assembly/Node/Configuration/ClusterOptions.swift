@@ -60,8 +60,6 @@ package struct ClusterOptions: Sendable {
     package var forcesNewCluster = false
     /// True if the API server's socket listens already, handed over by `martlet upgrade`.
     package var inheritsListener = false
-    /// The `StoreRecord.restoredAt` of a running node, whose controllers may not look into the store's directory.
-    package var restoredAt: Instant?
 
     /// Creates the default options for a node.
     package init(nodeName: String, nodeAddress: String, podRange: CIDR, serviceRange: CIDR) {

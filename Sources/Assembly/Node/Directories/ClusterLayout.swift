@@ -48,6 +48,8 @@ package struct ClusterLayout: Hashable, Sendable {
     package var encryption: String { "\(self.pki)/encryption.yaml" }
     /// The store's log and state.
     package var store: String { "\(self.dataDirectory)/store" }
+    /// Returns the empty file in a store's directory whose time is that at which the store was made from a backup.
+    package static func restoreMark(in store: String) -> String { "\(store)/restored" }
     /// The snapshot from which a restore or a move of the store makes a new one.
     package var unpackedSnapshot: String { "\(self.store).db" }
     /// The image store, and the archives that are imported into it at the start.

@@ -15,7 +15,8 @@ struct ClaimProvisioning: Sendable {
     let storageClass: StorageV1.StorageClass
     /// The first UID of the claim's namespace. The node records it, and gives a deleted volume's data to no other.
     let tenant: String
-    let doubt: ProvisioningDoubt
+    /// The start of the controller. A claim from before it may come from a backup.
+    let started: Instant
     let world: World
     let now: Instant
 
@@ -148,13 +149,16 @@ struct ClaimProvisioning: Sendable {
 
     // MARK: The volume
 
-    /// Makes the volume on a node, unless another one has it already.
+    /// Makes the volume on a node, unless another one has it. A backup can hold a claim that had no volume yet, and its
+    /// pods must not get an empty one after a restore. Claims that are younger than the controller need no search. Only
+    /// those from before a restore wait for nodes that are down, since a node's failure also starts controllers anew.
     private func create(on node: String, from source: CSI.VolumeContentSource?) -> Reconciliation {
-        let created = self.claim.metadata.creationTimestamp.instant
-        guard created <= self.doubt.started, self.claim.formerVolume == nil else {
+        let created = self.claim.metadata.creationTimestamp
+        guard created.instant <= self.started, self.claim.formerVolume == nil else {
             return self.callDriver(on: node, from: source)
         }
-        let isFromBackup = self.doubt.restored.map { created <= $0 } == true
+        let driver = self.world.get(StorageV1.CSIDriver.self, ObjectKey(name: LocalCSIDriver.name))
+        let isFromBackup = driver?.restoredAt.map { created.seconds <= $0 } == true
         return .performing { client in
             let inventory = await VolumeInventory(of: self.world.list(CoreV1.Node.self), client: client)
             if let home = inventory.home(of: self.claim.provisionedName) {

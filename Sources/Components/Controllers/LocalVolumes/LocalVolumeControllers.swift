@@ -1,4 +1,5 @@
 package import ControllerRuntime
+package import Core
 package import KubernetesAPI
 
 /// The controllers that do for the driver `local.martlet.io` what CSI's sidecars do for others, and their account.
@@ -7,9 +8,10 @@ package enum LocalVolumeControllers {
     package static let account = "local-volume-controller"
 
     /// Returns the controllers.
-    package static func all(doubt: ProvisioningDoubt) -> [any Controller] {
+    /// - Parameter started: the time at which they begin to run.
+    package static func all(started: Instant) -> [any Controller] {
         [
-            LocalVolumeProvisioner(doubt: doubt), LocalVolumeReclaimer(), LocalVolumeReconciler(),
+            LocalVolumeProvisioner(started: started), LocalVolumeReclaimer(), LocalVolumeReconciler(),
             LocalVolumeResizer(), VolumeSnapshotController(), SnapshotContentController(), SnapshotSourceController(),
         ]
     }

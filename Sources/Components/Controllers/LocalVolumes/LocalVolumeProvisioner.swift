@@ -13,7 +13,8 @@ struct LocalVolumeProvisioner: Controller {
     /// The annotation of the same name holds the node's name.
     static let copying = "local.martlet.io/copying"
 
-    let doubt: ProvisioningDoubt
+    /// The time at which it began to run.
+    let started: Instant
 
     var watches: [Watch<ObjectKey>] {
         [
@@ -27,6 +28,7 @@ struct LocalVolumeProvisioner: Controller {
                 Self.waiting(world, namespace: change.metadata.namespace)
             },
             Watch(CoreV1.Namespace.resource) { change, world in Self.waiting(world, namespace: change.metadata.name) },
+            .reading(StorageV1.CSIDriver.self),
             DriverNode.watch { _, world in Self.waiting(world) },
             Watch(VolumeSnapshot.self) { Self.waiting($1, namespace: $0.metadata.namespace) },
             Watch(VolumeSnapshotContent.self) { Self.waiting($1, namespace: $0.referenceKey.namespace) },
@@ -67,7 +69,7 @@ struct LocalVolumeProvisioner: Controller {
             claim: claim,
             storageClass: storageClass,
             tenant: namespace.firstUID,
-            doubt: self.doubt,
+            started: self.started,
             world: copy world,
             now: now
         )

@@ -1,19 +1,24 @@
+internal import Controllers
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 
 /// The objects for dynamic provisioning: the local driver's CSIDriver and StorageClass.
 enum StorageObjects {
     private static let className = StorageV1.StorageClass.localName
 
-    /// The objects. Only changes that would keep the driver from working are reverted.
-    static var all: [DesiredObject] {
+    /// Returns the objects. Only changes that would keep the driver from working are reverted.
+    static func all(_ layout: ClusterLayout) -> [DesiredObject] {
+        let restored = try? FileStatus(ClusterLayout.restoreMark(in: layout.store)).modifiedSeconds
         let driver = StorageV1.CSIDriver {
             $0.metadata.name = LocalCSIDriver.name
             $0.spec.attachRequired = false
             $0.spec.fsGroupPolicy = .file
         }
         return [
-            DesiredObject(driver) { $0.spec.attachRequired == false ? $0 : nil },
+            DesiredObject(driver.noting(restoreAt: restored)) {
+                $0.spec.attachRequired == false ? $0.noting(restoreAt: restored) : nil
+            },
             .unlessPresent(Self.className, make: Self.storageClass(beside:)),
         ]
     }

@@ -37,13 +37,11 @@ package struct VolumesComponent: NodeComponent {
     package func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] {
         guard self.local else { return [] }
         return DesiredObject.controller(account: LocalVolumeControllers.account, rules: LocalVolumeControllers.rules)
-            + StorageObjects.all
+            + StorageObjects.all(ClusterLayout(options))
     }
 
     package func controllers(_ options: ClusterOptions) -> [any Controller] {
-        guard self.local else { return [] }
-        let doubt = ProvisioningDoubt(started: SystemWallClock().now(), restored: options.restoredAt)
-        return LocalVolumeControllers.all(doubt: doubt)
+        self.local ? LocalVolumeControllers.all(started: SystemWallClock().now()) : []
     }
 
     package func tasks(on node: NodeContext) -> [ComponentTask] {
