@@ -41,6 +41,9 @@ struct CopyEndpoint: HTTPHandler {
                 let copies = try driver.shelves.all(measures: name == .measure)
                 return try CopyRequest.encode(copies.map { $0.held(driver.isMoving($0.volume)) })
             }
+        case .snapshots:
+            let directory = VolumeDirectory(root: self.driver.store.root)
+            return try await BlockingWork.run { try CopyRequest.encode(directory.snapshotIDs()) }
         case .order:
             let body = try await request.collectBody(upTo: Self.orderBytesMax)
             let order = try CopyRequest.decode(CopyOrder.self, from: Array(body.readableBytesView))

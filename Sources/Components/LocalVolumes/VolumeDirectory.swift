@@ -58,6 +58,11 @@ package struct VolumeDirectory: Sendable {
         }
     }
 
+    /// Returns the IDs of the snapshots that exist.
+    func snapshotIDs() throws -> [String] {
+        try self.items().filter(Self.isSnapshot).map { try Self.item($0, in: self.root).id }
+    }
+
     /// True if the item is a snapshot.
     package static func isSnapshot(_ item: String) -> Bool { item.hasPrefix("\(Self.snapshots)/") }
 

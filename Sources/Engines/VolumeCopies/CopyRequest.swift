@@ -6,6 +6,8 @@ package enum CopyRequest: String, Sendable {
     case list
     /// The same with the sizes of their data, which takes long.
     case measure
+    /// Answers with the IDs of all snapshots.
+    case snapshots
     /// Carries out a `CopyOrder`.
     case order
     /// Answers once the volumes whose deletion only waits for a pod's end are kept, or that has taken too long.

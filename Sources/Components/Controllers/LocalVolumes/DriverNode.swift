@@ -46,7 +46,7 @@ package struct LocalHandle: Hashable, Sendable {
     package var id: String
 
     /// A snapshot's handle, which has to name the node: a VolumeSnapshotContent has no topology.
-    var snapshotHandle: String { "\(self.node)/\(self.id)" }
+    package var snapshotHandle: String { "\(self.node)/\(self.id)" }
 }
 
 extension LocalHandle {

@@ -41,20 +41,11 @@ extension SnapshotContentController {
         let world: World
         let now: Instant
 
-        /// The snapshot's location; nil until its volume's node is recorded, in an annotation that outlasts the volume.
-        private var handle: LocalHandle? {
-            if let given = self.content.spec.source.snapshotHandle?.nonEmpty {
-                return LocalHandle(snapshotHandle: given)
-            }
-            let node = self.content.metadata.annotations[LocalCSIDriver.nodeKey]
-            return node.map { LocalHandle(node: $0, id: "snapshot-\(self.content.referenceUID ?? "")") }
-        }
-
         func reconcile() -> Reconciliation {
             let metadata = self.content.metadata
             let isHeld = metadata.finalizers.contains(SnapshotContract.contentFinalizer)
             if metadata.isDeleting { return isHeld ? self.deleteOnceUnbound() : Reconciliation() }
-            guard let handle = self.handle, isHeld, metadata.annotations[LocalCSIDriver.nodeKey] != nil else {
+            guard let handle = self.content.location, isHeld, metadata.annotations[LocalCSIDriver.nodeKey] != nil else {
                 return self.hold()
             }
             guard !self.content.isReady else { return Reconciliation() }
@@ -71,7 +62,7 @@ extension SnapshotContentController {
         private func hold() -> Reconciliation {
             let id = self.content.spec.source.volumeHandle?.nonEmpty
             let volumes = self.world.list(CoreV1.PersistentVolume.self).lazy.compactMap { LocalHandle($0) }
-            guard let node = (self.handle ?? volumes.first { $0.id == id })?.node else {
+            guard let node = (self.content.location ?? volumes.first { $0.id == id })?.node else {
                 return self.failedToCreate(
                     id.map { "no PersistentVolume has the handle \($0)" } ?? "handle is not NODE/ID"
                 )
@@ -137,7 +128,9 @@ extension SnapshotContentController {
 
         private func delete() -> Reconciliation {
             let release = Reconciliation([.removeFinalizer(SnapshotContract.contentFinalizer, from: self.content)])
-            guard self.content.spec.deletionPolicy == .delete, let handle = self.handle else { return release }
+            guard self.content.spec.deletionPolicy == .delete, let handle = self.content.location else {
+                return release
+            }
             let node = DriverNode(named: handle.node, self.world)
             guard node != .gone else { return release }
             let failed: @Sendable (String) -> Reconciliation = {

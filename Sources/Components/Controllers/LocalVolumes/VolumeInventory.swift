@@ -20,7 +20,8 @@ package struct VolumeInventory: Sendable {
     package private(set) var silentNodes: [String] = []
     /// The errors of those silent nodes that are Ready, and of a version that lists its copies.
     package private(set) var failures: [String: String] = [:]
-    private var answeringNodes: Set<String> = []
+    /// The nodes that have listed their copies.
+    private(set) var answeringNodes: Set<String> = []
 
     /// Asks those of some nodes that run the driver, all at once.
     /// - Parameter measures: true to get the sizes of the copies' data, too.
@@ -29,7 +30,8 @@ package struct VolumeInventory: Sendable {
         let answers = await drivers.mapAtOnce { node -> Result<[VolumeCopy], any Error>? in
             guard node.status.isReady else { return nil }
             do {
-                return .success(try await Self.ask(node.metadata.name, measures: measures, client: client))
+                let copies: [VolumeCopy] = try await Self.ask(node.metadata.name, measures ? .measure : .list, client)
+                return .success(copies.filter(Self.isPlain))
             } catch {
                 return (error as? StatusError)?.isNotFound == true ? nil : .failure(error)
             }
@@ -74,18 +76,21 @@ package struct VolumeInventory: Sendable {
         _ = try await client.bytes(request)
     }
 
-    private static func ask(_ node: String, measures: Bool, client: KubernetesClient) async throws -> [VolumeCopy] {
+    /// Returns the list with which a node answers a request.
+    static func ask<Item: Decodable & Sendable>(_ node: String, _ name: CopyRequest, _ client: KubernetesClient)
+        async throws -> [Item]
+    {
         try await SystemWallClock().withTimeout(
-            measures ? Self.measuringTimeout : Self.timeout,
+            name == .measure ? Self.measuringTimeout : Self.timeout,
             throwing: ReconcileError("it takes too long")
         ) {
-            let body = try await client.stream(Self.request(measures ? .measure : .list, on: node))
+            let body = try await client.stream(Self.request(name, on: node))
             var bytes: [UInt8] = []
             // A list that is cut off does not decode, and its node counts as silent.
             while bytes.count < Self.listBytesMax, let chunk = try await body.next() {
                 bytes += chunk.readableBytesView
             }
-            return try CopyRequest.decode([VolumeCopy].self, from: bytes).filter(Self.isPlain)
+            return try CopyRequest.decode([Item].self, from: bytes)
         }
     }
 

@@ -41,6 +41,14 @@ struct VolumeSnapshotContent: SnapshotObject {
     var isOfLocalDriver: Bool { self.spec.driver == LocalCSIDriver.name }
     var handle: LocalHandle? { self.status?.snapshotHandle.flatMap(LocalHandle.init(snapshotHandle:)) }
 
+    /// The place where its data are, or are to be; nil until its volume's node is recorded, in an annotation that
+    /// outlasts the volume.
+    var location: LocalHandle? {
+        if let given = self.spec.source.snapshotHandle?.nonEmpty { return LocalHandle(snapshotHandle: given) }
+        let node = self.metadata.annotations[LocalCSIDriver.nodeKey]
+        return node.map { LocalHandle(node: $0, id: "snapshot-\(self.referenceUID ?? "")") }
+    }
+
     /// The snapshot that it is bound to, or meant for.
     var referenceKey: ObjectKey { ObjectKey(self.spec.volumeSnapshotRef) }
 

@@ -9,7 +9,7 @@ enum StorageObjects {
 
     /// Returns the objects. Only changes that would keep the driver from working are reverted.
     static func all(_ layout: ClusterLayout) -> [DesiredObject] {
-        let restored = try? FileStatus(ClusterLayout.restoreMark(in: layout.store)).modifiedSeconds
+        let restored = try? Int64(FileStatus(ClusterLayout.restoreMark(in: layout.store)).modifiedSeconds)
         let driver = StorageV1.CSIDriver {
             $0.metadata.name = LocalCSIDriver.name
             $0.spec.attachRequired = false

@@ -17,7 +17,7 @@ extension VolumeReport {
         for id in self.volumes.keys.sorted() {
             if let finding = try await self.finding(forRepeatedDeletionOf: id, client) { findings.append(finding) }
         }
-        return findings
+        return findings + (try await SnapshotInventory(beside: self.inventory, client: client).findings)
     }
 
     /// Returns the PVC that is named as `NAMESPACE/NAME`; nil if there is none.
