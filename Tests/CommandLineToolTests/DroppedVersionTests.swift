@@ -92,6 +92,22 @@ struct DroppedVersionTests {
         #expect(revived.metadata.annotations == expected)
     }
 
+    @Test func aChartBringsBackTheClaimsOfADroppedStatefulSet() async throws {
+        var charts = ServedResource(CoreV1.ConfigMap.self)
+        charts.group = "helm.cattle.io"
+        charts.kind = "HelmChart"
+        charts.singular = "helmchart"
+        let chart = Manifest(resource: charts, json: Self.object("helm.cattle.io/v1", "HelmChart", "shop"))
+        let claims = ["data-db-0", "data-db-copy", "data-queue-0"].map {
+            Self.object("v1", "PersistentVolumeClaim", $0)
+        }
+        let pasts = ["persistentvolumeclaims": Past(then: claims), "statefulsets": Past(dropped: ["db"])]
+        let server = FakeServer { Self.answer($0, from: pasts) }
+        let writer = try UndoCommand.parse(["helmchart/shop"]).writer(server.session, manager: "test")
+        let found = try await Reviver(writer: writer, revision: 5).deletedClaims(of: chart, replacing: nil)
+        #expect(found.map(\.name) == ["data-db-0"])
+    }
+
     @Test func aDroppedClaimHoldsBackOnlyWhatMightReplaceIt() async throws {
         let sets = [Self.object("apps/v1", "StatefulSet", "db"), Self.object("apps/v1", "StatefulSet", "queue")]
         let outcome = try await self.undo([

@@ -39,8 +39,7 @@ struct AddedReplicas {
     func checkNoClaimIsAboutToGo(_ session: Session) async throws {
         let claims = try await session.client.list(CoreV1.PersistentVolumeClaim.self, namespace: self.set.namespace)
         for claim in claims.items where self.includes(claim) {
-            let isOwnedByPod = claim.metadata.ownerReferences.contains { $0.kind == "Pod" }
-            guard claim.isBeingDeleted || isOwnedByPod || self.isOwnedByDeletedSet(claim) else { continue }
+            guard claim.isBeingDeleted || claim.isOwnedByPod || self.isOwnedByDeletedSet(claim) else { continue }
             throw CommandError(undoing: self.set, beforeDeletionOf: claim)
         }
     }
@@ -48,6 +47,11 @@ struct AddedReplicas {
     private func isOwnedByDeletedSet(_ claim: some NamedObject) -> Bool {
         self.present == nil && claim.ownerUIDs.contains(self.set.uid)
     }
+}
+
+extension CoreV1.PersistentVolumeClaim {
+    /// True for the PVC of a replica that is being scaled away, which goes with its pod.
+    var isOwnedByPod: Bool { self.metadata.ownerReferences.contains { $0.kind == "Pod" } }
 }
 
 extension CommandError {

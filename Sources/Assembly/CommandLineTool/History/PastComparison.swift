@@ -9,8 +9,9 @@ struct PastComparison {
     struct Outcome {
         /// The essence of each object then and now; null stands for none. The object is that of then, if any.
         var versions: [ObjectComparison.Versions] = []
-        /// With `includesAll`, the PVCs that are gone, and that the history has dropped. Only their names are known.
-        var droppedClaims: [Manifest] = []
+        /// With `includesAll`, the PVCs and StatefulSets that are gone, and that the history has dropped. Only their
+        /// names are known.
+        var dropped: [Manifest] = []
     }
 
     let session: Session
@@ -31,7 +32,7 @@ struct PastComparison {
             do {
                 let part = try await self.outcome(query, since: revision)
                 outcome.versions += part.versions.filter { self.includesAll || survey?.includes($0.object) != false }
-                outcome.droppedClaims += part.droppedClaims
+                outcome.dropped += part.dropped
             } catch {
                 guard survey?.skip(query, after: error) == true else { throw error }
             }
@@ -70,13 +71,13 @@ struct PastComparison {
         let known = found.values.filter { $0.sides[0] != .null || !dropped.contains($0.object.key) }
         return Outcome(
             versions: known.filter { $0.sides[0] != $0.sides[1] },
-            droppedClaims: try await self.droppedClaims(query, since: revision).filter { found[$0.key] == nil }
+            dropped: try await self.dropped(query, since: revision).filter { found[$0.key] == nil }
         )
     }
 
-    private func droppedClaims(_ query: ObjectSelection.Query, since revision: Int64) async throws -> [Manifest] {
-        guard self.includesAll, query.request.name == nil, query.resource.objectPrefix == "persistentvolumeclaim"
-        else { return [] }
+    private func dropped(_ query: ObjectSelection.Query, since revision: Int64) async throws -> [Manifest] {
+        let concernsData = query.resource.objectPrefix == "persistentvolumeclaim" || query.resource.isStatefulSet
+        guard self.includesAll, query.request.name == nil, concernsData else { return [] }
         let until = self.includesLaterOnes ? .max : revision
         return try await self.session.droppedObjects(query, since: revision, until: until).map { key in
             let metadata: JSONValue = ["name": .string(key.name), "namespace": .string(key.namespace)]

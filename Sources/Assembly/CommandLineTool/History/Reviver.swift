@@ -12,8 +12,10 @@ struct Reviver {
         /// The objects that are gone, and that their controllers will make again.
         var leftToControllers: [Manifest] = []
         var changed: [Manifest] = []
-        /// The PVCs that are gone, and that the history has dropped.
-        var droppedClaims: [Manifest] = []
+        /// The PVCs and StatefulSets that are gone, and that the history has dropped.
+        var dropped: [Manifest] = []
+
+        var droppedClaims: [Manifest] { self.dropped.filter(\.isClaim) }
     }
 
     /// The objects that a comparison covers.
@@ -52,11 +54,12 @@ struct Reviver {
     func deletedClaims(of object: Manifest, replacing live: Manifest?) async throws -> [Manifest] {
         if live == nil, let release = ChartRelease(of: object) {
             let scope = Scope(namespace: release.namespace, includesLaterOnes: true)
-            let objects = try await self.compare([], in: scope)
-            if let claim = objects.droppedClaims.first {
+            // A comparison of all types would only warn of PVCs that cannot be read.
+            if let claim = try await self.compare(["persistentvolumeclaims"], in: scope).droppedClaims.first {
                 throw Self.failure(of: object, lacking: claim, "and then undo \(object.title)")
             }
-            let claims = try await release.claims(among: objects.gone, self.writer.session)
+            let objects = try await self.compare([], in: scope)
+            let claims = try await release.claims(among: objects.gone, dropped: objects.dropped, self.writer.session)
             return claims.filter { !self.triedClaims.contains($0.key) }
         }
         guard let replicas = AddedReplicas(object, replacing: live) else { return [] }
@@ -142,7 +145,7 @@ struct Reviver {
             includesLaterOnes: scope.includesLaterOnes
         )
         let outcome = try await comparison.outcome(since: self.revision)
-        var differences = Differences(droppedClaims: outcome.droppedClaims)
+        var differences = Differences(dropped: outcome.dropped)
         for (object, sides) in outcome.versions where sides[0] != .null {
             // A PVC may have been in use for long after somebody asked for its deletion.
             guard !object.isBeingDeleted || object.isClaim else { continue }

@@ -97,8 +97,11 @@ struct UndoCommand: ChangingCommand {
             return try await reviver.reviveAll(self.targets, isClusterWide: self.allNamespaces)
         }
         let queries = try await ObjectSelection(arguments: self.targets).queries(session, failures: &failures)
-        // StatefulSets come last, since they bring back their PVCs, of which nothing would then be left to undo.
-        for query in queries.sorted(by: { !$0.resource.isStatefulSet && $1.resource.isStatefulSet }) {
+        // Those that bring back their PVCs come last, since nothing of these would then be left to undo.
+        func comesLast(_ query: ObjectSelection.Query) -> Bool {
+            query.resource.isStatefulSet || query.resource.isHelmChart
+        }
+        for query in queries.filter({ !comesLast($0) }) + queries.filter(comesLast) {
             await failures.collect { try await self.undo(query, to: moment, by: &writer) }
         }
         try failures.throwAll()
