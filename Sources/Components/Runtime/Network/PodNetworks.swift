@@ -154,18 +154,20 @@ final class PodNetworks: Sendable {
         let wanted = pod
         let network = try await BlockingWork.run(.plugins) {
             _ = try? self.plugins.delete(old.list, wanted, result: old.result)
-            // The first plugin makes the pod's interface, so only those that are chained to it can be left out.
-            let uninstalled = self.configurations.uninstalledPlugins(of: old.list)
-            var list = old.list
-            let chained = list.plugins.dropFirst().filter { !uninstalled.contains($0["type"]?.string ?? "") }
-            list.plugins = list.plugins.prefix(1) + chained
             do {
-                return try self.plugins.add(list, wanted)
+                return try self.add(old.list, keepingAddressesOf: wanted)
             } catch {
-                // Another pod may have its address by now.
-                var other = wanted
-                other.addresses = []
-                return try self.plugins.add(list, other)
+                // The first plugin makes the pod's interface, so only those that are chained to it can be left out.
+                let uninstalled = self.configurations.uninstalledPlugins(of: old.list)
+                var list = old.list
+                let chained = list.plugins.dropFirst().filter { !uninstalled.contains($0["type"]?.string ?? "") }
+                list.plugins = list.plugins.prefix(1) + chained
+                guard list.plugins.count < old.list.plugins.count else { throw error }
+                self.context.logger.warning(
+                    "reattaching a pod's network without the plugins that were uninstalled",
+                    metadata: ["sandbox.id": "\(id)", "\(LogKey.error)": "\(error)"]
+                )
+                return try self.add(list, keepingAddressesOf: wanted)
             }
         }
         self.records.sandboxes.note(id) { $0.network = network }
@@ -175,5 +177,16 @@ final class PodNetworks: Sendable {
             try await self.admit(record, to: network)
         }
         return true
+    }
+
+    /// Attaches a pod with its former addresses, unless another pod has them by now. Blocks.
+    private func add(_ list: NetworkList, keepingAddressesOf pod: NetworkPod) throws -> NetworkResult {
+        do {
+            return try self.plugins.add(list, pod)
+        } catch {
+            var other = pod
+            other.addresses = []
+            return try self.plugins.add(list, other)
+        }
     }
 }
