@@ -41,11 +41,11 @@ package struct StatusSurvey: Sendable {
 
     func status() async -> NodeStatus {
         var status = await self.survey()
-        let operations = OperationJournal(dataDirectory: self.options.dataDirectory).findings
+        let journal = OperationJournal(dataDirectory: self.options.dataDirectory)
+        let operations = journal.findings
         // The operation on a cluster of --nodes stands for those that it runs on the nodes.
         var effects: [Finding.Kind] = operations.isEmpty ? [] : [.operationRunning, .operationUnfinished]
-        // A start would be refused, and the operation does that itself.
-        if operations.first?.kind == .operationRunning { effects.append(.stopped) }
+        if !operations.isEmpty, journal.precludesStart { effects.append(.stopped) }
         status.attention = operations + status.attention.filter { !effects.contains($0.kind) }
         return status
     }

@@ -40,7 +40,7 @@ struct Restoration {
         }
         try await Preflight(options: options, replacesCluster: true).check()
         try OwnedDirectory.state(options).claim(for: options.record)
-        try await self.operation.begin("replace the store and volumes")
+        try await self.operation.begin("replace the store and volumes", leaving: .halfway)
         try await ProcessLock(reserving: layout.pidFile).holding {
             try self.replace(store, as: options, now: SystemWallClock().now())
             self.volumes.adopt(console: self.console)

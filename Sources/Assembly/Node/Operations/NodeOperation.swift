@@ -93,7 +93,7 @@ package final class NodeOperation {
     package var isResuming: Bool { self.earlier.contains { $0.kind == self.entry.kind } }
 
     /// True if an earlier operation has left the nodes of a cluster of `--nodes` unfit to be started.
-    package var followsUnstartable: Bool { self.earlier.contains { $0.outcome == .unstartable } }
+    package var followsHalfway: Bool { self.earlier.contains { $0.outcome == .halfway } }
 
     private func settle() {
         let own = self.entry
@@ -105,8 +105,8 @@ package final class NodeOperation {
     private func entries(isRunning: Bool) -> [OperationEntry] {
         var own = self.entry
         guard own.outcome != .settled else { return self.earlier + (isRunning ? [own] : []) }
-        if self.earlier.contains(where: { $0.kind == own.kind && $0.outcome == .unstartable }) {
-            own.outcome = .unstartable
+        if self.earlier.contains(where: { $0.kind == own.kind && $0.outcome == .halfway }) {
+            own.outcome = .halfway
         }
         return self.earlier.filter { $0.kind != own.kind } + [own]
     }

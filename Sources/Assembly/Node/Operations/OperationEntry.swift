@@ -15,8 +15,9 @@ package struct OperationEntry: Codable, Equatable, Sendable {
         case settled
         /// The operator has to resume the operation, or to abandon it.
         case unfinished
-        /// The nodes of a cluster of `--nodes` must not be started, so the operation cannot be abandoned.
-        case unstartable
+        /// Only a part of the data has been replaced, so the operation cannot be abandoned. The nodes of a cluster of
+        /// `--nodes` may have the stores of two clusters, and must not be started.
+        case halfway = "unstartable"
     }
 
     package var kind: Kind
@@ -52,8 +53,8 @@ package struct OperationEntry: Codable, Equatable, Sendable {
             cause: "it failed or was interrupted at the step \"\(self.step ?? "")\"",
             steps: [RemedyStep.run(command).only(if: .stillWanted), abandon]
         )
-        if self.outcome == .unstartable {
-            let text = "it cannot be abandoned, since the nodes may have the stores of two clusters"
+        if self.outcome == .halfway {
+            let text = "it cannot be abandoned, since it may have replaced only a part of the data"
             finding.steps = [.run(command)]
             finding.cause?.append("; \(text), but a restore of another backup or a reset ends it, too")
         }

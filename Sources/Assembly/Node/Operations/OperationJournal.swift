@@ -53,12 +53,12 @@ package struct OperationJournal: Sendable {
             return entries
         }
         let command = RemedyStep.martlet("restore \(RemedyStep.quoted(backup))", in: self.directory).command
-        return entries + [OperationEntry(kind: .restore, command: command, step: "restore", outcome: .unstartable)]
+        return entries + [OperationEntry(kind: .restore, command: command, step: "restore", outcome: .halfway)]
     }
 
     /// Replaces the entries durably. The caller has the lock.
     func write(_ entries: [OperationEntry]) throws {
-        if !entries.contains(where: { $0.outcome == .unstartable }) { try Files.remove(self.restoreMark.path) }
+        if !entries.contains(where: { $0.outcome == .halfway }) { try Files.remove(self.restoreMark.path) }
         if entries.isEmpty { try self.file.remove() } else { try self.file.write(Content(entries: entries)) }
     }
 
@@ -116,6 +116,9 @@ package struct OperationJournal: Sendable {
         return self.unfinished.map { $0.unfinishedFinding(in: self.directory) }
     }
 
+    /// True if the node is not to be started before its operation has ended, which starts it by itself.
+    package var precludesStart: Bool { self.owner != nil || self.unfinished.contains { $0.outcome == .halfway } }
+
     /// True while a restore is running or unfinished.
     var isRestoring: Bool {
         // The entry of one that was killed before it changed anything stays until the next operation.
@@ -132,7 +135,7 @@ package struct OperationJournal: Sendable {
     /// Throws if an operation is running, or if the nodes of a cluster of `--nodes` may have two clusters' stores.
     package func checkMayStartLocalNodes() throws {
         try self.checkIsIdle()
-        try self.checkNone { $0.outcome == .unstartable || $0.kind == .unknown }
+        try self.checkNone { $0.outcome == .halfway || $0.kind == .unknown }
     }
 
     /// Throws if an unfinished operation keeps one of this kind from beginning.
@@ -169,7 +172,7 @@ package struct OperationJournal: Sendable {
     package func abandon(tidy: (ClusterLayout) throws -> Void = { _ in }) async throws -> [OperationEntry.Kind] {
         guard let lock = try await self.lock() else { return [] }
         defer { withExtendedLifetime(lock) {} }
-        try self.checkNone { $0.outcome == .unstartable }
+        try self.checkNone { $0.outcome == .halfway }
         var kinds = self.unfinished.map(\.kind)
         for node in self.localNodes { kinds += try await node.abandon(tidy: tidy) }
         try tidy(self.layout)
