@@ -82,17 +82,16 @@ enum ClaimRevival {
         return holder
     }
 
-    /// Returns an error if a claim with other data has taken the place of a deleted one, since its volume cannot be
-    /// exchanged. The error advises the deletion of that claim, so check the namespace's tenant before showing it.
+    /// Throws if a claim with other data has taken the place of a deleted one, since its volume cannot be exchanged.
     /// - Parameter revision: one at which the former claim existed.
-    static func conflictWithSuccessor(of former: Manifest, at revision: Int64, _ session: Session) async throws
-        -> CommandError?
-    {
+    static func checkHasNoSuccessor(_ former: Manifest, at revision: Int64, _ session: Session) async throws {
         let changes = try await Self.changes(to: former, since: revision, session)
-        guard let creation = changes.last(where: { $0.previous == nil }) else { return nil }
+        guard let creation = changes.last(where: { $0.previous == nil }) else { return }
         let holder = Self.lastHolder(ofDataOf: former, in: changes)
-        guard holder.dataVolume != nil, holder.uid != creation.subject.uid else { return nil }
-        return CommandError(
+        guard holder.dataVolume != nil, holder.uid != creation.subject.uid else { return }
+        // The advice to delete a claim must not be given about another tenant's.
+        try await session.checkTenant(of: former, at: revision)
+        throw CommandError(
             "\(former.title) has been made anew. To get the data of the former one back, scale its workload to 0, "
                 + "save what you need from the new PVC and delete it, and run "
                 + "`\(MctlCommand.name) undo \(former.title) --to \(revision) -n \(former.namespace ?? "")`"

@@ -119,17 +119,10 @@ struct Reviver {
         var failures = [any Error]()
         await failures.collect { try await self.create(objects.gone) }
         for claim in objects.changed where claim.isClaim {
-            await failures.collect { try await self.checkSuccessor(of: claim) }
+            let revision = self.revision(of: claim)
+            await failures.collect { try await ClaimRevival.checkHasNoSuccessor(claim, at: revision, session) }
         }
         try failures.throwAll()
-    }
-
-    private mutating func checkSuccessor(of claim: Manifest) async throws {
-        let revision = self.revision(of: claim)
-        let conflict = try await ClaimRevival.conflictWithSuccessor(of: claim, at: revision, self.writer.session)
-        guard let conflict else { return }
-        try await self.checkTenant(of: claim, at: revision)
-        throw conflict
     }
 
     private func compare(_ types: [String], in scope: Scope) async throws -> Differences {

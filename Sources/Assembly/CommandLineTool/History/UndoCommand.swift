@@ -229,8 +229,7 @@ struct UndoCommand: ChangingCommand {
             let command = Reviver.command(finishing: former.name, at: revision)
             session.terminal.writeError("Warning: its deleted objects come back with \(command)\n")
         case "persistentvolumeclaim":
-            let conflict = try await ClaimRevival.conflictWithSuccessor(of: former, at: revision, session)
-            if let conflict { throw conflict }
+            try await ClaimRevival.checkHasNoSuccessor(former, at: revision, session)
         default: break
         }
     }

@@ -130,6 +130,8 @@ package struct VolumeRevival {
         self.console.line("This gives the claim \(self.claim) the data of \(report.describe(plan.chosen)).")
         if plan.tenant == nil {
             self.console.line("Their namespace is gone, so this creates an empty one of that name.")
+            let undo = "mctl undo namespace/\(self.claim.cut(at: "/").head)"
+            self.console.line("While the history has it, `\(undo)` instead brings back its other objects, too.")
         } else if !["", plan.tenant].contains(plan.chosen.copy.owner.tenant) {
             self.console.line(
                 "Warning: they are from an earlier namespace of that name, which may be another tenant's."

@@ -200,7 +200,7 @@ extension VolumeReport {
         guard !self.volumes.values.contains(where: { $0.claim == placed.copy.owner.claim }) else {
             let remedy =
                 "to give the claim these data instead, scale its workload to zero, save what you need from it, "
-                + "delete it, and run `\(revival.command ?? "")`"
+                + "delete it, and run `\(revival.command ?? "")`; if you do not need them, `\(erasure.command ?? "")`"
             let loss = "The claim now has another volume, which lacks them"
             return Finding(.volumeStray, what, cause: "\(cause). \(loss)", remedy: remedy)
         }
