@@ -90,6 +90,23 @@ struct CrossingTests {
         #expect(step(ifKeptFor: "second") != nil)
     }
 
+    /// A person has revived the volume in a namespace that was made anew, and moved it. Then the store is restored.
+    @Test func aBackupDoesNotTakeThePlaceOfAnotherOwnersNewerCopy() {
+        var binding = VolumeBinding(node: "former", generation: 2)
+        binding.owner = VolumeOwner(claim: "shop/data", tenant: "first")
+        var restored = VolumeCopy(volume: "v", place: .restored, generation: 2)
+        restored.owner = VolumeOwner(claim: "shop/data", tenant: "first")
+        var live = VolumeCopy(volume: "v", place: .live, generation: 204)
+        live.owner = VolumeOwner(claim: "shop/data", tenant: "second")
+        func decision(withLiveCopyOn node: String) -> VolumeDecision {
+            let copies = [PlacedCopy(restored, on: "former"), PlacedCopy(live, on: node)]
+            return LocalVolumeState(binding: binding, copies: copies, silentNodes: []).decide()
+        }
+        #expect(decision(withLiveCopyOn: "other").condition == .undecided)
+        #expect(decision(withLiveCopyOn: "other").step == nil)
+        #expect(decision(withLiveCopyOn: "former").condition == .ready)
+    }
+
     /// Any node could say that it has a newer copy.
     @Test func aVolumeFollowsOnlyTheWordOfItsOwnNode() throws {
         let events = Self.move + [.restoreStore, .loseDisk(node: 0), .restoreVolume(node: 0, isChosen: false)]

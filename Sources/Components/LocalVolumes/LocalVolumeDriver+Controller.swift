@@ -110,7 +110,8 @@ extension LocalVolumeDriver {
 
     /// Returns the error for a deleted volume that cannot be revived, with the reason if its owner may know that.
     private func absence(of id: String, for owner: VolumeOwner, among copies: [VolumeCopy]) -> GRPCStatus {
-        let own = copies.filter { $0.owner.admits(owner) || $0.generation == VolumeCopy.unknownGeneration }
+        // The claim may be of another namespace of that name, to which a person has handed the data.
+        let own = copies.filter { $0.owner.claim == owner.claim || $0.generation == VolumeCopy.unknownGeneration }
         guard !own.contains(where: \.hasData) else {
             let advice = "delete this claim, and have an administrator see `martlet volume list`"
             return GRPCStatus(.failedPrecondition, "the volume \(id) has data that only a person can choose: \(advice)")

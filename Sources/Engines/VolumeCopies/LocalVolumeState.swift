@@ -9,6 +9,9 @@ package struct LocalVolumeState: Hashable, Sendable {
 
     package var binding: VolumeBinding
     package var copies: [PlacedCopy]
+    /// The copies on other nodes that have another owner than a revived volume. None of them is used or changed, but
+    /// no older copy takes its place either: a person may have handed the volume on since the store's backup.
+    package var foreignCopies: [PlacedCopy]
     /// The nodes of the cluster whose copies are unknown.
     package var silentNodes: [String]
 
@@ -16,10 +19,12 @@ package struct LocalVolumeState: Hashable, Sendable {
     package init(binding: VolumeBinding, copies: [PlacedCopy], silentNodes: [String]) {
         self.binding = binding
         // A copy with a damaged record has no owner, and never becomes live by itself.
-        self.copies = copies.filter { placed in
-            binding.owner.map(placed.copy.owner.admits) ?? true
-                || placed.copy.generation == VolumeCopy.unknownGeneration
+        func isForeign(_ placed: PlacedCopy) -> Bool {
+            placed.node != binding.node && placed.copy.generation != VolumeCopy.unknownGeneration
+                && binding.owner.map(placed.copy.owner.admits) == false
         }
+        self.copies = copies.filter { !isForeign($0) }
+        self.foreignCopies = copies.filter(isForeign)
         self.silentNodes = silentNodes
     }
 
@@ -27,7 +32,9 @@ package struct LocalVolumeState: Hashable, Sendable {
     package var live: VolumeCopy? { self.own[.live] }
 
     /// The newest generation that has been live, or that a move has promised.
-    package var newest: Int64 { self.copies.map(self.provenGeneration).reduce(self.binding.generation, max) }
+    package var newest: Int64 {
+        (self.copies + self.foreignCopies).map(self.provenGeneration).reduce(self.binding.generation, max)
+    }
 
     /// True if the live copy is the right one to take to another node.
     package var mayMove: Bool { self.binding.wish == nil && self.live?.generation == self.newest }
@@ -198,7 +205,8 @@ package struct LocalVolumeState: Hashable, Sendable {
             guard self.silentNodes.isEmpty else { return VolumeDecision(.unconfirmed(silentNodes: self.silentNodes)) }
             return VolumeDecision(.settling, self.order(.activate(generation: self.leapingGeneration), for: restored))
         }
-        return VolumeDecision(self.copies.contains(where: \.copy.hasData) ? .undecided : .missing)
+        let hasData = (self.copies + self.foreignCopies).contains(where: \.copy.hasData)
+        return VolumeDecision(hasData ? .undecided : .missing)
     }
 
     // MARK: Steps

@@ -43,7 +43,7 @@ package struct VolumeBinding: Hashable, Sendable {
     package var generation: Int64
     package var wish: Wish?
     /// The one who has asked for a deleted volume by its ID. A node may have lied that it is theirs, so the copies of
-    /// other owners do not count. Nil for all other volumes.
+    /// other owners on other nodes are not used. Nil for all other volumes.
     package var owner: VolumeOwner?
     /// True if its claim is gone and its policy is `Delete`, so that its data are no longer wanted.
     package var isReclaimed = false

@@ -69,13 +69,15 @@ package struct VolumeRevival {
         let chosen = try self.choose(in: report)
         let id = chosen.copy.volume
         let state = report.state(of: id) ?? report.inventory.state(of: id, binding: VolumeBinding(node: chosen.node))
-        let volume = report.volumes[id] ?? Self.volume(for: chosen, of: key)
+        let claims = try await client.list(CoreV1.PersistentVolumeClaim.self, namespace: key.namespace).items
+        let claim = claims.first { $0.metadata.name == key.name }
+        let volume = report.volumes[id] ?? Self.volume(for: chosen, of: key, present: claim)
         let namespaces = try await client.list(CoreV1.Namespace.self).items
         let namespace = namespaces.first { $0.metadata.name == key.namespace }
         guard namespace?.metadata.deletionTimestamp == nil else {
             throw Self.error("the namespace \(key.namespace) is being deleted: run this again once it is gone")
         }
-        try await self.check(volume, state, reviving: chosen, for: key, client: client)
+        try self.check(volume, state, reviving: chosen, for: key, present: claim)
         return Plan(report: report, chosen: chosen, state: state, volume: volume, tenant: namespace?.firstUID)
     }
 
@@ -101,10 +103,8 @@ package struct VolumeRevival {
         _ state: LocalVolumeState,
         reviving chosen: PlacedCopy,
         for key: ObjectKey,
-        client: KubernetesClient
-    )
-        async throws
-    {
+        present claim: CoreV1.PersistentVolumeClaim?
+    ) throws {
         if let used = state.copies.first(where: \.copy.isInUse) {
             throw Self.error("the claim is in use on \(used.node): scale its workload to zero, or wait for its move")
         }
@@ -117,8 +117,7 @@ package struct VolumeRevival {
         if let other = volume.spec.claimRef.map({ ObjectKey($0) }), other != key {
             throw Self.error("the PersistentVolume \(volume.metadata.name) belongs to the claim \(other)")
         }
-        let claims = try await client.list(CoreV1.PersistentVolumeClaim.self, namespace: key.namespace).items
-        guard let claim = claims.first(where: { $0.metadata.name == key.name }) else { return }
+        guard let claim, !claim.awaits(volume: chosen.copy.volume) else { return }
         guard claim.spec.volumeName == volume.metadata.name, claim.metadata.deletionTimestamp == nil else {
             let remedy = "scale its workload to zero, save what you need from it, delete it, and run this again"
             throw Self.error("the claim \(key) exists, and does not have the volume \(volume.metadata.name): \(remedy)")
@@ -152,16 +151,20 @@ package struct VolumeRevival {
     }
 
     /// Returns the PersistentVolume for a copy that has none. Only a kept one is known to have had `Delete`.
-    private static func volume(for placed: PlacedCopy, of key: ObjectKey) -> CoreV1.PersistentVolume {
+    /// - Parameter claim: the PVC that it has to fit; nil if that is still to be made.
+    private static func volume(for placed: PlacedCopy, of key: ObjectKey, present claim: CoreV1.PersistentVolumeClaim?)
+        -> CoreV1.PersistentVolume
+    {
         var volume = CoreV1.PersistentVolume(
             local: placed.copy.volume,
             binding: VolumeBinding(node: placed.node),
             policy: placed.copy.place == .kept ? .delete : .retain
         )
-        let size = Quantity(max(placed.copy.capacityBytes, 1), format: .binarySI)
+        let requested = claim?.spec.resources.requests["storage"]?.amount.value ?? 1
+        let size = Quantity(max(placed.copy.capacityBytes, requested), format: .binarySI)
         volume.spec.capacity = ["storage": Resource.Quantity { $0.string = "\(size)" }]
-        volume.spec.accessModes = [.readWriteOnce]
-        volume.spec.storageClassName = StorageV1.StorageClass.localName
+        volume.spec.accessModes = claim?.spec.accessModes ?? [.readWriteOnce]
+        volume.spec.storageClassName = claim?.className ?? StorageV1.StorageClass.localName
         volume.spec.claimRef = Self.reference(to: key)
         return volume
     }

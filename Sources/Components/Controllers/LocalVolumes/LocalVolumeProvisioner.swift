@@ -1,7 +1,7 @@
 internal import ControllerRuntime
 internal import Core
 internal import Documents
-internal import KubernetesAPI
+package import KubernetesAPI
 internal import KubernetesClient
 internal import RPC
 
@@ -127,6 +127,11 @@ struct LocalVolumeProvisioner: Controller {
 extension CoreV1.PersistentVolumeClaim {
     /// The name of the volume that it gets, in the API and on the node. A volume keeps its name when it is revived.
     var provisionedName: String { self.formerVolume ?? self.newVolumeName }
+
+    /// True if it has no volume yet, and is to get the local one with this ID.
+    package func awaits(volume id: String) -> Bool {
+        self.spec.volumeName.isEmpty && !self.metadata.isDeleting && self.provisionedName == id
+    }
 
     /// The deleted volume whose data it asks for.
     var formerVolume: String? { self.metadata.annotations[LocalCSIDriver.formerVolumeKey] }

@@ -8,28 +8,15 @@ extension VolumeReport {
     /// A new volume is on its node a moment before it has a PersistentVolume.
     private static let provisioningSeconds: Int64 = 30
 
-    /// Returns the findings about all volumes. It asks the API only for the few claims that matter.
+    /// Returns the findings about all volumes and snapshots.
     func findings(asking client: KubernetesClient) async throws -> [Finding] {
-        var findings = self.findingsOfBindings + self.unlisted
-        for stray in self.strays where try await !self.isBeingProvisioned(stray.copy, client) {
-            findings.append(self.finding(forStray: stray))
-        }
-        for id in self.volumes.keys.sorted() {
-            if let finding = try await self.finding(forRepeatedDeletionOf: id, client) { findings.append(finding) }
-        }
-        return findings + (try await SnapshotInventory(beside: self.inventory, client: client).findings)
-    }
-
-    /// Returns the PVC that is named as `NAMESPACE/NAME`; nil if there is none.
-    private static func claim(_ title: String, _ client: KubernetesClient) async throws -> CoreV1.PersistentVolumeClaim?
-    {
-        let names = title.parts("/")
-        guard names.count == 2 else { return nil }
-        do {
-            return try await client.get(CoreV1.PersistentVolumeClaim.self, namespace: names[0], name: names[1])
-        } catch let error as StatusError where error.isNotFound {
-            return nil
-        }
+        let listed = self.copies.isEmpty ? [] : try await client.list(CoreV1.PersistentVolumeClaim.self).items
+        let claims = Dictionary(listed.map { ("\(ObjectKey($0.metadata))", $0) }) { $1 }
+        let unbound = self.copies.filter { self.volumes[$0.copy.volume] == nil }
+        return self.findingsOfBindings + self.unlisted
+            + unbound.compactMap { self.finding(forUnbound: $0, claim: claims[$0.copy.owner.claim]) }
+            + self.volumes.keys.sorted().compactMap { self.finding(forRepeatedDeletionOf: $0, among: claims) }
+            + (try await SnapshotInventory(beside: self.inventory, client: client).findings)
     }
 
     private var findingsOfBindings: [Finding] {
@@ -80,11 +67,12 @@ extension VolumeReport {
     }
 
     /// A restore brings back a claim's deletion that had begun at the time of the backup, even if it was undone since.
-    private func finding(forRepeatedDeletionOf id: String, _ client: KubernetesClient) async throws -> Finding? {
+    private func finding(forRepeatedDeletionOf id: String, among claims: [String: CoreV1.PersistentVolumeClaim])
+        -> Finding?
+    {
         guard let volume = self.volumes[id], volume.spec.persistentVolumeReclaimPolicy == .delete,
             let live = self.state(of: id)?.live, live.generation > VolumeCopy.firstGeneration,
-            let name = volume.claim, let claim = try await Self.claim(name, client),
-            claim.spec.volumeName == volume.metadata.name,
+            let name = volume.claim, let claim = claims[name], claim.spec.volumeName == volume.metadata.name,
             let asked = claim.metadata.deletionTimestamp?.seconds, asked < live.changed
         else { return nil }
         return Finding(
@@ -150,6 +138,10 @@ extension VolumeReport {
     private func steps(toChooseFor state: LocalVolumeState) -> [RemedyStep] {
         let best = state.candidates.first
         if let best, state.isNewest(best) { return [self.revival(of: best)] }
+        if let other = state.foreignCopies.first(where: { $0.copy.hasData && $0.copy.generation == state.newest }) {
+            let doubt = "\(other.name) was last given to another claim, or to another namespace of that name"
+            return [.manual("\(doubt); if it has this claim's data, run `\(self.revival(of: other).command ?? "")`")]
+        }
         // Nothing but the record is known to be wrong with such a copy.
         if let live = state.live, live.generation == VolumeCopy.unknownGeneration {
             return [self.revival(of: PlacedCopy(live, on: state.binding.node))]
@@ -161,7 +153,7 @@ extension VolumeReport {
     }
 
     private func list(_ state: LocalVolumeState) -> String {
-        state.copies.map(self.describe).joined(separator: " and ")
+        (state.copies + state.foreignCopies).map(self.describe).joined(separator: " and ")
     }
 
     private static func finding(for pod: CoreV1.Pod, whoseVolumeIsOn node: String) -> Finding {
@@ -170,24 +162,34 @@ extension VolumeReport {
         return Finding(.volumeWaiting, what, remedy: "delete the pod, and make it again without naming a node")
     }
 
-    // MARK: Strays
+    // MARK: Copies without a PersistentVolume
 
-    /// The copies that the API does not know, and whose deletion no node has seen.
-    private var strays: [PlacedCopy] {
-        self.copies.filter { placed in
-            // Without a record, it is a clone that is being made, or what is left of an erased volume.
-            self.volumes[placed.copy.volume] == nil && self.standing(of: placed) == .stray
-                && placed.copy.generation != VolumeCopy.unknownGeneration
-        }
+    /// - Parameter claim: the PVC that has the name of the copy's owner; nil if there is none.
+    private func finding(forUnbound placed: PlacedCopy, claim: CoreV1.PersistentVolumeClaim?) -> Finding? {
+        // Without a record, it is a clone that is being made, or what is left of an erased volume.
+        guard placed.copy.generation != VolumeCopy.unknownGeneration else { return nil }
+        let standing = self.standing(of: placed)
+        let isAwaited = claim?.awaits(volume: placed.copy.volume) == true
+        if standing == .kept, isAwaited { return self.finding(forAwaited: placed) }
+        guard standing == .stray else { return nil }
+        let isNew = self.now.plus(-max(placed.copy.changed, 0)).magnitude <= Self.provisioningSeconds
+        guard !isNew || !(isAwaited || claim?.spec.volumeName == placed.copy.volume) else { return nil }
+        return isAwaited ? self.finding(forAwaited: placed) : self.finding(forStray: placed)
     }
 
-    private func isBeingProvisioned(_ copy: VolumeCopy, _ client: KubernetesClient) async throws -> Bool {
-        guard self.now.plus(-max(copy.changed, 0)).magnitude <= Self.provisioningSeconds,
-            let claim = try await Self.claim(copy.owner.claim, client)
-        else { return false }
-        return ["", copy.volume].contains(claim.spec.volumeName)
+    private func finding(forAwaited placed: PlacedCopy) -> Finding {
+        let risk = placed.copy.place == .kept ? ", which are still erased after the history's retention" : ""
+        var revival = self.revival(of: placed)
+        revival.text = "`kubectl describe pvc` says what it waits for; `\(revival.command ?? "")` binds it at once"
+        return Finding(
+            .volumeWaiting,
+            "the claim \(placed.copy.owner.claim) is not bound to its data\(risk)",
+            cause: "they are \(self.describe(placed))",
+            steps: [revival]
+        )
     }
 
+    /// Returns the finding for a copy that the API does not know, and whose deletion no node has seen.
     private func finding(forStray placed: PlacedCopy) -> Finding {
         let claim = placed.copy.owner.claim.nonEmpty.map { " of the claim \($0)" } ?? ""
         let erasure = self.erasure(of: placed)

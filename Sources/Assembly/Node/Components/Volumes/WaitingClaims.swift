@@ -35,10 +35,12 @@ enum WaitingClaims {
         guard try await abandonable({ VolumeDirectory(root: ClusterLayout(options).volumes).holdsData }) else {
             return []
         }
-        // A pod that has started keeps its mount.
+        // A pod that has its sandbox keeps its mount.
         let wanted = try await Self.volumes(of: options, client: client) { pod in
-            let containers = pod.status.initContainerStatuses + pod.status.containerStatuses
-            return !pod.status.hasTerminalPhase && !containers.contains { $0.state.running != nil }
+            let hasSandbox = pod.status.conditions.contains {
+                $0.type == .podReadyToStartContainers && $0.status == .true
+            }
+            return !pod.status.hasTerminalPhase && !hasSandbox
         }
         return wanted.map { volume in
             Finding(
