@@ -170,6 +170,26 @@ import Wire
         }
     }
 
+    /// A restore brings a pod back under its UID.
+    @Test func aPodThatComesBackDuringItsRemovalRunsAgain() async throws {
+        try await RuntimeFixture.run { runtime in
+            try await runtime.importBusybox()
+            try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
+                let pod = kubelet.pod("returning", "trap 'exit 0' TERM; sleep 600 & wait")
+                kubelet.pods.update(pod)
+                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                let former = try await kubelet.context.cri.listContainers().map(\.id)
+                kubelet.pods.remove(uid: pod.metadata.uid)
+                kubelet.pods.update(pod)
+                try await eventually {
+                    try await kubelet.context.cri.listContainers().contains {
+                        $0.state == .containerRunning && !former.contains($0.id)
+                    }
+                }
+            }
+        }
+    }
+
     @Test func aPodThatNobodyWantsIsRemoved() async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()

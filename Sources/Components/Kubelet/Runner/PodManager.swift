@@ -17,6 +17,9 @@ final class PodManager: Sendable {
     private let tools: PodTools
     private let admission: PodAdmission
     private let runners = Mutex<[String: PodRunner]>([:])
+    /// The pods that have come back under their UIDs, as after a restore, while their runners still remove them. It is
+    /// changed only under the lock of `runners`.
+    private let returned = Mutex<[String: CoreV1.Pod]>([:])
     /// The pods in `Quarantine`, by UID. Their containers are left as they are until the pod changes or is deleted.
     private let skipped = Mutex<[String: CoreV1.Pod]>([:])
     private let requests: AsyncStream<Request>
@@ -97,14 +100,23 @@ final class PodManager: Sendable {
     private func deliver(_ pod: CoreV1.Pod) {
         let references = GuardedWork(pod: pod).run { ReferencedObjects.all(of: pod.spec) }
         self.references?.require(references, for: pod.metadata)
-        let (runner, isNew) = self.runners.withLock { runners -> (PodRunner, Bool) in
-            if let runner = runners[pod.metadata.uid] { return (runner, false) }
-            let runner = PodRunner(pod, tools: self.tools) { self.door.yield(.change($0)) }
-            runners[pod.metadata.uid] = runner
-            return (runner, true)
+        let present = self.runners.withLock { runners -> PodRunner? in
+            guard let runner = runners[pod.metadata.uid] else {
+                runners[pod.metadata.uid] = self.start(pod)
+                return nil
+            }
+            guard runner.isRemoved else { return runner }
+            self.returned.withLock { $0[pod.metadata.uid] = pod }
+            return nil
         }
-        guard isNew else { return runner.send(.desired(pod)) }
+        present?.send(.desired(pod))
+    }
+
+    /// Makes a pod's runner, and queues it for admission.
+    private func start(_ pod: CoreV1.Pod) -> PodRunner {
+        let runner = PodRunner(pod, tools: self.tools) { self.door.yield(.change($0)) }
         self.door.yield(.pod(runner))
+        return runner
     }
 
     /// Terminates a pod by the kubelet's own decision. An unknown pod is not an error.
@@ -119,7 +131,11 @@ final class PodManager: Sendable {
     /// Handles the removal of a Pod object.
     func remove(uid: String) {
         if let pod = self.skipped.withLock({ $0.removeValue(forKey: uid) }) { self.tearDown(pod.withoutSpec) }
-        self.runners.withLock { $0[uid] }?.send(.removed)
+        let runner = self.runners.withLock { runners in
+            self.returned.withLock { $0[uid] = nil }
+            return runners[uid]
+        }
+        runner?.send(.removed)
     }
 
     /// Tells a pod of a change in the runtime; `event` is nil if the change is unknown. Returns false for no such pod.
@@ -209,11 +225,13 @@ final class PodManager: Sendable {
     }
 
     private func forget(_ runner: PodRunner) {
-        self.runners.withLock { runners in
-            if runners[runner.uid] === runner { runners[runner.uid] = nil }
-        }
-        self.references?.release(uid: runner.uid)
         self.tools.context.counters.forget(podUID: runner.uid)
+        let hasSuccessor = self.runners.withLock { runners in
+            guard runners[runner.uid] === runner else { return true }
+            runners[runner.uid] = self.returned.withLock { $0.removeValue(forKey: runner.uid) }.map(self.start)
+            return runners[runner.uid] != nil
+        }
+        if !hasSuccessor { self.references?.release(uid: runner.uid) }
     }
 }
 
