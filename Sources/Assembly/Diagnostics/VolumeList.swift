@@ -22,18 +22,23 @@ package struct VolumeList: Encodable {
     private let copies: [Row]
     /// The nodes whose copies are not in the list.
     private let silentNodes: [String]
+    /// The handles of the snapshots that no VolumeSnapshotContent names.
+    private let straySnapshots: [String]
 
     /// Asks all nodes, and prints their copies.
     package static func print(_ options: ClusterOptions, output: DiagnosticOutput, logger: Logger) async throws {
         try VolumeReport.checkIsAvailable(options)
-        let report = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
-            try await VolumeReport(options, measures: true, client: $0)
+        let list = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) { client in
+            let report = try await VolumeReport(options, measures: true, client: client)
+            // The status reports a failure, which must not keep anybody from the volumes' copies.
+            let snapshots = try? await SnapshotInventory(beside: report.inventory, client: client)
+            return VolumeList(report, straySnapshots: snapshots?.strays.map(\.snapshotHandle) ?? [])
         }
-        let list = VolumeList(report)
         Console().line(output == .json ? try DiagnosticOutput.json(list) : list.lines.joined(separator: "\n"))
     }
 
-    private init(_ report: VolumeReport) {
+    private init(_ report: VolumeReport, straySnapshots: [String]) {
+        self.straySnapshots = straySnapshots
         self.silentNodes = report.inventory.silentNodes
         self.copies = report.copies.map { placed in
             Row(
@@ -61,7 +66,9 @@ package struct VolumeList: Encodable {
         let table =
             rows.isEmpty ? ["No copies of local volumes were found."] : TextColumns(rows: [heading] + rows).lines
         let commands = self.copies.compactMap(\.command).map { "  \($0)" }
+        let strays = self.straySnapshots.map { "  \($0)" }
         return table + (commands.isEmpty ? [] : ["", "To give a claim the data of another copy:"] + commands)
+            + (strays.isEmpty ? [] : ["", "Snapshots that no VolumeSnapshotContent names:"] + strays)
             + self.silentNodes.map { "Warning: \($0) does not answer, so its copies are not in this list." }
     }
 

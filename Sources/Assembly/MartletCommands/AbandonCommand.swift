@@ -20,9 +20,11 @@ struct AbandonCommand: AsyncParsableCommand {
     func run() async throws {
         try HostRequirements.check()
         let journal = OperationJournal(dataDirectory: self.node.dataDir)
+        let wasHalfway = journal.isHalfway
         let names = try await journal.abandon(tidy: NodeRestore.discardUnpackedFiles).map(\.name)
         guard !names.isEmpty else { return Console().line("No operation is unfinished in \(self.node.dataDir).") }
         let next = "`martlet status` says whether the node needs anything"
         Console().line("Abandoned \(names.joined(separator: " and ")). Nothing was undone: \(next).")
+        if wasHalfway { Console().line("Warning: \(OperationEntry.mixture).") }
     }
 }

@@ -135,7 +135,7 @@ final class OperationTests {
     }
 
     @Test func localNodesStayUnstartableUntilARestoreHasSucceeded() async throws {
-        await self.fail(.restore, leaving: .halfway)
+        await self.fail(.restore, leaving: .unstartable)
         await self.fail(.restore)
         #expect(throws: BootstrapError.self) { try self.journal.checkMayStartLocalNodes() }
         await #expect(throws: BootstrapError.self) { try await self.journal.abandon() }

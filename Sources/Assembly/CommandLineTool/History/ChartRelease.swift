@@ -17,7 +17,7 @@ struct ChartRelease {
     }
 
     /// Returns the PVCs among some deleted objects that were the release's own, or belonged to one of its objects.
-    /// - Parameter dropped: the objects of which the history has only the names. Any of them may have been the release's.
+    /// - Parameter dropped: the objects that the history has dropped. Any of them may have been of the release.
     /// - Throws: `CommandError` if one of its PVCs is still there, but will be deleted once its pod has ended.
     func claims(among gone: [Manifest], dropped: [Manifest], _ session: Session) async throws -> [Manifest] {
         let installed = gone.filter { self.hasInstalled($0) }

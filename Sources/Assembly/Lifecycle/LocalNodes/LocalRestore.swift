@@ -70,7 +70,7 @@ struct LocalRestore {
         if !self.volumes, others.contains(where: { !$0.present.isEmpty }), !report.contains(RestorePlan.keptRemark) {
             console.line(RestorePlan.keptRemark)
         }
-        try await self.operation.begin("join the other nodes", leaving: .halfway)
+        try await self.operation.begin("join the other nodes", leaving: .unstartable)
         try await self.cluster.join(self.cluster.nodes.filter { $0.name != node.name }, through: node, console: console)
         try await self.operation.finish()
         for volumes in others { try await volumes.awaitActivation(console: console) }
@@ -121,14 +121,14 @@ struct LocalRestore {
             + (try self.key?.flags() ?? []) + (replacesVolumes ? ["--volumes"] : [])
         let identity = "\(ClusterLayout(node.options).store)/identity"
         let store = Files.identity(of: identity)?.inode
-        try await self.operation.begin("restore \(node.name)", leaving: .halfway)
+        try await self.operation.begin("restore \(node.name)", leaving: .unstartable)
         do {
             return (try await node.martlet(arguments), nil)
         } catch let error as BootstrapError
             where Files.identity(of: identity)?.inode != store && node.isServing(try? HostLinks())
         {
             return ("", error)
-        } catch  where !self.operation.followsHalfway && Files.identity(of: identity)?.inode == store {
+        } catch  where !self.operation.followsUnstartable && Files.identity(of: identity)?.inode == store {
             self.operation.withdraw()
             try? await OperationJournal(dataDirectory: node.options.dataDirectory).withdraw(.restore)
             throw BootstrapError(.process, "\(error)\nNothing was restored. `martlet up` starts the cluster as it was")

@@ -93,7 +93,7 @@ package final class NodeOperation {
     package var isResuming: Bool { self.earlier.contains { $0.kind == self.entry.kind } }
 
     /// True if an earlier operation has left the nodes of a cluster of `--nodes` unfit to be started.
-    package var followsHalfway: Bool { self.earlier.contains { $0.outcome == .halfway } }
+    package var followsUnstartable: Bool { self.earlier.contains { $0.outcome == .unstartable } }
 
     private func settle() {
         let own = self.entry
@@ -105,9 +105,9 @@ package final class NodeOperation {
     private func entries(isRunning: Bool) -> [OperationEntry] {
         var own = self.entry
         guard own.outcome != .settled else { return self.earlier + (isRunning ? [own] : []) }
-        if self.earlier.contains(where: { $0.kind == own.kind && $0.outcome == .halfway }) {
-            own.outcome = .halfway
-        }
+        // An attempt that has come less far has not repaired what an earlier one left.
+        let left = self.earlier.filter { $0.kind == own.kind }.map(\.outcome) + [own.outcome]
+        own.outcome = [.unstartable, .halfway].first(where: left.contains) ?? own.outcome
         return self.earlier.filter { $0.kind != own.kind } + [own]
     }
 

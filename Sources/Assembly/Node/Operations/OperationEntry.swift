@@ -15,10 +15,14 @@ package struct OperationEntry: Codable, Equatable, Sendable {
         case settled
         /// The operator has to resume the operation, or to abandon it.
         case unfinished
-        /// Only a part of the data has been replaced, so the operation cannot be abandoned. The nodes of a cluster of
-        /// `--nodes` may have the stores of two clusters, and must not be started.
-        case halfway = "unstartable"
+        /// The same, but a part of the data may have been replaced. Without a store, it cannot be abandoned.
+        case halfway
+        /// The nodes of a cluster of `--nodes` must not be started, so the operation cannot be abandoned.
+        case unstartable
     }
+
+    /// The state of a node whose restore is `halfway`.
+    package static let mixture = "the store and each volume may be either the backup's or the node's former one"
 
     package var kind: Kind
     /// The shell command that resumes it; nil if it is never left unfinished, or is unknown.
@@ -40,8 +44,17 @@ package struct OperationEntry: Codable, Equatable, Sendable {
         return Finding(.operationRunning, "\(self.kind.name) is running\(place)", steps: [.wait("\(wait); \(abandon)")])
     }
 
+    /// Returns the reason why this unfinished operation cannot be abandoned; nil if it can.
+    func obstacleToAbandoning(hasStore: Bool) -> String? {
+        switch self.outcome {
+        case .settled, .unfinished: nil
+        case .halfway: hasStore ? nil : "the node has no store"
+        case .unstartable: "the nodes may have the stores of two clusters"
+        }
+    }
+
     /// Returns the finding for this operation after it has ended without being finished.
-    func unfinishedFinding(in dataDirectory: String) -> Finding {
+    func unfinishedFinding(in dataDirectory: String, hasStore: Bool) -> Finding {
         let abandon = Self.abandon(in: dataDirectory).only(if: .noLongerWanted)
         guard let command = self.command else {
             let what = "an operation may be unfinished, since the journal cannot be read"
@@ -53,10 +66,12 @@ package struct OperationEntry: Codable, Equatable, Sendable {
             cause: "it failed or was interrupted at the step \"\(self.step ?? "")\"",
             steps: [RemedyStep.run(command).only(if: .stillWanted), abandon]
         )
-        if self.outcome == .halfway {
-            let text = "it cannot be abandoned, since it may have replaced only a part of the data"
+        if let obstacle = self.obstacleToAbandoning(hasStore: hasStore) {
+            let text = "it cannot be abandoned, since \(obstacle)"
             finding.steps = [.run(command)]
             finding.cause?.append("; \(text), but a restore of another backup or a reset ends it, too")
+        } else if self.outcome == .halfway {
+            finding.cause?.append("; \(Self.mixture)")
         }
         return finding
     }

@@ -53,12 +53,12 @@ package struct OperationJournal: Sendable {
             return entries
         }
         let command = RemedyStep.martlet("restore \(RemedyStep.quoted(backup))", in: self.directory).command
-        return entries + [OperationEntry(kind: .restore, command: command, step: "restore", outcome: .halfway)]
+        return entries + [OperationEntry(kind: .restore, command: command, step: "restore", outcome: .unstartable)]
     }
 
     /// Replaces the entries durably. The caller has the lock.
     func write(_ entries: [OperationEntry]) throws {
-        if !entries.contains(where: { $0.outcome == .halfway }) { try Files.remove(self.restoreMark.path) }
+        if !entries.contains(where: { $0.outcome == .unstartable }) { try Files.remove(self.restoreMark.path) }
         if entries.isEmpty { try self.file.remove() } else { try self.file.write(Content(entries: entries)) }
     }
 
@@ -113,11 +113,18 @@ package struct OperationJournal: Sendable {
     /// The finding of the operation that is running, or else those of the unfinished ones.
     package var findings: [Finding] {
         if let owner = self.owner { return [owner.runningFinding(in: self.directory)] }
-        return self.unfinished.map { $0.unfinishedFinding(in: self.directory) }
+        return self.unfinished.map { self.finding(forUnfinished: $0) }
     }
 
+    private func finding(forUnfinished entry: OperationEntry) -> Finding {
+        entry.unfinishedFinding(in: self.directory, hasStore: self.layout.hasStore)
+    }
+
+    /// True if an unfinished restore may have replaced a part of the data.
+    package var isHalfway: Bool { self.unfinished.contains { $0.outcome == .halfway } }
+
     /// True if the node is not to be started before its operation has ended, which starts it by itself.
-    package var precludesStart: Bool { self.owner != nil || self.unfinished.contains { $0.outcome == .halfway } }
+    package var precludesStart: Bool { self.owner != nil || self.unfinished.contains { $0.outcome == .unstartable } }
 
     /// True while a restore is running or unfinished.
     var isRestoring: Bool {
@@ -135,7 +142,7 @@ package struct OperationJournal: Sendable {
     /// Throws if an operation is running, or if the nodes of a cluster of `--nodes` may have two clusters' stores.
     package func checkMayStartLocalNodes() throws {
         try self.checkIsIdle()
-        try self.checkNone { $0.outcome == .halfway || $0.kind == .unknown }
+        try self.checkNone { $0.outcome == .unstartable || $0.kind == .unknown }
     }
 
     /// Throws if an unfinished operation keeps one of this kind from beginning.
@@ -145,14 +152,14 @@ package struct OperationJournal: Sendable {
     var upgradeBlocker: Finding? {
         guard let owner = self.owner else {
             let entry = self.unfinished.first { !OperationEntry.Kind.upgradeStep.mayFollow($0.kind) }
-            return entry?.unfinishedFinding(in: self.directory)
+            return entry.map(self.finding(forUnfinished:))
         }
         return [.clusterUpgrade, .upgradeStep].contains(owner.kind) ? nil : owner.runningFinding(in: self.directory)
     }
 
     private func checkNone(where isBlocking: (OperationEntry) -> Bool) throws {
         guard let entry = self.unfinished.first(where: isBlocking) else { return }
-        throw Self.error(entry.unfinishedFinding(in: self.directory))
+        throw Self.error(self.finding(forUnfinished: entry))
     }
 
     private static func error(_ finding: Finding) -> BootstrapError {
@@ -172,7 +179,7 @@ package struct OperationJournal: Sendable {
     package func abandon(tidy: (ClusterLayout) throws -> Void = { _ in }) async throws -> [OperationEntry.Kind] {
         guard let lock = try await self.lock() else { return [] }
         defer { withExtendedLifetime(lock) {} }
-        try self.checkNone { $0.outcome == .halfway }
+        try self.checkNone { $0.obstacleToAbandoning(hasStore: self.layout.hasStore) != nil }
         var kinds = self.unfinished.map(\.kind)
         for node in self.localNodes { kinds += try await node.abandon(tidy: tidy) }
         try tidy(self.layout)

@@ -1,6 +1,6 @@
 package import KubernetesAPI
 
-/// The local driver's object records the cluster's last restore, so that the controllers of every control plane know it.
+/// The local driver's object records the cluster's last restore, so that every control plane knows of it.
 extension StorageV1.CSIDriver {
     private static let restoredKey = "local.martlet.io/restored-at"
 

@@ -8,8 +8,8 @@ internal import VolumeCopies
 /// The local snapshots whose objects and data do not fit together, as after a restore.
 package struct SnapshotInventory: Sendable {
     /// The VolumeSnapshots that look ready, and whose node has no data for them.
-    package private(set) var missing: [(snapshot: ObjectKey, node: String)] = []
-    /// The data that no VolumeSnapshotContent names.
+    package private(set) var missing: [(snapshot: ObjectKey, content: String, node: String)] = []
+    /// The data that no VolumeSnapshotContent names. Backup tools leave such data on purpose.
     package private(set) var strays: [LocalHandle] = []
 
     /// Asks the API, and the nodes that have just listed their volumes. A node that does not answer is left out.
@@ -17,7 +17,9 @@ package struct SnapshotInventory: Sendable {
     package init(beside volumes: VolumeInventory, client: KubernetesClient) async throws {
         guard let before = try await Self.contents(client) else { return }
         let nodes = volumes.answeringNodes.sorted()
-        let answers: [[String]?] = await nodes.mapAtOnce { try? await VolumeInventory.ask($0, .snapshots, client) }
+        let answers: [[String]?] = await nodes.mapAtOnce {
+            try? await VolumeInventory.ask($0, for: .snapshots, client: client)
+        }
         // Snapshots come and go meanwhile, so only what holds both before and after the nodes' answers counts.
         let after = try await Self.contents(client) ?? []
         let named = Set((before + after).compactMap(\.location))
@@ -27,7 +29,8 @@ package struct SnapshotInventory: Sendable {
             let found = ids.filter(VolumeCopy.isPlain).sorted().map { LocalHandle(node: node, id: $0) }
             let absent = named.filter { $0.node == node }.subtracting(found)
             self.strays += found.filter { !named.contains($0) }
-            self.missing += ready.filter { $0.location.map(absent.contains) == true }.map { ($0.referenceKey, node) }
+            let lost = ready.filter { $0.location.map(absent.contains) == true }
+            self.missing += lost.map { ($0.referenceKey, $0.metadata.name, node) }
         }
     }
 

@@ -30,7 +30,8 @@ package struct VolumeInventory: Sendable {
         let answers = await drivers.mapAtOnce { node -> Result<[VolumeCopy], any Error>? in
             guard node.status.isReady else { return nil }
             do {
-                let copies: [VolumeCopy] = try await Self.ask(node.metadata.name, measures ? .measure : .list, client)
+                let request: CopyRequest = measures ? .measure : .list
+                let copies: [VolumeCopy] = try await Self.ask(node.metadata.name, for: request, client: client)
                 return .success(copies.filter(Self.isPlain))
             } catch {
                 return (error as? StatusError)?.isNotFound == true ? nil : .failure(error)
@@ -77,7 +78,7 @@ package struct VolumeInventory: Sendable {
     }
 
     /// Returns the list with which a node answers a request.
-    static func ask<Item: Decodable & Sendable>(_ node: String, _ name: CopyRequest, _ client: KubernetesClient)
+    static func ask<Item: Decodable & Sendable>(_ node: String, for name: CopyRequest, client: KubernetesClient)
         async throws -> [Item]
     {
         try await SystemWallClock().withTimeout(

@@ -2,25 +2,21 @@ internal import Controllers
 internal import KubernetesClient
 
 extension SnapshotInventory {
-    /// The findings for `martlet status`.
-    var findings: [Finding] {
-        let missing = self.missing.map { snapshot, node in
-            Finding(
-                .volumeMissing,
-                "\(node) has no data for the VolumeSnapshot \(snapshot), although that looks ready",
-                cause: "it was deleted after the backup that was restored, or its disk is not mounted",
-                remedy: "bring back the disk, or else delete the VolumeSnapshot, since no claim can be made from it"
-            )
+    /// Returns the findings about snapshots. A failure to ask is one of them, so that it hides none about volumes.
+    static func findings(beside volumes: VolumeInventory, client: KubernetesClient) async -> [Finding] {
+        do {
+            return try await SnapshotInventory(beside: volumes, client: client).missing.map { snapshot, content, node in
+                let deletion = "delete the VolumeSnapshot, and the VolumeSnapshotContent \(content) if that is retained"
+                return Finding(
+                    .volumeMissing,
+                    "\(node) has no data for the VolumeSnapshot \(snapshot), although that looks ready",
+                    cause: "it was deleted after the backup that was restored, or its disk is not mounted",
+                    remedy: "bring back the disk, or else \(deletion)"
+                )
+            }
+        } catch {
+            let step = RemedyStep.wait("ask again; if this lasts, see `kubectl get volumesnapshotcontents`")
+            return [Finding(.apiUnavailable, "snapshots could not be checked", cause: "\(error)", steps: [step])]
         }
-        let strays = self.strays.map { stray in
-            let adoption = "a VolumeSnapshotContent with the snapshotHandle \(stray.snapshotHandle) brings it back"
-            return Finding(
-                .volumeStray,
-                "\(stray.node) has a snapshot that no VolumeSnapshotContent names",
-                cause: "it was made after the backup that was restored, or it was retained",
-                remedy: "\(adoption); if you do not need it, remove volumes/.snapshots/\(stray.id) on that node"
-            )
-        }
-        return missing + strays
     }
 }

@@ -10,13 +10,18 @@ extension VolumeReport {
 
     /// Returns the findings about all volumes and snapshots.
     func findings(asking client: KubernetesClient) async throws -> [Finding] {
+        async let ofSnapshots = SnapshotInventory.findings(beside: self.inventory, client: client)
         let listed = self.copies.isEmpty ? [] : try await client.list(CoreV1.PersistentVolumeClaim.self).items
         let claims = Dictionary(listed.map { ("\(ObjectKey($0.metadata))", $0) }) { $1 }
-        let unbound = self.copies.filter { self.volumes[$0.copy.volume] == nil }
-        return self.findingsOfBindings + self.unlisted
-            + unbound.compactMap { self.finding(forUnbound: $0, claim: claims[$0.copy.owner.claim]) }
-            + self.volumes.keys.sorted().compactMap { self.finding(forRepeatedDeletionOf: $0, among: claims) }
-            + (try await SnapshotInventory(beside: self.inventory, client: client).findings)
+        var findings = self.findingsOfBindings + self.unlisted
+        for placed in self.copies where self.volumes[placed.copy.volume] == nil {
+            let claim = claims[placed.copy.owner.claim]
+            if let finding = try await self.finding(forUnbound: placed, claim: claim, client) {
+                findings.append(finding)
+            }
+        }
+        findings += self.volumes.keys.sorted().compactMap { self.finding(forRepeatedDeletionOf: $0, among: claims) }
+        return await findings + ofSnapshots
     }
 
     private var findingsOfBindings: [Finding] {
@@ -139,7 +144,11 @@ extension VolumeReport {
         let best = state.candidates.first
         if let best, state.isNewest(best) { return [self.revival(of: best)] }
         if let other = state.foreignCopies.first(where: { $0.copy.hasData && $0.copy.generation == state.newest }) {
-            let doubt = "\(other.name) was last given to another claim, or to another namespace of that name"
+            guard other.copy.owner.claim == state.binding.owner?.claim else {
+                let text = "\(other.name) is the newest, and was last given to the claim \(other.copy.owner.claim)"
+                return [.manual("\(text); to revive it for that, first delete this claim and its PersistentVolume")]
+            }
+            let doubt = "\(other.name) was last given to another namespace of that name"
             return [.manual("\(doubt); if it has this claim's data, run `\(self.revival(of: other).command ?? "")`")]
         }
         // Nothing but the record is known to be wrong with such a copy.
@@ -165,16 +174,37 @@ extension VolumeReport {
     // MARK: Copies without a PersistentVolume
 
     /// - Parameter claim: the PVC that has the name of the copy's owner; nil if there is none.
-    private func finding(forUnbound placed: PlacedCopy, claim: CoreV1.PersistentVolumeClaim?) -> Finding? {
-        // Without a record, it is a clone that is being made, or what is left of an erased volume.
-        guard placed.copy.generation != VolumeCopy.unknownGeneration else { return nil }
+    private func finding(
+        forUnbound placed: PlacedCopy,
+        claim: CoreV1.PersistentVolumeClaim?,
+        _ client: KubernetesClient
+    )
+        async throws -> Finding?
+    {
         let standing = self.standing(of: placed)
-        let isAwaited = claim?.awaits(volume: placed.copy.volume) == true
-        if standing == .kept, isAwaited { return self.finding(forAwaited: placed) }
-        guard standing == .stray else { return nil }
-        let isNew = self.now.plus(-max(placed.copy.changed, 0)).magnitude <= Self.provisioningSeconds
-        guard !isNew || !(isAwaited || claim?.spec.volumeName == placed.copy.volume) else { return nil }
-        return isAwaited ? self.finding(forAwaited: placed) : self.finding(forStray: placed)
+        // Without a record, it is a clone that is being made, or what is left of an erased volume.
+        guard [.kept, .stray].contains(standing), placed.copy.generation != VolumeCopy.unknownGeneration else {
+            return nil
+        }
+        if let claim, claim.awaits(volume: placed.copy.volume), try await Self.isOwner(claim, of: placed.copy, client) {
+            let start = standing == .kept ? claim.metadata.creationTimestamp.seconds : placed.copy.changed
+            return self.isRecent(start) ? nil : self.finding(forAwaited: placed)
+        }
+        // The PersistentVolumes were listed before the claims.
+        let isJustBound = claim?.spec.volumeName == placed.copy.volume && self.isRecent(placed.copy.changed)
+        return standing == .stray && !isJustBound ? self.finding(forStray: placed) : nil
+    }
+
+    private func isRecent(_ seconds: Int64) -> Bool {
+        self.now.plus(-max(seconds, 0)).magnitude <= Self.provisioningSeconds
+    }
+
+    /// Any claim can ask for a deleted volume, also that of another tenant in a namespace of the same name.
+    private static func isOwner(_ claim: CoreV1.PersistentVolumeClaim, of copy: VolumeCopy, _ client: KubernetesClient)
+        async throws -> Bool
+    {
+        let namespace = try await client.get(CoreV1.Namespace.self, name: claim.metadata.namespace)
+        return copy.owner.admits(VolumeOwner(claim: "\(ObjectKey(claim.metadata))", tenant: namespace.firstUID))
     }
 
     private func finding(forAwaited placed: PlacedCopy) -> Finding {
