@@ -145,6 +145,13 @@ class Linker:
         run(self.tools / "llvm-objcopy", "--remove-section=.eh_frame", archive)
         return archive
 
+    def remove_data_symbols(self, program):
+        """Leaves only the names of functions, since a backtrace has no others."""
+        symbols = [line.split(maxsplit=2) for line in run(self.tools / "llvm-nm", "--defined-only", program).splitlines()]
+        names = self.work / "data-symbols"
+        names.write_text("".join(f"{symbol[2]}\n" for symbol in symbols if symbol[1] in "bBdDrR"))
+        run(self.tools / "llvm-objcopy", f"--strip-symbols={names}", program)
+
     def link(self, product):
         output, reasons = self.work / product, self.work / f"{product}.reasons"
         objects = self.objects(product)
@@ -159,6 +166,8 @@ class Linker:
         ]
         layout = [word for flag in layout for word in ["-Xlinker", flag]]
         run(self.tools / "clang", *self.target, *objects, f"-L{self.swift}", *self.flags(product), *layout, "-o", output)
+        if product == "martlet":
+            self.remove_data_symbols(output)
         extracted = [line.split("\t")[1] for line in reasons.read_text().splitlines()[1:]]
         self.inputs[product] = {pathlib.Path(member.rpartition("(")[0]) for member in extracted}
         return output
