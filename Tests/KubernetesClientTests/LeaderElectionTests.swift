@@ -35,9 +35,28 @@ struct LeaderElectionTests {
         #expect(election.isLeader(now: later))
         #expect(self.written(election.decide(lease, now: later + .seconds(1)))?.spec.leaseDurationSeconds == 600)
         var rival = LeaderElection(identity: "b", key: self.key)
+        rival.isAlone = true
         for now in [self.start, later + .seconds(300)] { #expect(rival.decide(lease, now: now) == .follow) }
         election.isAlone = false
         #expect(self.written(election.decide(lease, now: later))?.spec.leaseDurationSeconds == 15)
+    }
+
+    /// The first control plane fails just after others have joined.
+    @Test(arguments: ["a", "a_1234"]) func aRivalShortensALoneLeaseAndThenWaitsAsUsual(holder: String) throws {
+        var first = LeaderElection(identity: holder, key: self.key)
+        first.isAlone = true
+        let lease = try #require(self.written(first.decide(nil, now: self.start)))
+        first.renewed(now: self.start)
+        var rival = LeaderElection(identity: "b", key: self.key)
+        guard case .shorten(let shortened) = rival.decide(lease, now: self.start) else {
+            #expect(holder == "a_1234")
+            return
+        }
+        #expect(holder == "a" && shortened.spec.holderIdentity == holder)
+        #expect(self.written(first.decide(shortened, now: self.start + .seconds(2))) != nil)
+        #expect(rival.decide(shortened, now: self.start + .seconds(2)) == .follow)
+        #expect(rival.decide(shortened, now: self.start + .seconds(16)) == .follow)
+        #expect(self.written(rival.decide(shortened, now: self.start + .seconds(17)))?.spec.holderIdentity == "b")
     }
 
     @Test func takesOverOnlyWhatHasNotChangedForTheLeaseDuration() throws {

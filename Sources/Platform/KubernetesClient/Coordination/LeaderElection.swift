@@ -19,6 +19,9 @@ package struct LeaderElection: Sendable {
         case write(CoordinationV1.Lease)
         /// This process holds a long lease that is not due: call `confirmed`.
         case keep
+        /// Somebody else leads with a long lease, although it has a rival. Write this Lease, which has the usual
+        /// duration. A living leader reads it within the renew deadline, and renews it as usual.
+        case shorten(CoordinationV1.Lease)
         /// Somebody else leads.
         case follow
     }
@@ -26,7 +29,7 @@ package struct LeaderElection: Sendable {
     /// The candidate's unique name, which it writes as the Lease's `holderIdentity`.
     package let identity: String
     /// True while no other candidate is expected. The leader then takes a long lease, which spares the disk. A wrong
-    /// value delays a failover but never makes two leaders, since every candidate waits for the duration in the Lease.
+    /// value never makes two leaders, since every candidate waits for the duration in the Lease.
     package var isAlone = false
     private let key: ObjectKey
     private var observed: CoordinationV1.LeaseSpec?
@@ -68,7 +71,12 @@ package struct LeaderElection: Sendable {
         let isHeld = !holder.isEmpty && self.observedAt.map { now - $0 < duration } ?? false
         guard holder == self.identity || !isHeld else {
             self.renewedAt = nil
-            return .follow
+            // The renew deadline of other programs is unknown. Those of Kubernetes have an underscore in their names.
+            let isOfControlPlane = self.key.namespace == "kube-system" && !holder.contains("_")
+            guard !self.isAlone, duration == Self.loneLeaseDuration, isOfControlPlane else { return .follow }
+            var shortened = lease
+            shortened.spec.leaseDurationSeconds = Int32(Self.leaseDuration.components.seconds)
+            return .shorten(shortened)
         }
         if self.isAlone, holder == self.identity, duration == Self.loneLeaseDuration, let writtenAt,
             now - writtenAt < duration / 2

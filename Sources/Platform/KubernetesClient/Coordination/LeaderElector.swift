@@ -118,11 +118,14 @@ public struct LeaderElector: Sendable {
 
     private func attempt(_ election: inout LeaderElection) async {
         do {
+            let asked = self.clock.steady()
             let lease = try await self.read()
             let start = self.clock.steady()
             election.isAlone = self.isAlone()
             let decision = election.decide(lease, now: start, wall: self.clock.now())
-            if decision == .keep { election.confirmed(now: start) }
+            // A rival may have shortened the Lease while the answer was on its way.
+            if decision == .keep { election.confirmed(now: asked) }
+            if case .shorten(let shortened) = decision { try await self.client.update(shortened) }
             guard case .write(let claim) = decision else {
                 return self.logger.succeeded(to: "acquire or renew lease", "\(self.key)")
             }
