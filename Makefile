@@ -13,7 +13,7 @@ PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compil
     libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 esbuild pkg-config python3 busybox-static $(RUN_PACKAGES)
 PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
     openssl python3-venv shellcheck lua-check dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs \
-    binutils patchelf zstd xz-utils
+    binutils patchelf zstd xz-utils strace
 # Programs that the machine may not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/bin/helm .build/tools/debian/usr/bin/etcd .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)

@@ -1,4 +1,4 @@
-internal import Core
+package import Core
 internal import Linux
 package import Logging
 internal import Logs
@@ -31,16 +31,42 @@ package struct VirtualIPHolder {
     }
 
     /// Runs until cancelled, and then gives the address up. The work itself is done by this process's deputy.
-    package static func run(clock: any WallClock, logger: Logger, while isLeader: () async -> Bool) async {
+    /// - Parameters:
+    ///   - electionTimeout: the time for which the others wait for a silent leader. The address stays for as long.
+    ///   - isLeader: may take long, since it asks a quorum.
+    package static func run(
+        electionTimeout: Duration,
+        clock: any WallClock,
+        logger: Logger,
+        while isLeader: () async -> Bool
+    ) async {
+        var renewalEnd = clock.steady()
         repeat {
+            let isLeading = await Self.renewing(until: renewalEnd, clock: clock, while: isLeader)
+            renewalEnd = clock.steady() + (isLeading ? electionTimeout - .seconds(Self.lifetimeSeconds) : .zero)
             do {
-                try (await isLeader() ? DeputyTask.holdVirtualIP : .releaseVirtualIP).run()
+                try (isLeading ? DeputyTask.holdVirtualIP : .releaseVirtualIP).run()
                 logger.succeeded(to: "hold the virtual IP")
             } catch {
                 logger.failed(to: "hold the virtual IP", cause: error, level: .error, logAfter: .zero)
             }
         } while (try? await clock.tick(every: Self.interval)) != nil
         _ = try? DeputyTask.releaseVirtualIP.run()
+    }
+
+    /// Keeps the address while an answer takes longer than its lifetime, as it does on slow disks.
+    private static func renewing(until end: Instant, clock: any WallClock, while ask: () async -> Bool) async -> Bool {
+        guard clock.steady() < end else { return await ask() }
+        return await withDiscardingTaskGroup { group in
+            group.addTask {
+                while (try? await clock.sleep(for: Self.interval)) != nil, clock.steady() < end {
+                    // The next pass reports a failure.
+                    _ = try? DeputyTask.holdVirtualIP.run()
+                }
+            }
+            defer { group.cancelAll() }
+            return await ask()
+        }
     }
 
     /// Takes the address, or keeps it for another lifetime.

@@ -157,7 +157,10 @@ final class ControlPlaneNode: Sendable {
         let logger = self.logger.of("virtual-ip")
         // An unstructured task outlives cancellation, which would otherwise remove the address too early.
         let holding = Task {
-            await VirtualIPHolder.run(clock: self.clock, logger: logger) { await self.isConfirmedLeader }
+            let timeout = Duration.milliseconds(self.options.store.electionTimeoutMilliseconds)
+            await VirtualIPHolder.run(electionTimeout: timeout, clock: self.clock, logger: logger) {
+                await self.isConfirmedLeader
+            }
         }
         var failure: (any Error)?
         do { try await body() } catch { failure = error }

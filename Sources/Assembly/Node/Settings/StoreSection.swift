@@ -32,7 +32,7 @@ package struct StoreSection: SettingsSection {
         flag: "election-timeout",
         rule: .within(1...50_000)
     )
-    var electionTimeoutMilliseconds = 600
+    package var electionTimeoutMilliseconds = 600
     package var etcd = ExternalStore()
 
     /// Gives a member the Raft timing.
