@@ -8,6 +8,8 @@ internal import Synchronization
 final class StorageCodec: Sendable {
     /// The maximum nesting depth of a stored object. Lists, events and reviews wrap it in a few more levels.
     private static let depthMax = JSONParser.depthMax - 8
+    /// More than the depth at which any built-in kind has a field with JSON.
+    private static let fieldDepthMax = 32
 
     /// The resource in the version that is stored; of custom resources in the version that was asked for.
     let definition: ResourceDefinition
@@ -94,14 +96,16 @@ final class StorageCodec: Sendable {
             custom.apiVersion = self.definition.storageVersion
             object = custom.underlying
         }
-        guard self.definition.isStoredAsJSON else { return ObjectEnvelope(object).bytes() }
-        let json = MessageJSONEncoder.encode(object)
-        let depth = JSONParser.depth(of: json)
-        guard depth <= Self.depthMax else {
-            throw .badRequest(
-                "with its defaults and managedFields the object nests deeper than \(Self.depthMax) levels"
-            )
+        guard self.definition.isStoredAsJSON else {
+            let bytes = ObjectEnvelope(object).bytes()
+            // One that was stored earlier can still be deleted.
+            if Self.mayHoldDeepJSON(bytes), object.objectMeta.deletionTimestamp == nil {
+                try Self.requireShallow(MessageJSONEncoder.encode(object))
+            }
+            return bytes
         }
+        let json = MessageJSONEncoder.encode(object)
+        let depth = try Self.requireShallow(json)
         // A level of JSON is two messages at most.
         if 2 * depth >= MessageLimits.depthMax,
             let definition = object.as(APIExtensionsV1.CustomResourceDefinition.self)
@@ -109,6 +113,27 @@ final class StorageCodec: Sendable {
             try Self.requireReadable(definition)
         }
         return json + [UInt8(ascii: "\n")]
+    }
+
+    /// Returns the depth of an object's JSON, and refuses one that clients could not read in a list or a history.
+    @discardableResult
+    private static func requireShallow(_ json: [UInt8]) throws(StatusError) -> Int {
+        let depth = JSONParser.depth(of: json)
+        guard depth > Self.depthMax else { return depth }
+        throw .badRequest("with its defaults and managedFields the object nests deeper than \(Self.depthMax) levels")
+    }
+
+    /// False if protobuf has too few brackets for the JSON in it, such as `fieldsV1`, to nest too deeply. That spares
+    /// nearly all objects a second encoding.
+    private static func mayHoldDeepJSON(_ bytes: [UInt8]) -> Bool {
+        var openings = 0
+        var last: UInt8 = 0
+        for byte in bytes {
+            // Most are those of an empty object.
+            if last == UInt8(ascii: "[") || (last == UInt8(ascii: "{") && byte != UInt8(ascii: "}")) { openings += 1 }
+            last = byte
+        }
+        return openings > Self.depthMax - Self.fieldDepthMax
     }
 
     /// Refuses a CRD that the controllers could not list in protobuf, which would stop them all. One that was stored
