@@ -55,9 +55,35 @@ package struct ClusterHome: Sendable {
         throw BootstrapError(.notPermitted, "\(self.directory) belongs to the user \(other): \(remedy)")
     }
 
+    /// Throws if another user could put a directory of their own in this one's place. The caller of `sudo` is none.
+    private func checkAncestors() throws {
+        let parent = Files.parent(self.directory)
+        for start in [parent, Files.realPath(parent) ?? parent] {
+            for path in sequence(first: start, next: { $0 == "/" ? nil : Files.parent($0) }) {
+                guard let status = try? FileStatus(path) else { continue }
+                guard let who = Self.stranger(whoCanChange: path, status) else { continue }
+                let remedy = "name another directory for your clusters in \(Self.variable)"
+                throw BootstrapError(.notPermitted, "\(who) can exchange what is in \(path): \(remedy)")
+            }
+        }
+    }
+
+    private static func stranger(whoCanChange path: String, _ status: FileStatus) -> String? {
+        func isTrusted(_ id: UInt32, orIn variable: String) -> Bool {
+            id == 0 || CurrentProcess.environment(variable) == "\(id)"
+        }
+        guard isTrusted(status.user, orIn: "SUDO_UID") else { return "the user \(status.user)" }
+        guard Files.kind(of: path) == .directory, status.permissions & S_ISVTX == 0 else { return nil }
+        if status.permissions & S_IWOTH != 0 { return "any user" }
+        let isOpenToGroup = status.permissions & S_IWGRP != 0 && !isTrusted(status.group, orIn: "SUDO_GID")
+        return isOpenToGroup ? "the group \(status.group)" : nil
+    }
+
     /// Makes the directories. The outer one is closed to other users, since images have set-user-ID programs.
     func make() throws {
         try Files.makeDirectories(Files.parent(self.directory))
+        // Without root, the ancestors may be of users that the caller's user namespace does not know.
+        if geteuid() == 0 { try self.checkAncestors() }
         try Files.makeDirectories(self.directory, mode: 0o700)
         // Somebody else may have made it meanwhile.
         try self.checkOwner()
